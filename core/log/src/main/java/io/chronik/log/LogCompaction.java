@@ -6,6 +6,7 @@ import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.CompactionAbandoned;
 import io.chronik.log.cleaner.CompactionPolicy;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.cleaner.PurgeLimit;
@@ -30,6 +31,9 @@ import org.slf4j.LoggerFactory;
 public final class LogCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompaction.class);
 
+    /// The same segments would most likely fail in the same way, and each attempt reads them all.
+    private static final long PAUSE_AFTER_VIOLATION_MS = 3_600_000;
+
     private final SegmentedLog log;
     private @Nullable SegmentCompaction running;
     private volatile boolean discarding;
@@ -39,6 +43,11 @@ public final class LogCompaction {
 
     /// The last compaction could not remove all expired tombstones, so the next is due at once.
     private boolean hasExpiredLeft;
+
+    /// Null unless a compaction has violated an invariant, and none has succeeded since.
+    private volatile @Nullable Abandoned abandoned;
+
+    private record Abandoned(String violation, long atMs) {}
 
     LogCompaction(SegmentedLog log, CleanerState state) {
         this.log = log;
@@ -70,6 +79,11 @@ public final class LogCompaction {
     /// Whether deleting a segment would discard work.
     boolean hasStarted() {
         return running != null && running.hasStarted();
+    }
+
+    /// The invariant that keeps this log from being compacted. Any thread.
+    public Optional<String> violation() {
+        return Optional.ofNullable(abandoned).filter(_ -> isEnabled()).map(Abandoned::violation);
     }
 
     /// Whether a compaction has output files.
@@ -115,6 +129,8 @@ public final class LogCompaction {
     /// The segments to compact now, if any.
     private List<Segment> due(CompactionPolicy policy) {
         if (!isEnabled() || isBusy() || !log.context.damage().ranges().isEmpty()) return List.of();
+        Abandoned last = abandoned;
+        if (last != null && Math.abs(policy.nowMs() - last.atMs) < PAUSE_AFTER_VIOLATION_MS) return List.of();
         // The leader waits for this replica, or a repair has put records back that were compacted away.
         long wantedOffset = Math.max(limit.wantedEndOffset(), state.cleanEndOffset());
         boolean isAwaited = state.level().dedupedEndOffset() < wantedOffset && wantedOffset <= policy.highWatermark();
@@ -133,17 +149,22 @@ public final class LogCompaction {
 
     /// Replaces the source segments with the output of `done`, which has run. Changes nothing if it or the log has
     /// failed, or if its sources have changed. Returns the bytes saved. Blocks for a few small writes.
+    ///
+    /// @throws CompactionAbandoned if it has violated an invariant
     public long complete(Compaction done) {
         Invariant.check(done == running, "not the compaction that was prepared");
         SegmentCompaction finished = (SegmentCompaction) done;
         running = null;
         Optional<CompactionSwap> swap = finished.result(state);
-        boolean isIntact = !log.isBroken() && !log.view().damaged();
+        boolean applies = !log.isBroken() && !log.view().damaged() && log.segments.beginWith(finished.sources());
+        // A compaction that has read a changing log proves nothing.
+        if (applies) finished.violation().ifPresent(violation -> abandon(finished, violation));
         long savedBytes = 0;
         try {
-            if (swap.isPresent() && isIntact && log.segments.beginWith(finished.sources())) {
+            if (swap.isPresent() && applies) {
                 savedBytes = replace(finished.sources(), swap.get());
                 hasExpiredLeft = finished.hasLeftExpired();
+                abandoned = null;
             } else {
                 discardLater(finished);
             }
@@ -152,6 +173,12 @@ public final class LogCompaction {
         }
         if (!log.isBroken()) log.requestCheckpoint();
         return savedBytes;
+    }
+
+    private void abandon(SegmentCompaction finished, Invariant.Violation violation) {
+        abandoned = new Abandoned(String.valueOf(violation.getMessage()), finished.preparedMs());
+        discardLater(finished);
+        throw new CompactionAbandoned(violation);
     }
 
     private void discardLater(SegmentCompaction finished) {

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.ExpiredRecords;
 import io.chronik.log.cleaner.LocalRetention;
@@ -56,7 +57,8 @@ public final class LogRetention {
         long removable =
                 log.producers.isEmpty() ? highWatermark : Math.min(highWatermark, log.checkpoints.recoveryPoint());
         long freed = removeOldest(
-                policy().deletable(log.segments.all(), log.extent.start(), log.belowUnseen(removable), nowMs));
+                policy().deletable(log.segments.all(), log.extent.start(), log.belowUnseen(removable), nowMs),
+                highWatermark);
         log.storeConfirmation();
         log.producers.expire(nowMs - log.context.services().options().producerIdExpirationMs());
         if (log.settings().durability() == Durability.PAGE_CACHE) log.makeDurable();
@@ -70,13 +72,19 @@ public final class LogRetention {
                 settings.retention(), settings.tiering(), log.tiering().uploaded());
     }
 
-    private long removeOldest(int count) {
+    long removeOldest(int count, long limitOffset) {
         // A compaction that takes longer than the time between two deletions could otherwise never finish.
         if (count == 0 || log.compaction().hasStarted()) return 0;
         List<Segment> removed = log.segments.all().subList(0, count);
+        long endOffset = removed.getLast().nextOffset();
+        Invariant.check(
+                endOffset <= limitOffset,
+                "retention would delete up to %d, above its limit %d",
+                endOffset,
+                limitOffset);
         if (count == log.segments.all().size()) log.segments.roll();
         // Otherwise the start offset moves, which writes it.
-        if (removed.getLast().nextOffset() <= log.extent.start()) log.tiering().keepProducersBelow(log.extent.start());
+        if (endOffset <= log.extent.start()) log.tiering().keepProducersBelow(log.extent.start());
         // The start offset must be durable before a file is deleted, or recovery would report the gap as damage.
         advanceStartPast(removed);
         log.segments.dropOldest(count);

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.file.Tail;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.Segment;
@@ -102,7 +103,15 @@ record LogSyncTask(
 
     @Override
     public void onJournaled() {
+        Invariant.check(
+                mark.reached().writtenBytes() >= end.writtenBytes() - bytes,
+                "a group commit would end before an earlier one that has bytes of the same log");
         if (bytes > 0) mark.advance(end);
+    }
+
+    /// Whether a group commit has made all of this task durable.
+    boolean isDurable() {
+        return segments.isEmpty() || mark.reached().writtenBytes() >= end.writtenBytes();
     }
 
     @Override

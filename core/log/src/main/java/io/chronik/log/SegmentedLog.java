@@ -290,6 +290,9 @@ final class SegmentedLog implements PartitionLog {
     /// Writes complete batches with assigned offsets. Either all of them become visible or none.
     void write(ByteBuffer batches, @Nullable TimeSpan times, long nowMs) {
         long baseOffset = extent.end();
+        long firstOffset = batches.hasRemaining() ? BatchHeader.baseOffset(batches, batches.position()) : baseOffset;
+        Invariant.check(
+                firstOffset >= baseOffset, "offset %d would be written after the log end %d", firstOffset, baseOffset);
         Segment segment = segments.write(batches, extent.end(), settings, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
         if (indexMemory != null && indexMemory.isShort()) {
@@ -358,7 +361,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void onSynced(SyncTask task) {
         LogSyncTask done = (LogSyncTask) task;
-        if (!synced.onSynced(done)) return;
+        if (!synced.onSynced(done, extent.end())) return;
         segments.onSynced(done);
         view = state();
         checkpoints.onDurable(done.endOffset());

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.Segment;
@@ -43,9 +44,12 @@ final class SyncProgress {
     }
 
     /// Returns false if the task brings no progress, or the log has been truncated since it was taken.
-    boolean onSynced(LogSyncTask done) {
-        if (done.end().generation() != generation || done.endOffset() <= endOffset) return false;
-        endOffset = done.endOffset();
+    boolean onSynced(LogSyncTask done, long logEndOffset) {
+        long next = done.endOffset();
+        if (done.end().generation() != generation || next <= endOffset) return false;
+        Invariant.check(done.isDurable(), "offsets %d to %d would count as durable without a sync", endOffset, next);
+        Invariant.check(next <= logEndOffset, "the durable end %d would be above the log end %d", next, logEndOffset);
+        endOffset = next;
         return true;
     }
 

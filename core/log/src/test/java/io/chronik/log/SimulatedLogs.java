@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.checkpoint.HighWatermarks;
@@ -126,8 +127,9 @@ public final class SimulatedLogs {
         }
     }
 
-    /// Nothing is acknowledged any more.
+    /// Nothing is acknowledged any more. A violated invariant fails the seed.
     public void onSyncFailed(Throwable cause) {
+        if (Invariant.violationIn(cause).isPresent()) throw new AssertionError(cause);
         failure.compareAndSet(null, cause);
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogSettings;
@@ -70,11 +71,11 @@ public final class TestLogs {
                 options,
                 foundDurable,
                 new CommitJournal(
-                        disk, dataDir, options, journalBackground, () -> ++sessions, failure, syncFailures::add),
-                new Tails(disk, dataDir, room, tailLimits, new WhenAsked(), failure, syncFailures::add),
+                        disk, dataDir, options, journalBackground, () -> ++sessions, failure, this::onSyncFailed),
+                new Tails(disk, dataDir, room, tailLimits, new WhenAsked(), failure, this::onSyncFailed),
                 pacer,
                 failure,
-                syncFailures::add);
+                this::onSyncFailed);
     }
 
     private final class WhenAsked implements BackgroundExecutor {
@@ -90,6 +91,11 @@ public final class TestLogs {
 
         @Override
         public void close() {}
+    }
+
+    private void onSyncFailed(Throwable cause) {
+        if (Invariant.violationIn(cause).isPresent()) throw new AssertionError(cause);
+        syncFailures.add(cause);
     }
 
     private DiskSpace room() {

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
@@ -23,15 +24,13 @@ import org.slf4j.LoggerFactory;
 ///
 /// ## Invariants
 ///
-/// - It fetches only when its whole log is durable. The leader takes the fetch offset as the acknowledgement of
-///   everything below it, so an acknowledgement survives a crash of this node (`docs/design/metadata.md`).
-///   This also applies to the first fetch, because the log may have unsynced records from an earlier role.
+/// - The leader takes the fetch offset as the acknowledgement of everything below it, so each fetch checks that the
+///   whole log is durable. Even the first one may have to wait, for unsynced records from an earlier role.
 /// - At most one fetch is outstanding. A result with any other fetch id is dropped, because the log may have
 ///   changed since that fetch was sent.
-/// - Its high watermark never exceeds its own durable end offset.
-/// - It truncates where its leader epochs diverge from the leader's (KIP-595), not at its high watermark. It
-///   truncates below the high watermark only if there was an unclean election since that was learned. Otherwise it
-///   keeps its data, and asks again until one of the two logs is repaired or the leader changes.
+/// - It truncates where its leader epochs diverge from the leader's (KIP-595), not at its high watermark. If
+///   [ReplicaState#truncateTo] would not allow that, it keeps its data, and asks again until one of the two logs is
+///   repaired or the leader changes.
 /// - It appends nothing from a leader that has removed tombstones or markers which it needs, and so stays out of the
 ///   ISR until it is copied afresh.
 final class Following implements ReplicaRole {
@@ -143,6 +142,11 @@ final class Following implements ReplicaRole {
     }
 
     private void fetch(LogView log, long knownHighWatermark) {
+        Invariant.check(
+                log.durableEndOffset() >= log.endOffset(),
+                "a follower would acknowledge offset %d, above its durable end %d",
+                log.endOffset(),
+                log.durableEndOffset());
         Assignment assignment = replica.assignment();
         state = State.FETCHING;
         pendingFetchId = replica.nextFetchId();
@@ -306,11 +310,7 @@ final class Following implements ReplicaRole {
                     .log(
                             "truncating records that may have been committed: the leader from an unclean election does not have them");
         }
-        replica.uncommit(endOffset);
-        replica.log.truncateTo(endOffset);
-        long newEndOffset = replica.log.view().endOffset();
-        replica.uncommit(newEndOffset);
-        if (newEndOffset < before.endOffset()) syncThenFetch();
+        if (replica.truncateTo(endOffset) < before.endOffset()) syncThenFetch();
         else fetchLater(RETRY_FETCH_MS);
     }
 

@@ -58,7 +58,7 @@ final class LeaderStart {
         long offset = permits(wanted) && deletes ? wanted : Math.min(wanted, reported.confirmedOffset());
         if (offset <= replica.log.start().confirmedOffset()) return;
         try {
-            replica.log.advanceStartOffset(offset);
+            replica.deleteBelow(offset);
             replica.publish();
         } catch (LogFailure failure) {
             LOG.atWarn()

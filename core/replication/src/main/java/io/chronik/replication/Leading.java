@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// ## Invariants
 ///
-/// - `acks=1` is acknowledged when the leader's durable end offset covers the batch, and `acks=all` when the high
-///   watermark does. [ReplicaProgress] computes the high watermark from durable offsets only.
+/// - [PendingAcks] checks each acknowledgement: `acks=1` against the leader's durable end offset, and `acks=all`
+///   against the published high watermark. [ReplicaProgress] computes that from durable offsets only.
 /// - A duplicate is not acknowledged earlier than its original would be.
 /// - Every waiting append gets exactly one outcome: committed, timed out, too few replicas, or, when this role
 ///   ends, not leader. No waiting append or follower progress carries over into another epoch.
@@ -51,8 +51,8 @@ final class Leading implements ReplicaRole {
     private final ReplicaProgress progress;
     private final IsrProposer proposer;
     private final MirrorLeading mirror;
-    private final PendingAcks leaderAcks = new PendingAcks();
-    private final PendingAcks allAcks = new PendingAcks();
+    private final PendingAcks leaderAcks;
+    private final PendingAcks allAcks;
 
     /// The log end offset when this epoch started, or after the markers of inherited transactions.
     private long electedEnd;
@@ -69,6 +69,8 @@ final class Leading implements ReplicaRole {
                 replica.self, assignment.isr(), required(), replica.highWatermark(), replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
         progress.setHasElr(assignment.hasElr());
+        this.leaderAcks = new PendingAcks(() -> replica.log.view().durableEndOffset());
+        this.allAcks = new PendingAcks(() -> replica.view().highWatermark());
         this.proposer = new IsrProposer(progress);
         this.mirror = new MirrorLeading(replica, this);
     }
@@ -271,6 +273,7 @@ final class Leading implements ReplicaRole {
 
     /// The high watermark has advanced. Publishes it first, then completes appends and notifies listeners.
     private void onProgress() {
+        progress.checkCommittedBy(replica.assignment());
         replica.commit(progress.highWatermark());
         allAcks.completeUpTo(replica.highWatermark());
         mirror.onCommitted();
@@ -337,7 +340,7 @@ final class Leading implements ReplicaRole {
         LogStart start = replica.log.start();
         long offset = Math.min(start.offset(), progress.deletedByFollowerOffset());
         if (offset <= start.confirmedOffset()) return;
-        replica.log.advanceStartOffset(offset);
+        replica.deleteBelow(offset);
         replica.publish();
     }
 

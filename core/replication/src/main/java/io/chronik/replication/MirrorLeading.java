@@ -93,7 +93,7 @@ final class MirrorLeading {
     private void followSourceStart() {
         if (replica.role() != leading || !canFollowSourceStart()) return;
         try {
-            replica.log.advanceStartOffset(sourceStartOffset);
+            replica.deleteBelow(sourceStartOffset);
             replica.publish();
             replica.notifyListeners(); // Followers wait for the new log start offset.
         } catch (LogFailure failure) {

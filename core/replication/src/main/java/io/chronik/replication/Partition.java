@@ -44,7 +44,8 @@ import org.slf4j.LoggerFactory;
 ///   Other threads read the immutable [PartitionView], which is published before listeners are notified.
 /// - Assignments are applied in partition epoch order, and older ones are ignored. Each leader epoch gets a new
 ///   role object, so no progress, proposal or waiting append survives a leader change.
-/// - An append is acknowledged only when the copies that `acks` requires are durable.
+/// - The steps that commit, acknowledge or remove records are checked before they take effect
+///   (`docs/design/replication.md`). A violation is an exception on the lane, and so stops the node.
 /// - Safety depends on leader epochs and the committed ISR, never on time. Timeouts only decide when a follower
 ///   leaves the ISR and how long a client waits.
 ///
@@ -492,7 +493,7 @@ public final class Partition {
         if (target < 0 || target > highWatermark) return new DeleteRecordsResult.OutOfRange(highWatermark);
         if (view().tiered() || isTieringInDoubt()) return new DeleteRecordsResult.Tiered(target);
         try {
-            replica.log.advanceStartOffset(target);
+            replica.deleteBelow(target);
             replica.log
                     .retention()
                     .deleteOldSegments(replica.log.view().startOffset(), replica.wallClock.retentionNowMs());
@@ -541,7 +542,7 @@ public final class Partition {
     public long dropUploaded(long endOffset) {
         RemotePart remote = replica.remote();
         if (replica.isClosed() || !remote.isServed()) return 0;
-        replica.log.advanceStartOffset(Math.min(Math.min(endOffset, remote.endOffset()), replica.deletableEndOffset()));
+        replica.deleteBelow(Math.min(Math.min(endOffset, remote.endOffset()), replica.deletableEndOffset()));
         return deleteOldSegments(replica.log.view().startOffset());
     }
 
@@ -614,7 +615,7 @@ public final class Partition {
     public void onRepairsTried(List<DamagedRange> lost, long deletedOffset) {
         if (replica.isClosed()) return;
         replica.log.repair().onNoIntactCopy(lost);
-        replica.log.advanceStartOffset(Math.min(deletedOffset, replica.highWatermark()));
+        replica.deleteBelow(Math.min(deletedOffset, replica.highWatermark()));
         replica.publish();
         replica.notifyListeners();
     }

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
@@ -32,6 +33,14 @@ public record PartitionView(
         FOLLOWING,
         /// No metadata has arrived yet, the partition has no leader, or this node is not a replica.
         IDLE
+    }
+
+    public PartitionView {
+        Invariant.check(
+                lso.offset() <= Math.max(highWatermark, localStart.offset()),
+                "the last stable offset %d would pass the high watermark %d",
+                lso.offset(),
+                highWatermark);
     }
 
     public boolean leading() {

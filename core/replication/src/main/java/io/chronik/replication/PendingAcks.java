@@ -1,5 +1,7 @@
 package io.chronik.replication;
 
+import io.chronik.base.Invariant;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /// The appends that wait for an offset to become durable or committed, in offset order. Owned by the partition's
@@ -22,8 +24,14 @@ final class PendingAcks {
         }
     }
 
+    private final LongSupplier safeEndOffset;
     private @Nullable Waiting first;
     private @Nullable Waiting last;
+
+    /// No append is acknowledged above `safeEndOffset`, whatever [#completeUpTo] is told.
+    PendingAcks(LongSupplier safeEndOffset) {
+        this.safeEndOffset = safeEndOffset;
+    }
 
     /// Calls `reply` with `outcome` once [#completeUpTo] reaches `endOffset`. A duplicate can have a lower offset
     /// than the last entry. It then waits for that entry, which is late but never early.
@@ -37,6 +45,12 @@ final class PendingAcks {
 
     void completeUpTo(long offset) {
         for (Waiting next; (next = first) != null && next.endOffset <= offset; ) {
+            long safeEnd = safeEndOffset.getAsLong();
+            Invariant.check(
+                    next.endOffset <= safeEnd,
+                    "an append would be acknowledged up to offset %d, but is safe only up to %d",
+                    next.endOffset,
+                    safeEnd);
             remove(null, next);
             next.reply.on(next.outcome);
         }

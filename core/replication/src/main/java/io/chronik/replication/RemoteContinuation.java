@@ -24,8 +24,7 @@ final class RemoteContinuation {
                 .addKeyValue("endOffset", replica.log.view().endOffset())
                 .addKeyValue("remoteEndOffset", remote.endOffset())
                 .log("the new leader lacks records that are in the object store; its log continues after them");
-        replica.uncommit(remote.endOffset());
-        replica.restartAt(remote.endOffset());
+        replica.restartAfterCopy();
         replica.log.tiering().adoptProducers(new ProducerSnapshot(remote.endOffset(), List.of()));
     }
 

@@ -49,7 +49,12 @@ public final class ReplicaCompaction {
         return replica.log.compaction().prepare(replica.highWatermark(), keptOffset, nowMs);
     }
 
-    /// Applies a finished compaction, and returns the bytes saved.
+    /// See [LogCompaction#violation]. Any thread.
+    public Optional<String> violation() {
+        return replica.log.compaction().violation();
+    }
+
+    /// Applies a finished compaction, and returns the bytes saved. See [LogCompaction#complete].
     public long complete(Compaction compaction) {
         if (replica.isClosed()) return 0;
         long savedBytes = replica.log.compaction().complete(compaction);

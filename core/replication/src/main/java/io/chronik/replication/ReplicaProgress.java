@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.base.Invariant;
 import io.chronik.replication.fetch.FetchPoint;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,15 +14,14 @@ import java.util.TreeSet;
 ///
 /// ## Invariants
 ///
-/// - The high watermark never decreases. It advances to the lowest durable end offset in the committed ISR *and* in
+/// - The high watermark advances to the lowest durable end offset in the committed ISR *and* in
 ///   every proposed ISR that may still be committed (Kafka's "maximal ISR", KIP-497). So whichever ISR the
-///   controller elects the next leader from, that leader has every committed record.
-/// - It does not advance while the ISR is smaller than `min.insync.replicas`, or while there are eligible
-///   leader replicas, which the controller may elect too.
+///   controller elects the next leader from, that leader has every committed record. [#checkCommittedBy] has the
+///   conditions for an advance.
 /// - A follower's offset is 0 until it has fetched in this epoch. It returns to 0 when the follower restarts or may
 ///   have been removed as a replica, because it may then have lost its data.
-/// - A follower may join the ISR only when it has everything below the high watermark, and all that the leader had at
-///   one of its recent fetches. The second condition matters because the high watermark can be stale or stand still.
+/// - To join the ISR, a follower must pass the check in [#propose], and have all that the leader had at one of its
+///   recent fetches, because the high watermark can be stale or stand still.
 /// - A follower leaves the desired ISR when it has not caught up for `replica.lag.time.max.ms`. It counts as caught
 ///   up at a fetch if that fetch, or the next one, reaches the leader's end offset of that moment.
 final class ReplicaProgress {
@@ -220,6 +220,13 @@ final class ReplicaProgress {
     /// Until the proposal's outcome is known, a record is committed only when both the current and the proposed ISR
     /// have it.
     void propose(IsrProposal proposal) {
+        for (int replica : proposal.replicas()) {
+            Invariant.check(
+                    replica == self || isr.contains(replica) || durableEnd(replica) >= highWatermark,
+                    "node %d would join the ISR without the records below the high watermark %d",
+                    replica,
+                    highWatermark);
+        }
         open.add(proposal);
     }
 
@@ -311,6 +318,25 @@ final class ReplicaProgress {
 
     long highWatermark() {
         return highWatermark;
+    }
+
+    /// Checks a high watermark that has just advanced against the metadata, from which the next leader is elected.
+    void checkCommittedBy(Assignment assignment) {
+        List<Integer> members = assignment.isr();
+        Invariant.check(!assignment.hasElr(), "records would be committed while a replica outside the ISR may lead");
+        Invariant.check(
+                members.size() >= minInSync,
+                "records would be committed by %d replicas, where %d are required",
+                members.size(),
+                minInSync);
+        for (int i = 0; i < members.size(); i++) {
+            int member = members.get(i);
+            Invariant.check(
+                    durableEnd(member) >= highWatermark,
+                    "node %d of the ISR would lack records below the high watermark %d",
+                    member,
+                    highWatermark);
+        }
     }
 
     private boolean moveHighWatermark() {

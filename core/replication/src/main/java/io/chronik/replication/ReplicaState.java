@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.base.Invariant;
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.checkpoint.LogStart;
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// The state that a replica has in every role: its log, its assignment, its high watermark and its listeners. The
 /// [Partition] owns it and shares it with its current [ReplicaRole]. Used on the partition's lane, except for
 /// [#view()] and [#subscribers()].
+///
+/// A role moves the high watermark and removes records only through this class, which checks each such step.
 final class ReplicaState {
     final Partition partition;
     final TopicIdPartition id;
@@ -78,6 +81,11 @@ final class ReplicaState {
     }
 
     void assign(Assignment next) {
+        Invariant.check(
+                next.leaderEpoch() >= assignment.leaderEpoch(),
+                "the leader epoch would fall from %d to %d",
+                assignment.leaderEpoch(),
+                next.leaderEpoch());
         assignment = next;
         updateUploaded();
     }
@@ -113,7 +121,7 @@ final class ReplicaState {
             long startOffset = Math.max(remote.startOffset(), Math.min(next.startOffset(), remote.endOffset()));
             unstoredStartOffset = Math.min(startOffset, highWatermark);
         }
-        if (unstoredStartOffset > 0) log.advanceStartOffset(Math.min(unstoredStartOffset, highWatermark));
+        if (unstoredStartOffset > 0) deleteBelow(Math.min(unstoredStartOffset, highWatermark));
         unstoredStartOffset = 0;
     }
 
@@ -214,6 +222,11 @@ final class ReplicaState {
 
     /// Advances the high watermark and publishes it, without notifying listeners.
     void commit(long endOffset) {
+        long durableEnd = log.view().durableEndOffset();
+        Invariant.check(
+                endOffset >= highWatermark, "the high watermark would fall from %d to %d", highWatermark, endOffset);
+        Invariant.check(
+                endOffset <= durableEnd, "the high watermark %d would pass the durable end %d", endOffset, durableEnd);
         highWatermark = endOffset;
         highWatermarkEpoch = assignment.leaderEpoch();
         publish();
@@ -223,9 +236,29 @@ final class ReplicaState {
         forgetCheckpoint = forget;
     }
 
+    /// Truncates the log, and returns its new end offset. That can be lower still, at the start of a batch or a gap.
+    long truncateTo(long endOffset) {
+        Invariant.check(
+                endOffset >= highWatermark || assignment.uncleanEpoch() > highWatermarkEpoch,
+                "the log would be truncated to %d, below the high watermark %d, without an unclean election",
+                endOffset,
+                highWatermark);
+        uncommit(endOffset);
+        log.truncateTo(endOffset);
+        long newEndOffset = log.view().endOffset();
+        uncommit(newEndOffset);
+        return newEndOffset;
+    }
+
+    /// Empties the log and starts it at the end of the served copy, which outweighs what was committed here.
+    void restartAfterCopy() {
+        uncommit(remote.endOffset());
+        restartAt(remote.endOffset());
+    }
+
     /// Lowers the high watermark to at most `endOffset`. Call it before the truncation: after a crash, a
     /// checkpoint above the log's end would pass for a loss, and one below it would commit other records.
-    void uncommit(long endOffset) {
+    private void uncommit(long endOffset) {
         if (endOffset < highWatermark) {
             highWatermark = endOffset;
             checkpointTooHigh = true;
@@ -233,6 +266,17 @@ final class ReplicaState {
         }
         if (checkpointTooHigh) forgetCheckpoint.run();
         checkpointTooHigh = false;
+    }
+
+    /// Advances the log start offset to `offset`, and confirms it.
+    void deleteBelow(long offset) {
+        Invariant.check(
+                offset <= Math.max(highWatermark, log.start().offset()),
+                "the log start %d would pass the high watermark %d",
+                offset,
+                highWatermark);
+        // An empty log ends below its high watermark if it has failed to write the batch that contains that offset.
+        log.advanceStartOffset(Math.min(offset, log.view().endOffset()));
     }
 
     /// Everything below `offset`, which is in the log, was committed and has been deleted.
@@ -247,6 +291,11 @@ final class ReplicaState {
     }
 
     void restartAt(LogStart start) {
+        Invariant.check(
+                start.offset() >= Math.min(highWatermark, log.view().endOffset()),
+                "the log would restart at %d, below the high watermark %d",
+                start.offset(),
+                highWatermark);
         log.restartAt(start);
         highWatermark = Math.max(highWatermark, start.offset());
     }

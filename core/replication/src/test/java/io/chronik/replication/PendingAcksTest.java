@@ -1,13 +1,15 @@
 package io.chronik.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.base.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class PendingAcksTest {
-    private final PendingAcks acks = new PendingAcks();
+    private final PendingAcks acks = new PendingAcks(() -> 9);
     private final List<AppendOutcome> told = new ArrayList<>();
 
     @Test
@@ -36,6 +38,14 @@ class PendingAcksTest {
         assertThat(told).isEmpty();
         acks.completeUpTo(9);
         assertThat(told).containsExactly(committed(5), committed(0));
+    }
+
+    @Test
+    void nothingIsAcknowledgedAboveTheSafeEnd() {
+        acks.add(10, 1_000, committed(0), told::add);
+
+        assertThatThrownBy(() -> acks.completeUpTo(10)).isInstanceOf(Invariant.Violation.class);
+        assertThat(told).isEmpty();
     }
 
     @Test

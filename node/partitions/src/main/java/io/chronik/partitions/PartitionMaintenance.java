@@ -4,6 +4,7 @@ import io.chronik.api.records.HoldSource;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.CompactionAbandoned;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.metadata.tier.RemoteLog;
@@ -13,6 +14,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -246,7 +248,7 @@ public final class PartitionMaintenance {
 
     private static void complete(Partition partition, Compaction compaction, Runnable afterwards) {
         onLane(partition, "compaction failed", () -> {
-            partition.compaction().complete(compaction);
+            complete(partition, compaction);
             afterwards.run();
         });
     }
@@ -256,6 +258,28 @@ public final class PartitionMaintenance {
                 .filter(partition -> partition.compaction().isEnabled())
                 .mapToLong(partition -> partition.view().log().sizeBytes())
                 .sum();
+    }
+
+    static void complete(Partition partition, Compaction compaction) {
+        try {
+            partition.compaction().complete(compaction);
+        } catch (CompactionAbandoned abandoned) {
+            LOG.atError()
+                    .addKeyValue("partition", partition.id())
+                    .addKeyValue("cause", abandoned.getMessage())
+                    .setCause(abandoned)
+                    .log("compaction abandoned; the log is unchanged, and it is tried again in an hour");
+        }
+    }
+
+    /// A health finding for each replica whose last compaction was abandoned.
+    public List<String> abandonedCompactions() {
+        return partitions.stream()
+                .flatMap(partition -> partition.compaction().violation().stream()
+                        .map(violation -> partition.id().topicPartition() + " is not being compacted, because "
+                                + violation + "; no record is lost, but the log grows. Report this as a bug"))
+                .sorted()
+                .toList();
     }
 
     /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a

@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.chronik.api.records.HoldSource;
 import io.chronik.harness.Deadline;
 import io.chronik.log.TestSettings;
+import io.chronik.log.cleaner.Compaction;
+import io.chronik.log.cleaner.WrongCompaction;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -174,6 +176,28 @@ class PartitionMaintenanceTest {
             // Then
             assertThat(clearedBefore).isEqualTo(10);
             assertThat(node.registry.holds().clear(partition, all).join()).isZero();
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void anAbandonedCompactionStopsNothingAndIsAHealthFinding() throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {
+            // Given
+            Partition partition = withExpiredRecords(node.registry);
+            PartitionMaintenance maintenance = node.registry.maintenance();
+            Compaction compaction =
+                    maintenance.prepareCompaction(partition).join().orElseThrow();
+            WrongCompaction.dropEverything(compaction);
+
+            // When
+            partition.lane().execute(() -> PartitionMaintenance.complete(partition, compaction));
+
+            // Then
+            await().until(() -> !maintenance.abandonedCompactions().isEmpty());
+            assertThat(maintenance.abandonedCompactions().getFirst())
+                    .startsWith("orders-0 is not being compacted, because compaction would remove the last batch");
         }
         assertThat(failures).isEmpty();
     }

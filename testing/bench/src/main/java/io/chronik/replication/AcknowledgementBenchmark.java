@@ -26,7 +26,7 @@ public class AcknowledgementBenchmark {
     private static final AppendOutcome.Committed OUTCOME = new AppendOutcome.Committed(0, -1, 0);
 
     private final ReplicaProgress progress = new ReplicaProgress(1, List.of(1, 2, 3), 2, 0, 0);
-    private final PendingAcks acks = new PendingAcks();
+    private final PendingAcks acks = new PendingAcks(() -> Long.MAX_VALUE);
     private long end;
 
     @Benchmark

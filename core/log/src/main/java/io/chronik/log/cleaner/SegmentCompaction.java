@@ -1,5 +1,6 @@
 package io.chronik.log.cleaner;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.batch.RecordCursor.Caps;
@@ -20,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,6 +29,8 @@ import org.slf4j.LoggerFactory;
 /// The background part of a compaction. The first pass reads the dirty segments and collects the newest offset of
 /// each key, and also the keys of expired tombstones before them. The second pass copies all source segments, without
 /// superseded records, into fewer and smaller files (`<base>.log.cleaned`) and fsyncs them.
+///
+/// Each batch passes the [CompactionCheck] before it is written. A violation ends the compaction without a result.
 ///
 /// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
 /// affects the log. Memory is bounded: if there are too many keys, the first pass stops early, the batches from
@@ -53,6 +57,13 @@ public final class SegmentCompaction implements Compaction {
 
     /// Publishes the results from the background thread to the log's lane.
     private volatile @Nullable CleanerState after;
+
+    private volatile Invariant.@Nullable Violation violation;
+
+    /// Returns what replaces a batch.
+    interface BatchFilter {
+        ByteBuffer apply(ByteBuffer batch) throws IOException;
+    }
 
     /// `sources` are the first segments of `log`. The batches that end at the offsets in `lastOffsetOfProducer` are
     /// kept even if they become empty.
@@ -89,6 +100,16 @@ public final class SegmentCompaction implements Compaction {
         return Optional.of(new CompactionSwap(bases, outputs, sources.getLast().nextOffset(), next));
     }
 
+    /// The invariant that has ended this compaction.
+    public Optional<Invariant.Violation> violation() {
+        return Optional.ofNullable(violation);
+    }
+
+    /// The time at which it was prepared.
+    public long preparedMs() {
+        return policy.nowMs();
+    }
+
     /// Whether there were more expired tombstones than one compaction can remove.
     public boolean hasLeftExpired() {
         return hasLeftExpired;
@@ -112,17 +133,26 @@ public final class SegmentCompaction implements Compaction {
     public void run(BooleanSupplier urgency) {
         hasStarted = true;
         isUrgent = urgency;
+        runWith(UnaryOperator.identity());
+    }
+
+    /// Whatever `aroundFilter` makes of the filter's output is checked in the same way.
+    void runWith(UnaryOperator<BatchFilter> aroundFilter) {
         try {
             collectKeys();
             long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
             var filter = new CompactionFilter(
                     newest, new TransactionSweep(log), lastOffsetOfProducer, policy, dedupedEndOffset);
-            copy(filter);
+            var check = new CompactionCheck(
+                    newest, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
+            BatchFilter batches = aroundFilter.apply(batch -> isMapped(batch) ? filter.apply(batch) : batch);
+            for (List<Segment> group : groups()) copy(group, filter, batches, check);
             long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
-            after = new CleanerState(
-                    Math.max(before.cleanEndOffset(), cleanEndOffset),
-                    new CompactionLevel(purgedEndOffset, dedupedEndOffset),
-                    filter.firstExpiry());
+            CompactionLevel level = new CompactionLevel(purgedEndOffset, dedupedEndOffset);
+            check.checkLevel(level);
+            after = new CleanerState(Math.max(before.cleanEndOffset(), cleanEndOffset), level, filter.firstExpiry());
+        } catch (Invariant.Violation e) {
+            violation = e;
         } catch (IOException | RuntimeException e) {
             LOG.atWarn()
                     .addKeyValue("directory", files.directory().path())
@@ -215,16 +245,18 @@ public final class SegmentCompaction implements Compaction {
     }
 
     /// Merges adjacent small segments into one output.
-    private void copy(CompactionFilter filter) throws IOException {
+    private List<List<Segment>> groups() {
+        List<List<Segment>> groups = new ArrayList<>();
         int first = 0;
         while (first < sources.size()) {
             int end = first + 1;
             long size = sources.get(first).sizeBytes();
             while (end < sources.size() && fits(first, end, size))
                 size += sources.get(end++).sizeBytes();
-            copy(sources.subList(first, end), filter);
+            groups.add(sources.subList(first, end));
             first = end;
         }
+        return groups;
     }
 
     private boolean fits(int first, int next, long size) {
@@ -232,13 +264,18 @@ public final class SegmentCompaction implements Compaction {
                 && sources.get(next).nextOffset() - sources.get(first).baseOffset() <= Integer.MAX_VALUE;
     }
 
-    private void copy(List<Segment> group, CompactionFilter filter) throws IOException {
-        filter.keepBatchEndingAt(group.getLast().nextOffset() - 1);
+    private void copy(List<Segment> group, CompactionFilter filter, BatchFilter batches, CompactionCheck check)
+            throws IOException {
+        long endOffset = group.getLast().nextOffset();
+        filter.keepBatchEndingAt(endOffset - 1);
         try (SegmentOutput output = new SegmentOutput(files, group.getFirst().baseOffset(), group, settings)) {
             for (Segment source : group) {
                 filter.enter(source);
+                check.enter(source, endOffset);
                 walk(source, batch -> {
-                    output.add(isMapped(batch) ? filter.apply(batch) : batch);
+                    ByteBuffer left = batches.apply(batch);
+                    check.check(batch, left);
+                    output.add(left);
                     output.yieldToCommits(isUrgent);
                     return true;
                 });

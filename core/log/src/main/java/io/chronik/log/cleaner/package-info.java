@@ -3,7 +3,8 @@
 ///
 /// [RetentionPolicy] is all of retention. For compaction, start reading at [Compaction], and continue in the order
 /// of the steps: [CompactionPolicy] selects the segments, [SegmentCompaction] copies them through the
-/// [CompactionFilter] in the background, and [CompactionSwap] replaces the originals atomically.
+/// [CompactionFilter] and the [CompactionCheck] in the background, and [CompactionSwap] replaces the originals
+/// atomically.
 @NullMarked
 package io.chronik.log.cleaner;
 

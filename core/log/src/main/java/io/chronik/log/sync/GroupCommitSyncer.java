@@ -22,7 +22,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// - No request is lost. A client is removed from `waiting` *before* its task is taken, so an append is either part
 ///   of that task or queues the client again.
-/// - `onSynced` is called only after the whole group and all earlier ones are durable, and in their order.
+/// - `onSynced` is called only after the whole group and all earlier ones are durable, and in their order. Each log
+///   checks that for its own bytes, in `LogSyncTask.onJournaled` and `SyncProgress.onSynced`.
 /// - The requests that a thread makes in one [batch][Wakeups#batch] join the same group, so a Produce request waits
 ///   for one group commit.
 /// - The first failure ends the loop, and neither that group nor a later one is reported as durable. An fsync is
@@ -166,7 +167,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
 
     private void fail(Throwable cause) {
         failed = true;
-        LOG.atError().setCause(cause).log("fsync failed; nothing in this group commit is acknowledged");
+        LOG.atError().setCause(cause).log("a group commit failed; nothing in it is acknowledged");
         listener.onSyncFailed(cause);
     }
 

@@ -106,6 +106,9 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
                 .flatMap(partition -> dispute(partition.id(), partition.view()).stream())
                 .limit(MAX_FINDINGS)
                 .forEach(findings::add);
+        cluster.replicas().maintenance().abandonedCompactions().stream()
+                .limit(MAX_FINDINGS)
+                .forEach(findings::add);
         return findings;
     }
 

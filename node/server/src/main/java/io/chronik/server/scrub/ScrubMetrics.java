@@ -3,11 +3,11 @@ package io.chronik.server.scrub;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.partitions.repair.RepairStatus;
 
-/// The metrics of scrubs and repairs on this node.
+/// The metrics of scrubs, repairs and abandoned compactions on this node.
 final class ScrubMetrics {
     private ScrubMetrics() {}
 
-    static void collect(MetricFamilies families, Scrubber scrubber, RepairStatus repairs) {
+    static void collect(MetricFamilies families, Scrubber scrubber, RepairStatus repairs, int abandonedCount) {
         families.gauge("chronik_scrub_running", "1 while this node is scrubbing its replicas.")
                 .add(scrubber.running().isPresent() ? 1 : 0);
         families.counter("chronik_scrub_read_bytes", "Bytes that scrubs have read and verified.")
@@ -19,6 +19,10 @@ final class ScrubMetrics {
                         .flatMap(pass -> pass.disputes().stream())
                         .distinct()
                         .count());
+        families.gauge(
+                        "chronik_compaction_abandoned_partitions",
+                        "Replicas whose last compaction was discarded because it violated an invariant.")
+                .add(abandonedCount);
         families.gauge("chronik_repair_damaged_ranges", "Ranges of offsets that are damaged on this node now.")
                 .add(repairs.ranges().size());
         families.gauge("chronik_repair_unrepairable_ranges", "Damaged ranges that have no intact copy.")

@@ -45,7 +45,11 @@ public final class Scrubs {
                 request -> ReplicaKeys.CALL.respond(request, keys(cluster, repairs)::respond));
         node.health().add(() -> local.get().findings());
         node.metrics()
-                .register(families -> ScrubMetrics.collect(families, local.get().scrubber(), repairs.status()));
+                .register(families -> ScrubMetrics.collect(
+                        families,
+                        local.get().scrubber(),
+                        repairs.status(),
+                        cluster.replicas().maintenance().abandonedCompactions().size()));
         node.lanes().every(CHECK_MS, () -> {
             if (!hasOpenedReplicas(cluster)) return;
             local.get().scrubber().startIfDue();

@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.base.Invariant;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -19,8 +20,16 @@ final class FatalFailure {
 
     void fail(String what, Throwable cause) {
         if (!failed.compareAndSet(false, true)) return;
-        LOG.atError().setCause(cause).log("fatal: {}; the process stops and acknowledges nothing more", what);
+        LOG.atError()
+                .setCause(cause)
+                .log("fatal: {}; the process stops and acknowledges nothing more", describe(what, cause));
         onFatal.accept(cause);
+    }
+
+    static String describe(String what, Throwable cause) {
+        return Invariant.violationIn(cause)
+                .map(violation -> what + ": invariant violated: " + violation.getMessage())
+                .orElse(what);
     }
 
     boolean hasFailed() {

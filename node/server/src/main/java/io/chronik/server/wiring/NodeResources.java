@@ -2,6 +2,7 @@ package io.chronik.server.wiring;
 
 import io.chronik.api.Lifecycle;
 import io.chronik.api.request.ApiHandler;
+import io.chronik.base.Invariant;
 import io.chronik.base.Tags;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.NodeConfig;
@@ -181,7 +182,7 @@ public record NodeResources(
         @Override
         public void onSyncFailed(Throwable cause) {
             metrics.onSyncFailed();
-            fatal.fail("fsync failed", cause);
+            fatal.fail(Invariant.violationIn(cause).isPresent() ? "a group commit failed" : "fsync failed", cause);
         }
 
         @Override
