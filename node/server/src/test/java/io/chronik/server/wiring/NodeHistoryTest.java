@@ -1,6 +1,7 @@
 package io.chronik.server.wiring;
 
 import static io.chronik.server.TestCluster.eventually;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -202,10 +203,8 @@ class NodeHistoryTest {
     private static List<String> warnings(TestCluster cluster, int node) throws Exception {
         ConfigResource resource = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(node));
         try (Admin admin = Admin.create(cluster.properties(node))) {
-            return admin.describeConfigs(List.of(resource))
-                    .all()
-                    .get()
-                    .get(resource)
+            return requireNonNull(
+                            admin.describeConfigs(List.of(resource)).all().get().get(resource))
                     .get(HealthChecks.SETTING)
                     .value()
                     .lines()
