@@ -112,7 +112,7 @@ public final class GroupsFeature implements Feature {
                         new EndOffsets(
                                 cluster.nodeId(),
                                 cluster.metadata()::image,
-                                cluster.replicas()::find,
+                                cluster.replicas()::readOnly,
                                 cluster.peers())),
                 cluster.coordinatorTime());
         GroupTimelines timelines = new GroupTimelines();

@@ -21,7 +21,7 @@ import io.chronik.queues.redrive.Redrives;
 import io.chronik.queues.retention.QueueHolds;
 import io.chronik.queues.retention.QueueUses;
 import io.chronik.queues.state.StateStore;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.server.feature.ClusterContext;
@@ -69,12 +69,12 @@ final class DeadLetterService implements HoldSource {
                 cluster().node().lanes().lane("dead letters")));
         cluster().replicas().addLeadershipListener(new LeadershipListener() {
             @Override
-            public void onLeading(Partition partition, int leaderEpoch) {
+            public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
                 if (!uses().deadLetterGroups().isEmpty()) resumption.get().onLeading(partition.id());
             }
 
             @Override
-            public void onNotLeading(Partition partition, int leaderEpoch) {}
+            public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {}
         });
     }
 
@@ -139,7 +139,7 @@ final class DeadLetterService implements HoldSource {
         return hasLedger ? redrives.get().firstUnfinished() : CompletableFuture.completedFuture(_ -> Long.MAX_VALUE);
     }
 
-    private boolean mayHold(Partition partition) {
+    private boolean mayHold(ReadOnlyReplica partition) {
         ClusterImage image = cluster().metadata().image();
         return !uses().isEmpty()
                 || image.tiers().restores().isUnfinished()
@@ -152,12 +152,12 @@ final class DeadLetterService implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         return mayHold(partition) ? retention.get().holds(partition, wanted) : NOTHING_HELD;
     }
 
     @Override
-    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition, Deletion wanted) {
         return mayHold(partition) ? retention.get().preview(partition, wanted) : NOTHING_HELD;
     }
 
@@ -167,7 +167,7 @@ final class DeadLetterService implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+    public CompletableFuture<Runnable> beforeRemoval(ReadOnlyReplica partition, long endOffset, Cause cause) {
         return mayHold(partition)
                 ? retention.get().beforeRemoval(partition, endOffset, cause)
                 : HoldSource.super.beforeRemoval(partition, endOffset, cause);

@@ -13,8 +13,8 @@ import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
 import io.chronik.partitions.RemoteStorage;
-import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
+import io.chronik.replication.ReplicaTiering;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
@@ -167,7 +167,7 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
     }
 
     @Override
-    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+    public CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset) {
         return tiers().deleteRecords(partition, offset);
     }
 

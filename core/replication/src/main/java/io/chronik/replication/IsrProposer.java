@@ -1,5 +1,7 @@
 package io.chronik.replication;
 
+import io.chronik.replication.isr.IsrProposal;
+import io.chronik.replication.isr.IsrProposalResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.replication.append.MirrorResult;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;

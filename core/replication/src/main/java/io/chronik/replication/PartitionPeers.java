@@ -1,6 +1,7 @@
 package io.chronik.replication;
 
 import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.isr.IsrProposal;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// A partition's requests to other nodes. The methods are called on its lane and must not block. A result is never

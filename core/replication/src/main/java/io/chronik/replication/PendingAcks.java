@@ -1,6 +1,8 @@
 package io.chronik.replication;
 
 import io.chronik.base.Invariant;
+import io.chronik.replication.append.AppendOutcome;
+import io.chronik.replication.append.AppendReply;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 

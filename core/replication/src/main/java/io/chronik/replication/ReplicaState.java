@@ -16,10 +16,10 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
 
 /// The state that a replica has in every role: its log, its assignment, its high watermark and its listeners. The
-/// [Partition] owns it and shares it with its current [ReplicaRole]. Used on the partition's lane, except for
-/// [#view()] and [#subscribers()].
+/// [Partition] owns it and shares it with its current [ReplicaRole] and its [parts][ReplicaPart]. Used on the
+/// partition's lane, except for [#view()] and [#subscribers()].
 ///
-/// A role moves the high watermark and removes records only through this class, which checks each such step.
+/// They move the high watermark and the log start, and truncate, only through this class, which checks each such step.
 final class ReplicaState {
     final Partition partition;
     final TopicIdPartition id;
@@ -153,6 +153,19 @@ final class ReplicaState {
     void become(ReplicaRole next) {
         role = next;
         deadEnd = null;
+    }
+
+    /// Null unless this replica leads in `leaderEpoch`.
+    @Nullable
+    Leading leadingIn(int leaderEpoch) {
+        return role instanceof Leading leading && assignment.leaderEpoch() == leaderEpoch ? leading : null;
+    }
+
+    /// Whether this replica was elected in `leaderEpoch`, and has not begun to lead.
+    boolean waitsToLead(int leaderEpoch) {
+        return role instanceof ReplicaRole.Idle
+                && assignment.leader() == self
+                && assignment.leaderEpoch() == leaderEpoch;
     }
 
     boolean isClosed() {

@@ -14,6 +14,8 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.fetch.DeadEnd;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FetchResult;
@@ -76,7 +78,7 @@ class AbsentReplicaTest {
         }
 
         void compactIfDue() {
-            partition.deleteOldSegments();
+            partition.retention().deleteOldSegments();
             partition.compaction().prepare(Long.MAX_VALUE).ifPresent(compaction -> {
                 compaction.run();
                 partition.compaction().complete(compaction);
@@ -154,7 +156,7 @@ class AbsentReplicaTest {
 
     private void catchUp() throws IOException {
         do fetch();
-        while (follower.partition.deadEnd().isEmpty()
+        while (follower.partition.repair().deadEnd().isEmpty()
                 && follower.log.view().endOffset() < leader.log.view().endOffset());
     }
 
@@ -181,7 +183,7 @@ class AbsentReplicaTest {
 
         catchUp();
 
-        assertThat(follower.partition.deadEnd()).isEmpty();
+        assertThat(follower.partition.repair().deadEnd()).isEmpty();
         assertThat(follower.has()).containsExactly("value", "tombstone");
     }
 
@@ -208,7 +210,7 @@ class AbsentReplicaTest {
 
         catchUp();
 
-        assertThat(follower.partition.deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
         assertThat(follower.log.view().endOffset()).isEqualTo(1);
     }
 
@@ -222,7 +224,7 @@ class AbsentReplicaTest {
 
         catchUp();
 
-        assertThat(follower.partition.deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
     }
 
     @Test
@@ -231,7 +233,7 @@ class AbsentReplicaTest {
         leader.log.admitTransaction(PRODUCER, (short) 0, true, 1);
         append(MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, (short) 0, 0, record("key", "no")));
         catchUp();
-        leader.partition.appendMarker(new EndMarker(PRODUCER, (short) 1, 0, true), 2, 0, _ -> {});
+        leader.partition.writer().appendMarker(new EndMarker(PRODUCER, (short) 1, 0, true), 2, 0, _ -> {});
 
         // When
         for (int day = 0; day < 10; day++) {
@@ -242,7 +244,7 @@ class AbsentReplicaTest {
 
         // Then
         assertThat(leader.has()).containsExactly("value");
-        assertThat(follower.partition.deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
     }
 
     @Test
@@ -295,7 +297,7 @@ class AbsentReplicaTest {
         }
         catchUp();
 
-        assertThat(follower.partition.deadEnd()).isEmpty();
+        assertThat(follower.partition.repair().deadEnd()).isEmpty();
         assertThat(follower.has()).containsExactly("value", "tombstone");
     }
 
@@ -310,7 +312,7 @@ class AbsentReplicaTest {
         follower.restart();
         catchUp();
 
-        assertThat(follower.partition.deadEnd()).isEmpty();
+        assertThat(follower.partition.repair().deadEnd()).isEmpty();
         assertThat(follower.log.view().compactionLevel())
                 .isEqualTo(leader.log.view().compactionLevel());
     }
@@ -327,7 +329,7 @@ class AbsentReplicaTest {
         catchUp();
 
         assertThat(follower.has()).containsExactly("value");
-        assertThat(follower.partition.deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
     }
 
     /// A later record has replaced the transaction's, so a log that is compacted only up to the marker still has it.
@@ -336,7 +338,7 @@ class AbsentReplicaTest {
         // Given
         leader.log.admitTransaction(PRODUCER, (short) 0, true, 1);
         append(MemoryRecords.withTransactionalRecords(Compression.NONE, PRODUCER, (short) 0, 0, record("key", "old")));
-        leader.partition.appendMarker(new EndMarker(PRODUCER, (short) 1, 0, false), 2, 0, _ -> {});
+        leader.partition.writer().appendMarker(new EndMarker(PRODUCER, (short) 1, 0, false), 2, 0, _ -> {});
         fill();
         long replacingOffset = leader.log.view().endOffset();
         write("key", "new");

@@ -7,6 +7,8 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.TestSettings;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.fetch.Dispute;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FetchResult;
@@ -196,7 +198,7 @@ class FollowingPartitionTest extends OneReplica {
         successor.assign(led(SELF, 2, 2, SELF));
         successor.append(Batches.of(1_000, "other"), Acks.ALL, TIMEOUT_MS, _ -> {});
         syncer.runRound();
-        var _ = successor.deleteRecordsBefore(1);
+        var _ = successor.retention().deleteRecordsBefore(1);
 
         // When
         if (successor.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0))

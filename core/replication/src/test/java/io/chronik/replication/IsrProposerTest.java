@@ -2,6 +2,8 @@ package io.chronik.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.replication.isr.IsrProposal;
+import io.chronik.replication.isr.IsrProposalResult;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;

@@ -11,6 +11,7 @@ import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.replication.append.Acks;
 import io.chronik.replication.fetch.DeadEnd;
 import io.chronik.replication.fetch.Dispute;
 import io.chronik.replication.fetch.FetchResult;
@@ -128,7 +129,7 @@ class LeaderStartTest extends OneReplica {
     @Test
     void recordsBelowTheStartOffsetDoNotCountAsRetained() {
         lead(-1, -1);
-        partition.roll();
+        partition.tiering().roll();
         partition.append(Batches.of(500, "v"), Acks.ALL, TIMEOUT_MS, answers::add);
         syncer.runRound();
 
@@ -162,11 +163,11 @@ class LeaderStartTest extends OneReplica {
         follow(-1, -1);
 
         outOfRange(9);
-        assertThat(partition.deadEnd()).isEmpty();
+        assertThat(partition.repair().deadEnd()).isEmpty();
         lane.advance(MAX_LAG_MS);
         outOfRange(9);
 
-        assertThat(partition.deadEnd()).contains(DeadEnd.BELOW_LEADERS_START);
+        assertThat(partition.repair().deadEnd()).contains(DeadEnd.BELOW_LEADERS_START);
         assertThat(partition.view().startOffset()).isZero();
     }
 
@@ -175,12 +176,12 @@ class LeaderStartTest extends OneReplica {
         follow(1, -1);
         hear(LogStart.confirmed(0));
 
-        assertThat(partition.deleteOldSegments()).isZero();
+        assertThat(partition.retention().deleteOldSegments()).isZero();
         assertThat(partition.view().startOffset()).isZero();
 
         hear(new LogStart(4, 0));
 
-        assertThat(partition.deleteOldSegments()).isEqualTo(4L * BATCH_BYTES);
+        assertThat(partition.retention().deleteOldSegments()).isEqualTo(4L * BATCH_BYTES);
     }
 
     @Test
@@ -197,7 +198,7 @@ class LeaderStartTest extends OneReplica {
     void theLeadersRetentionIsConfirmedOnlyByAFollowerThatHadTheRecords() {
         lead(1, -1);
         partition.assign(led(SELF, 1, 2, SELF, OTHER));
-        partition.deleteOldSegments();
+        partition.retention().deleteOldSegments();
 
         fetch(1, 4);
         assertThat(partition.view().localStart()).isEqualTo(new LogStart(4, 0));
@@ -210,9 +211,9 @@ class LeaderStartTest extends OneReplica {
     @Test
     void deleteRecordsConfirmsWhatRetentionHasDeleted() {
         lead(1, -1);
-        partition.deleteOldSegments();
+        partition.retention().deleteOldSegments();
 
-        var _ = partition.deleteRecordsBefore(2);
+        var _ = partition.retention().deleteRecordsBefore(2);
 
         assertThat(partition.view().localStart()).isEqualTo(new LogStart(4, 2));
     }

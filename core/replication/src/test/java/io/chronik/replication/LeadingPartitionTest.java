@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
+import io.chronik.replication.append.CoordinatorAppendResult;
 import io.chronik.replication.fetch.FollowerPosition;
+import io.chronik.replication.isr.IsrProposal;
+import io.chronik.replication.isr.IsrProposalResult;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -164,13 +169,16 @@ class LeadingPartitionTest extends OneReplica {
         // Given
         partition.assign(new Assignment(List.of(SELF), List.of(SELF), SELF, 1, 1, -1, "link", 0, false, true));
         var record = new SimpleRecord(1_000, new byte[1]);
-        partition.appendMirrored(
-                MemoryRecords.withTransactionalRecords(Compression.NONE, 7, (short) 0, 0, record)
-                        .buffer(),
-                1,
-                1);
-        partition.appendMirrored(
-                MemoryRecords.withRecords(1, Compression.NONE, record).buffer(), 2, 1);
+        partition
+                .mirror()
+                .append(
+                        MemoryRecords.withTransactionalRecords(Compression.NONE, 7, (short) 0, 0, record)
+                                .buffer(),
+                        1,
+                        1);
+        partition
+                .mirror()
+                .append(MemoryRecords.withRecords(1, Compression.NONE, record).buffer(), 2, 1);
         syncer.runRound();
 
         // When
@@ -189,7 +197,7 @@ class LeadingPartitionTest extends OneReplica {
     void theLatestOffsetAlsoWaitsForAMarkerThatWasMissedInTheTrash() {
         partition.assign(led(SELF, 1, 1, SELF));
 
-        partition.appendMissedMarker(new EndMarker(7, (short) 0, 0, false), 1, answers::add);
+        partition.writer().appendMissedMarker(new EndMarker(7, (short) 0, 0, false), 1, answers::add);
 
         assertThat(partition.view().servesLatest()).isFalse();
         syncer.runRound();
@@ -199,12 +207,14 @@ class LeadingPartitionTest extends OneReplica {
     @Test
     void aNewMirrorReportsNoEndUntilItHasItsStart() {
         partition.assign(new Assignment(List.of(SELF), List.of(SELF), SELF, 1, 1, -1, "link", 0, false, true));
-        partition.appendMirrored(
-                MemoryRecords.withRecords(5, Compression.NONE, new SimpleRecord(new byte[1]))
-                        .buffer(),
-                6,
-                1);
-        partition.onSourceStart(5, 1);
+        partition
+                .mirror()
+                .append(
+                        MemoryRecords.withRecords(5, Compression.NONE, new SimpleRecord(new byte[1]))
+                                .buffer(),
+                        6,
+                        1);
+        partition.mirror().onSourceStart(5, 1);
         List<Long> servedStarts = new ArrayList<>();
         partition.addListener(view -> {
             if (view.servesLatest() && view.highWatermark() > 0) servedStarts.add(view.startOffset());
@@ -225,10 +235,10 @@ class LeadingPartitionTest extends OneReplica {
         partition.assign(led(SELF, 3, 3, SELF, OTHER));
 
         // Then
-        assertThat(partition.appendAsCoordinator(Batches.of(1_000, "a"), 1))
-                .isEqualTo(new Partition.CoordinatorAppendResult.NotLeader());
-        assertThat(partition.appendAsCoordinator(Batches.of(1_000, "a"), 3))
-                .isEqualTo(new Partition.CoordinatorAppendResult.Appended(1));
+        assertThat(partition.writer().appendAsCoordinator(Batches.of(1_000, "a"), 1))
+                .isEqualTo(new CoordinatorAppendResult.NotLeader());
+        assertThat(partition.writer().appendAsCoordinator(Batches.of(1_000, "a"), 3))
+                .isEqualTo(new CoordinatorAppendResult.Appended(1));
     }
 
     @Test
@@ -252,7 +262,7 @@ class LeadingPartitionTest extends OneReplica {
         partition.assign(led(SELF, 1, 1, SELF));
         partition.append(Batches.of(1_000, "removed"), Acks.LEADER, TIMEOUT_MS, answers::add);
         syncer.runRound();
-        partition.deleteRecordsBefore(1);
+        partition.retention().deleteRecordsBefore(1);
         partition.configure(LogSettings.defaults(), 2);
         MemoryRecords first = Batches.idempotent(9, 0, 5, "a", "b");
         partition.append(first, Acks.ALL, TIMEOUT_MS, answer -> {
@@ -320,7 +330,7 @@ class LeadingPartitionTest extends OneReplica {
         partition.assign(led(SELF, 1, 1, SELF));
         partition.append(Batches.of(1_000, "a", "b"), Acks.ALL, TIMEOUT_MS, answers::add);
         syncer.runRound();
-        partition.deleteRecordsBefore(1);
+        partition.retention().deleteRecordsBefore(1);
     }
 
     private void assertThatTheFirstBatchComesFirst() {

@@ -7,6 +7,7 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.replication.append.AppendOutcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
 import io.chronik.log.config.LogSettings;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -203,11 +206,11 @@ class PartitionTest extends OneReplica {
         partition.append(Batches.of(1_000, "a"), Acks.ALL, TIMEOUT_MS, answers::add);
 
         // When
-        var result = partition.deleteRecordsBefore(1);
+        var result = partition.retention().deleteRecordsBefore(1);
 
         // Then
-        assertThat(result).isEqualTo(new Partition.DeleteRecordsResult.OutOfRange(0));
+        assertThat(result).isEqualTo(new DeleteRecordsResult.OutOfRange(0));
         syncer.runRound();
-        assertThat(partition.deleteRecordsBefore(-1)).isEqualTo(new Partition.DeleteRecordsResult.Deleted(1));
+        assertThat(partition.retention().deleteRecordsBefore(-1)).isEqualTo(new DeleteRecordsResult.Deleted(1));
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.replication;
 
 import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.isr.IsrProposal;
 import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;

@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.replication.isr.IsrProposal;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -12,6 +12,7 @@ import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.fetch.FetchResult;
+import io.chronik.replication.isr.IsrProposal;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;

@@ -9,6 +9,9 @@ import io.chronik.log.config.LogSettings.SegmentSettings;
 import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.log.producer.CutTransaction;
 import io.chronik.log.segment.AbortedTransaction;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.fetch.FetchResult;
 import io.chronik.replication.fetch.FollowerPosition;
 import java.util.List;
@@ -58,12 +61,12 @@ class TieredPartitionTest extends OneReplica {
     void localRetentionDeletesOnlyWhatIsCommittedAsUploaded() {
         // Given
         leadWithRecords(5);
-        tiered.deleteOldSegments();
+        tiered.retention().deleteOldSegments();
         long beforeUpload = tiered.view().log().startOffset();
 
         // When
-        tiered.assignRemote(served(0, 3, 1));
-        tiered.deleteOldSegments();
+        tiered.tiering().assign(served(0, 3, 1));
+        tiered.retention().deleteOldSegments();
 
         // Then
         assertThat(beforeUpload).isZero();
@@ -75,9 +78,9 @@ class TieredPartitionTest extends OneReplica {
     void aFullDiskDropsOnlyUploadedSegments() {
         leadWithRecords(5);
         tiered.configure(TIERED.withTiering(new TieringSettings(true, -1, -1)), 1);
-        tiered.assignRemote(served(0, 2, 1));
+        tiered.tiering().assign(served(0, 2, 1));
 
-        long freedBytes = tiered.dropUploaded(4);
+        long freedBytes = tiered.tiering().dropUploaded(4);
 
         assertThat(freedBytes).isPositive();
         assertThat(tiered.view().log().startOffset()).isEqualTo(2);
@@ -87,14 +90,14 @@ class TieredPartitionTest extends OneReplica {
     void totalRetentionDeletesRecordsThatWereNeverUploadedOnlyAfterAllThatWere() {
         // Given: the local records are 900 ms old, and the newest uploaded one 100 ms.
         leadWithRecords(5);
-        tiered.assignRemote(served(0, 2, 1));
+        tiered.tiering().assign(served(0, 2, 1));
         tiered.configure(TIERED.withRetention(new RetentionSettings(true, 500, -1)), 1);
-        tiered.deleteOldSegments();
+        tiered.retention().deleteOldSegments();
         long whileRemoteIsKept = tiered.view().log().startOffset();
 
         // When
         tiered.configure(TIERED.withRetention(new RetentionSettings(true, 50, -1)), 1);
-        tiered.deleteOldSegments();
+        tiered.retention().deleteOldSegments();
 
         // Then
         assertThat(whileRemoteIsKept).isEqualTo(2);
@@ -105,16 +108,16 @@ class TieredPartitionTest extends OneReplica {
     void deleteRecordsIsLeftToTheMetadata() {
         leadWithRecords(3);
 
-        assertThat(tiered.deleteRecordsBefore(-1)).isEqualTo(new Partition.DeleteRecordsResult.Tiered(3));
+        assertThat(tiered.retention().deleteRecordsBefore(-1)).isEqualTo(new DeleteRecordsResult.Tiered(3));
         assertThat(tiered.view().startOffset()).isZero();
     }
 
     @Test
     void deletedRecordsStayDeletedWhenTieringEnds() {
         leadWithRecords(3);
-        tiered.assignRemote(served(2, 2, -1));
+        tiered.tiering().assign(served(2, 2, -1));
 
-        tiered.assignRemote(new RemotePart(9, false, false, 2, 2, -1, -1, List.of(), false, PartitionView::log));
+        tiered.tiering().assign(new RemotePart(9, false, false, 2, 2, -1, -1, List.of(), false, PartitionView::log));
 
         assertThat(tiered.view().startOffset()).isEqualTo(2);
     }
@@ -123,9 +126,9 @@ class TieredPartitionTest extends OneReplica {
     @Test
     void recordsThatTheEndOfTieringDeletesAreDeletedOnEveryReplica() {
         leadWithRecords(5);
-        tiered.assignRemote(served(0, 3, 1));
+        tiered.tiering().assign(served(0, 3, 1));
 
-        tiered.assignRemote(new RemotePart(9, false, false, 4, 4, -1, -1, List.of(), false, PartitionView::log));
+        tiered.tiering().assign(new RemotePart(9, false, false, 4, 4, -1, -1, List.of(), false, PartitionView::log));
 
         assertThat(tiered.view().startOffset()).isEqualTo(3);
     }
@@ -134,9 +137,9 @@ class TieredPartitionTest extends OneReplica {
     void anOlderRemotePartIsIgnored() {
         RemotePart older = served(0, 0, -1);
         leadWithRecords(3);
-        tiered.assignRemote(served(1, 2, 1));
+        tiered.tiering().assign(served(1, 2, 1));
 
-        tiered.assignRemote(older);
+        tiered.tiering().assign(older);
 
         assertThat(tiered.view().startOffset()).isEqualTo(1);
     }
@@ -145,7 +148,7 @@ class TieredPartitionTest extends OneReplica {
     void aLeaderThatLacksUploadedRecordsContinuesAfterThem() {
         leadWithRecords(2);
 
-        tiered.assignRemote(served(0, 10, 2));
+        tiered.tiering().assign(served(0, 10, 2));
         tiered.assign(elected(3, 3));
         write(tiered, Batches.of(100, "new"));
 
@@ -156,7 +159,7 @@ class TieredPartitionTest extends OneReplica {
     void aLeaderWithOtherRecordsThanTheUploadedOnesDropsThem() {
         leadWithRecords(5);
 
-        tiered.assignRemote(served(0, 3, 2));
+        tiered.tiering().assign(served(0, 3, 2));
         tiered.assign(elected(3, 3));
 
         assertThat(tiered.view().log().startOffset()).isEqualTo(3);
@@ -168,7 +171,7 @@ class TieredPartitionTest extends OneReplica {
     void aLeaderThatHasTheUploadedRecordsKeepsItsLog() {
         leadWithRecords(5);
 
-        tiered.assignRemote(served(0, 3, 1));
+        tiered.tiering().assign(served(0, 3, 1));
         tiered.assign(elected(3, 3));
 
         assertThat(tiered.view().log().startOffset()).isZero();
@@ -178,7 +181,7 @@ class TieredPartitionTest extends OneReplica {
     @Test
     void aTransactionWhoseMarkerIsLostIsAbortedOnce() {
         // Given
-        tiered.assignRemote(served(0, 10, 2, new CutTransaction(PRODUCER, (short) 0, 8)));
+        tiered.tiering().assign(served(0, 10, 2, new CutTransaction(PRODUCER, (short) 0, 8)));
 
         // When
         tiered.assign(elected(3, 3));
@@ -195,8 +198,8 @@ class TieredPartitionTest extends OneReplica {
         // Given
         tiered.assign(elected(1, -1));
         write(tiered, Batches.idempotent(PRODUCER, 0, 0, "old"));
-        tiered.assignRemote(served(0, 1, 1));
-        tiered.deleteOldSegments();
+        tiered.tiering().assign(served(0, 1, 1));
+        tiered.retention().deleteOldSegments();
         var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 1, 0, -1, 0));
         Partition fresh = open(TIERED, 1);
         fresh.assign(led(OTHER, 1, 1, OTHER));
@@ -222,8 +225,8 @@ class TieredPartitionTest extends OneReplica {
         deposed.assign(led(OTHER, 2, 2, OTHER));
         tiered.assign(elected(2, -1));
         write(tiered, Batches.of(100, "committed"));
-        for (Partition replica : List.of(tiered, deposed)) replica.assignRemote(served(0, 1, 2));
-        tiered.deleteOldSegments();
+        for (Partition replica : List.of(tiered, deposed)) replica.tiering().assign(served(0, 1, 2));
+        tiered.retention().deleteOldSegments();
 
         // When
         var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0));
@@ -238,12 +241,12 @@ class TieredPartitionTest extends OneReplica {
 
     @Test
     void aLeaderThatMustLoadTakesNoClients() {
-        partition.assignRemote(new RemotePart(1, false, true, 0, 1, 0, -1, List.of(), false, PartitionView::log));
+        partition.tiering().assign(new RemotePart(1, false, true, 0, 1, 0, -1, List.of(), false, PartitionView::log));
         partition.assign(elected(1, -1));
 
         write(partition, Batches.of(100, "early"));
 
-        assertThat(partition.isLoading()).isTrue();
+        assertThat(partition.loading().isLoading()).isTrue();
         assertThat(answers).containsExactly(new AppendOutcome.NotLeader());
     }
 }

@@ -1,11 +1,11 @@
 package io.chronik.partitions;
 
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 
 /// Called on a partition's lane after its replica on this node has become the leader or stopped being it. Used by
 /// coordinators. Must not block.
 public interface LeadershipListener {
-    void onLeading(Partition partition, int leaderEpoch);
+    void onLeading(ReadOnlyReplica partition, int leaderEpoch);
 
-    void onNotLeading(Partition partition, int leaderEpoch);
+    void onNotLeading(ReadOnlyReplica partition, int leaderEpoch);
 }

@@ -187,10 +187,10 @@ final class OfflineReplicas {
             boolean gone = view.log().sizeBytes() > 0
                     && !listed.contains(stored(partition.id()))
                     && !store.exists(partition.id());
-            DeadEnd deadEnd = partition.deadEnd().orElse(null);
+            DeadEnd deadEnd = partition.repair().deadEnd().orElse(null);
             if (deadEnd == DeadEnd.MISSED_TOMBSTONES) takeOffline(partition, ReplicaLoss.OUTDATED);
             else if (gone || deadEnd != null) takeOffline(partition, ReplicaLoss.PARTS);
-            else if (partition.isBroken()) takeOffline(partition, ReplicaLoss.UNFIT);
+            else if (partition.repair().isBroken()) takeOffline(partition, ReplicaLoss.UNFIT);
         }
     }
 

@@ -79,7 +79,7 @@ public final class PartitionMaintenance {
     public void forgetIdleProducers() {
         if (producers.usedBytes() <= producers.limit().bytes() * NEARLY_FULL) return;
         for (Partition partition : partitions)
-            partition.lane().execute(() -> partition.forgetProducersIdleFor(IDLE_PRODUCER_MS));
+            partition.lane().execute(() -> partition.retention().forgetProducersIdleFor(IDLE_PRODUCER_MS));
     }
 
     /// Logs hanging transactions.
@@ -112,19 +112,19 @@ public final class PartitionMaintenance {
         PartitionView view = partition.view();
         boolean needsLocalLog = view.remote().isServed() && holds.needLocalLog();
         if (!view.leading() && view.assignment().replicas().size() != 1 && !needsLocalLog) {
-            partition.deleteOldSegments();
+            partition.retention().deleteOldSegments();
             return;
         }
         long freeOffset = Math.max(view.log().startOffset(), view.startOffset());
         // A restored copy stops being served once the replicas have its records, so it does not stand in for them.
         boolean isRestored = RemoteParts.logOf(view).mode() == RemoteLog.Mode.RESTORED;
         if (isRestored && view.startOffset() < view.log().startOffset()) {
-            partition.deleteOldSegments(freeOffset); // The older records in the store expire first.
+            partition.retention().deleteOldSegments(freeOffset); // The older records in the store expire first.
             return;
         }
         if (view.remote().isServed() && !needsLocalLog && !isRestored)
             freeOffset = Math.max(freeOffset, view.remote().endOffset());
-        RetentionReach reach = partition.retentionReach();
+        RetentionReach reach = partition.retention().reach();
         if (reach.endOffset() <= freeOffset) holds.report().onUnheld(partition, Deleter.LOCAL_RETENTION);
         else if (expiring.add(partition)) {
             var wanted = new Deletion(
@@ -139,17 +139,17 @@ public final class PartitionMaintenance {
             else {
                 var _ = cleared.thenAccept(offset -> onLane(partition, RETENTION_FAILED, () -> {
                     if (partition.view().leaderEpoch() == view.leaderEpoch() && !defersRetention(partition))
-                        partition.deleteOldSegments(offset);
+                        partition.retention().deleteOldSegments(offset);
                 }));
             }
         }
-        partition.deleteOldSegments(freeOffset);
+        partition.retention().deleteOldSegments(freeOffset);
     }
 
     private boolean defersRetention(Partition partition) {
         RunningCompaction running = compacting.get(partition);
         if (running == null) return false;
-        running.onRetentionDeferred(partition.retentionReach().bySizeOffset()
+        running.onRetentionDeferred(partition.retention().reach().bySizeOffset()
                 > partition.view().log().startOffset());
         return true;
     }
@@ -167,7 +167,7 @@ public final class PartitionMaintenance {
     /// Applies retention to one partition, but keeps all records from `keptOffset` on. During a compaction, the
     /// files go only after it.
     public static void deleteOldSegments(Partition partition, long keptOffset) {
-        onLane(partition, RETENTION_FAILED, () -> partition.deleteOldSegments(keptOffset));
+        onLane(partition, RETENTION_FAILED, () -> partition.retention().deleteOldSegments(keptOffset));
     }
 
     /// Whether [#compact] may have anything to do. Does not block.

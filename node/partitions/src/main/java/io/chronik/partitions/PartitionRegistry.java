@@ -19,6 +19,12 @@ import io.chronik.partitions.holds.Holds;
 import io.chronik.quorum.AppliedImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.ReplicaLoading;
+import io.chronik.replication.ReplicaMirror;
+import io.chronik.replication.ReplicaRepair;
+import io.chronik.replication.ReplicaTiering;
+import io.chronik.replication.ReplicaWriter;
 import io.chronik.replication.WallClock;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -36,6 +42,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -70,7 +77,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     private final OfflineReplicas offline;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
     private final TrashedReplicas trashed;
-    private volatile Consumer<Partition> repairer = _ -> {};
+    private volatile Consumer<ReplicaRepair> repairer = _ -> {};
     /// The removed replicas, until their logs are deleted, or closed for the trash. An earlier step that is still
     /// waiting must not open them, even if they are assigned here again by then.
     private final Set<StoredPartition> closing = ConcurrentHashMap.newKeySet();
@@ -147,13 +154,44 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         return !partitions.containsKey(id) && !closing.contains(new StoredPartition(id.topicId(), id.partition()));
     }
 
-    @Override
     public Optional<Partition> find(TopicIdPartition id) {
         return Optional.ofNullable(partitions.get(id));
     }
 
     public Collection<Partition> all() {
         return Collections.unmodifiableCollection(partitions.values());
+    }
+
+    @Override
+    public Optional<ReadOnlyReplica> readOnly(TopicIdPartition id) {
+        return Optional.ofNullable(partitions.get(id));
+    }
+
+    /// A live view.
+    public Collection<ReadOnlyReplica> allReadOnly() {
+        return Collections.unmodifiableCollection(partitions.values());
+    }
+
+    @Override
+    public Optional<ReplicaWriter> writer(TopicIdPartition id) {
+        return find(id).map(Partition::writer);
+    }
+
+    public Optional<ReplicaMirror> mirror(TopicIdPartition id) {
+        return find(id).map(Partition::mirror);
+    }
+
+    public Optional<ReplicaLoading> loading(TopicIdPartition id) {
+        return find(id).map(Partition::loading);
+    }
+
+    public Optional<ReplicaRepair> repair(TopicIdPartition id) {
+        return find(id).map(Partition::repair);
+    }
+
+    /// A live view.
+    public Iterable<ReplicaTiering> allTiering() {
+        return () -> partitions.values().stream().map(Partition::tiering).iterator();
     }
 
     /// Completes when this node's replicas reflect every image published so far.
@@ -163,6 +201,11 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
     public void addLeadershipListener(LeadershipListener listener) {
         roles.addListener(listener);
+    }
+
+    /// Like a [LeadershipListener], for `writer` to append before any client of the new leader epoch can.
+    public void writeWhenLeading(ObjIntConsumer<ReplicaWriter> writer) {
+        roles.addWriter(writer);
     }
 
     /// Call it in the install phase.
@@ -339,7 +382,8 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
                         image.tiers().remoteLog(topicId, index));
                 if (partition.isEmpty()) continue;
                 partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
-                partition.get().repairWith(() -> repairer.accept(partition.get()));
+                ReplicaRepair repair = partition.get().repair();
+                repair.enable(() -> repairer.accept(repair));
                 partitions.put(id, partition.get());
                 offline.remove(id);
                 afterOpening(partition.get());
@@ -452,23 +496,28 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     }
 
     /// `listener` gets a replica, on any thread, when there is something to repair in it. It must not block.
-    public void repairWith(Consumer<Partition> listener) {
+    public void repairWith(Consumer<ReplicaRepair> listener) {
         repairer = listener;
     }
 
     /// Replaces a damaged replica as a whole, unless it is the last in the ISR.
-    public void copyAgain(Partition partition) {
-        offline.takeOffline(partition, ReplicaLoss.PARTS);
+    public void copyAgain(ReadOnlyReplica replica) {
+        takeOffline(replica, ReplicaLoss.PARTS);
     }
 
     /// The same for a replica that has missed tombstones or transaction markers.
-    public void copyOutdated(Partition partition) {
-        offline.takeOffline(partition, ReplicaLoss.OUTDATED);
+    public void copyOutdated(ReadOnlyReplica replica) {
+        takeOffline(replica, ReplicaLoss.OUTDATED);
     }
 
     /// Lets another replica lead, because this one cannot repair its log while it does. It keeps its files.
-    public void resign(Partition partition) {
-        offline.takeOffline(partition, ReplicaLoss.UNFIT);
+    public void resign(ReadOnlyReplica replica) {
+        takeOffline(replica, ReplicaLoss.UNFIT);
+    }
+
+    /// Does nothing if `replica` has been closed.
+    private void takeOffline(ReadOnlyReplica replica, ReplicaLoss loss) {
+        find(replica.id()).filter(replica::equals).ifPresent(partition -> offline.takeOffline(partition, loss));
     }
 
     /// The number of replicas that are assigned to this node but offline.

@@ -1,9 +1,9 @@
 package io.chronik.partitions;
 
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
+import io.chronik.replication.ReplicaTiering;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -17,7 +17,7 @@ public interface RemoteStorage {
         }
 
         @Override
-        public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+        public CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset) {
             return CompletableFuture.failedFuture(new KafkaStorageException("This node has no tiered storage."));
         }
     };
@@ -28,5 +28,5 @@ public interface RemoteStorage {
     /// Raises the log start offset of a tiered partition that this node leads to `offset`, which is at most its high
     /// watermark. Completes with the new log start offset when that is committed in the metadata, or fails with an
     /// `ApiException`.
-    CompletableFuture<Long> deleteRecords(Partition partition, long offset);
+    CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset);
 }

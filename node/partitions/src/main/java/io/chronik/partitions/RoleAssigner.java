@@ -10,14 +10,17 @@ import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
+import io.chronik.replication.ReplicaWriter;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.ObjIntConsumer;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Passes assignments from the metadata to the replicas, and notifies the [LeadershipListener]s of each new leader
 /// epoch. Both happen on the replica's lane.
 final class RoleAssigner {
     private final List<LeadershipListener> listeners = new CopyOnWriteArrayList<>();
+    private final List<ObjIntConsumer<Partition>> whenLeading = new CopyOnWriteArrayList<>();
     private volatile RemoteStorage storage = RemoteStorage.NONE;
 
     void use(RemoteStorage added) {
@@ -30,6 +33,11 @@ final class RoleAssigner {
 
     void addListener(LeadershipListener listener) {
         listeners.add(listener);
+        whenLeading.add(listener::onLeading);
+    }
+
+    void addWriter(ObjIntConsumer<ReplicaWriter> writer) {
+        whenLeading.add((partition, leaderEpoch) -> writer.accept(partition.writer(), leaderEpoch));
     }
 
     /// `state` must be from `image`.
@@ -52,11 +60,12 @@ final class RoleAssigner {
         RemotePart remote = log.version() == 0 ? RemotePart.NONE : RemoteParts.of(partition.id(), log, storage);
         long restoredEnd = restoredEnd(partition.id(), image);
         partition.lane().execute(() -> {
-            if (restoredEnd != Long.MAX_VALUE) partition.setRestoredEnd(restoredEnd);
+            if (restoredEnd != Long.MAX_VALUE) partition.loading().setRestoredEnd(restoredEnd);
             int epochBefore = partition.view().leaderEpoch();
-            partition.assignRemote(remote);
+            partition.tiering().assign(remote);
             partition.assign(assignment);
-            if (partition.view().leaderEpoch() != epochBefore && !partition.isLoading()) notifyListeners(partition);
+            if (partition.view().leaderEpoch() != epochBefore
+                    && !partition.loading().isLoading()) notifyListeners(partition);
         });
     }
 
@@ -70,10 +79,8 @@ final class RoleAssigner {
 
     private void notifyListeners(Partition partition) {
         PartitionView view = partition.view();
-        for (LeadershipListener listener : listeners) {
-            if (view.leading()) listener.onLeading(partition, view.leaderEpoch());
-            else listener.onNotLeading(partition, view.leaderEpoch());
-        }
+        if (view.leading()) whenLeading.forEach(listener -> listener.accept(partition, view.leaderEpoch()));
+        else listeners.forEach(listener -> listener.onNotLeading(partition, view.leaderEpoch()));
         if (view.role() == PartitionView.Role.IDLE && view.assignment().leader() != Assignment.NO_LEADER) {
             partition.addListener(new LateLeadership(partition, view.leaderEpoch()));
         }

@@ -7,7 +7,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,12 +27,12 @@ class LateLeadershipTest extends OneRegistry implements LeadershipListener {
     }
 
     @Override
-    public void onLeading(Partition partition, int leaderEpoch) {
+    public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
         events.add("leads in " + leaderEpoch);
     }
 
     @Override
-    public void onNotLeading(Partition partition, int leaderEpoch) {
+    public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {
         events.add("does not lead in " + leaderEpoch);
     }
 

@@ -1,10 +1,10 @@
 package io.chronik.partitions;
 
-import io.chronik.replication.IsrProposal;
-import io.chronik.replication.IsrProposalResult;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.isr.IsrProposal;
+import io.chronik.replication.isr.IsrProposalResult;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// The peers of a node that reaches nobody: fetches get no response, and ISR proposals have an unknown outcome.

@@ -13,9 +13,10 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
@@ -51,12 +52,12 @@ class PartitionMaintenanceTest {
         }
 
         @Override
-        public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+        public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
             return NOTHING_HELD;
         }
 
         @Override
-        public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+        public CompletableFuture<Runnable> beforeRemoval(ReadOnlyReplica partition, long endOffset, Cause cause) {
             action.run();
             return HoldSource.super.beforeRemoval(partition, endOffset, cause);
         }
@@ -99,7 +100,8 @@ class PartitionMaintenanceTest {
             Partition partition = withExpiredRecords(node.registry);
             CompletableFuture<Void> deleted = new CompletableFuture<>();
             node.registry.addHoldSource(new DuringCompaction(() -> {
-                if (onRequest) partition.lane().execute(() -> partition.deleteRecordsBefore(10));
+                if (onRequest)
+                    partition.lane().execute(() -> partition.retention().deleteRecordsBefore(10));
                 else PartitionMaintenance.deleteOldSegments(partition, 4);
                 deleted.complete(null);
             }));

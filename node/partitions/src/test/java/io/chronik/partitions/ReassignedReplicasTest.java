@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.TreeMap;

@@ -13,9 +13,9 @@ import io.chronik.metadata.TransactionOutcome;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.server.trash.RestoredTransactions;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -42,7 +42,7 @@ class TrashedReplicasTest extends OneRegistry {
 
     TrashedReplicasTest(@TempDir Path dataDir) {
         super(dataDir);
-        registry.addLeadershipListener(new RestoredTransactions(() -> image, () -> nowMs, ABORT_AFTER_MS));
+        registry.writeWhenLeading(new RestoredTransactions(() -> image, () -> nowMs, ABORT_AFTER_MS)::onLeading);
     }
 
     private void trashWithAnOpenTransaction() {
@@ -129,7 +129,7 @@ class TrashedReplicasTest extends OneRegistry {
             var batch = MemoryRecords.withIdempotentRecords(
                     Compression.NONE, PRODUCER, (short) 0, i, new SimpleRecord(new byte[100_000]));
             partition.lane().execute(() -> {
-                partition.roll();
+                partition.tiering().roll();
                 partition.append(batch, Acks.ALL, 20_000, outcome::complete);
             });
             outcome.join();

@@ -25,7 +25,7 @@ import io.chronik.iceberg.state.TableSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
@@ -122,7 +122,7 @@ public final class IcebergFeature implements Service, HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         TopicIdPartition id = partition.id();
         if (!HoldKind.ICEBERG_TABLE.binds(wanted.deleter()) || InternalTopics.contains(id.topic())) return NOTHING_HELD;
         ClusterImage image = cluster().metadata().image();

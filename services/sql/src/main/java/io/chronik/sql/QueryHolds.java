@@ -9,7 +9,7 @@ import io.chronik.metadata.InternalTopics;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
@@ -44,7 +44,7 @@ final class QueryHolds implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         String topic = partition.id().topic();
         if (!HoldKind.QUERY.binds(wanted.deleter()) || !partition.view().leading() || InternalTopics.contains(topic))
             return NOTHING_HELD;

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.replication.append.AppendOutcome;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;

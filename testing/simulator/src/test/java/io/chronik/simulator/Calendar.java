@@ -97,7 +97,7 @@ final class Calendar implements Workload {
 
     private void maintain(SimulatedProcess process, int index, Partition partition) {
         if (!mayAge()) return;
-        var _ = partition.deleteOldSegments();
+        var _ = partition.retention().deleteOldSegments();
         partition.compaction().prepare(Long.MAX_VALUE).ifPresent(compaction -> {
             cluster.oracle().onCompacting(index, partition.view().lastStableOffset());
             process.afterMs(chance.between(0, STEP_MS), () -> run(index, partition, compaction));

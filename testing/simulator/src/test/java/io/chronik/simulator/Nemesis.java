@@ -221,6 +221,7 @@ final class Nemesis {
                                                         .highWatermark();
                                                 long before = chance.between(0, highWatermark / 2);
                                                 var _ = replica.partition()
+                                                        .retention()
                                                         .deleteRecordsBefore(Math.min(before, needed));
                                             }))));
         }

@@ -32,12 +32,12 @@ import io.chronik.quorum.controller.ControllerRequests;
 import io.chronik.quorum.controller.ControllerService;
 import io.chronik.quorum.membership.ControllerSession;
 import io.chronik.quorum.membership.SessionSettings;
-import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FetchResult;
+import io.chronik.replication.isr.IsrProposal;
 import io.chronik.server.api.internal.InternalControllerHandlers;
 import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.clock.ClusterClock;
@@ -385,8 +385,8 @@ public final class SimulatedNode {
                             .orElse(other));
             handlers.computeIfPresent(
                     ApiKeys.DESCRIBE_CLUSTER, (_, other) -> fitness.extensions().orElse(other));
-            registry.addLeadershipListener(new RestoredTransactions(
-                    image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE));
+            registry.writeWhenLeading(new RestoredTransactions(
+                    image::current, () -> cluster.time().nowMs(), Long.MAX_VALUE)::onLeading);
         }
 
         private ClusterMember member(long recoveredIndex) {

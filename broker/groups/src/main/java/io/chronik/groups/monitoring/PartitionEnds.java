@@ -79,7 +79,7 @@ final class PartitionEnds implements AutoCloseable {
             if (topic == null) continue;
             PartitionImage placed = topic.partitions().get(partition.partition());
             cluster.replicas()
-                    .find(new TopicIdPartition(topic.id(), partition))
+                    .readOnly(new TopicIdPartition(topic.id(), partition))
                     .ifPresent(replica -> ends.put(partition, replica.view().highWatermark()));
             if (!placed.isr().contains(cluster.nodeId()))
                 elsewhere

@@ -3,8 +3,8 @@ package io.chronik.groups.sharestate;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.peer.PeerNetwork;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,7 +28,7 @@ import org.apache.kafka.server.util.PartitionMetadataClient;
 public record EndOffsets(
         int nodeId,
         Supplier<ClusterImage> image,
-        Function<TopicIdPartition, Optional<Partition>> replicas,
+        Function<TopicIdPartition, Optional<ReadOnlyReplica>> replicas,
         PeerNetwork peers)
         implements PartitionMetadataClient {
     private static final int TIMEOUT_MS = 1_500;
@@ -55,7 +55,7 @@ public record EndOffsets(
     private OffsetResponse here(ClusterImage now, TopicPartition partition) {
         return now.topic(partition.topic())
                 .flatMap(topic -> replicas.apply(new TopicIdPartition(topic.id(), partition)))
-                .map(Partition::view)
+                .map(ReadOnlyReplica::view)
                 .filter(PartitionView::leading)
                 .map(view -> new OffsetResponse(view.highWatermark(), Errors.NONE))
                 .orElseGet(EndOffsets::unavailable);

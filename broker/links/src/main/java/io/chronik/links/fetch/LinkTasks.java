@@ -8,8 +8,8 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.partitions.PartitionRegistry;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaMirror;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -67,8 +67,8 @@ final class LinkTasks {
                     if (leader != PartitionImage.NO_LEADER && isMirroring(mirror)) peers.add(leader);
                     continue;
                 }
-                Optional<Partition> replica =
-                        replicas.find(id).filter(found -> found.view().leading());
+                Optional<ReplicaMirror> replica =
+                        replicas.mirror(id).filter(found -> found.view().leading());
                 if (replica.isEmpty()) continue;
                 gone.remove(id);
                 added |= ensure(replica.get(), mirror, removed);
@@ -83,7 +83,7 @@ final class LinkTasks {
     }
 
     /// Returns whether the partition needed a new task.
-    private boolean ensure(Partition replica, Mirror mirror, List<MirrorTask> removed) {
+    private boolean ensure(ReplicaMirror replica, Mirror mirror, List<MirrorTask> removed) {
         PartitionView view = replica.view();
         MirrorTask before = tasks.get(replica.id());
         if (before != null && before.isFor(replica, view.leaderEpoch())) {

@@ -10,7 +10,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.partitions.LeadershipListener;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -44,12 +44,12 @@ public final class MirrorFetchers implements AutoCloseable {
         this.peers = new LinkPeers(cluster.peers());
         cluster.replicas().addLeadershipListener(new LeadershipListener() {
             @Override
-            public void onLeading(Partition partition, int leaderEpoch) {
+            public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
                 onChange(cluster.metadata().image(), partition.id().topicId());
             }
 
             @Override
-            public void onNotLeading(Partition partition, int leaderEpoch) {
+            public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {
                 onChange(cluster.metadata().image(), partition.id().topicId());
             }
         });

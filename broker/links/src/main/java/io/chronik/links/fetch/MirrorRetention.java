@@ -1,7 +1,7 @@
 package io.chronik.links.fetch;
 
 import io.chronik.partitions.holds.Holds;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaMirror;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import java.util.concurrent.CompletableFuture;
@@ -11,12 +11,12 @@ final class MirrorRetention {
     /// Asking a holder can cost a request to the object store.
     private static final long RECHECK_MS = 4_000;
 
-    private final Partition partition;
+    private final ReplicaMirror partition;
     private final int leaderEpoch;
     private final Holds holds;
     private long nextCheckMs = Long.MIN_VALUE;
 
-    MirrorRetention(Partition partition, int leaderEpoch, Holds holds) {
+    MirrorRetention(ReplicaMirror partition, int leaderEpoch, Holds holds) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.holds = holds;
@@ -27,7 +27,8 @@ final class MirrorRetention {
         long startOffset = partition.view().log().startOffset();
         if (sourceStartOffset <= startOffset || partition.lane().nowMs() < nextCheckMs) return;
         CompletableFuture<Long> cleared = holds.clear(
-                partition, new Deletion(Deleter.MIRROR_RETENTION, startOffset, sourceStartOffset, startOffset, -1));
+                partition.readOnly(),
+                new Deletion(Deleter.MIRROR_RETENTION, startOffset, sourceStartOffset, startOffset, -1));
         if (cleared.isDone() && cleared.resultNow() == sourceStartOffset) {
             partition.onSourceStart(sourceStartOffset, leaderEpoch);
             return;

@@ -7,7 +7,7 @@ import io.chronik.links.mirror.MirrorStep;
 import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.mirror.SourceFetch;
 import io.chronik.partitions.holds.Holds;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaMirror;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -33,7 +33,7 @@ final class MirrorTask {
     /// The mirror was told at `timeMs` that the source has exactly these offsets.
     private record Idle(long startOffset, long endOffset, long timeMs) {}
 
-    private final Partition partition;
+    private final ReplicaMirror partition;
     private final int leaderEpoch;
     private final Uuid sourceTopicId;
     private final MirrorRetention retention;
@@ -52,7 +52,7 @@ final class MirrorTask {
 
     /// Starts inactive.
     MirrorTask(
-            Partition partition,
+            ReplicaMirror partition,
             int leaderEpoch,
             Uuid sourceTopicId,
             Holds holds,
@@ -69,7 +69,7 @@ final class MirrorTask {
         this.status = new TaskStatus(partition, mirror, totals);
     }
 
-    boolean isFor(Partition replica, int epoch) {
+    boolean isFor(ReplicaMirror replica, int epoch) {
         return partition.equals(replica) && leaderEpoch == epoch;
     }
 

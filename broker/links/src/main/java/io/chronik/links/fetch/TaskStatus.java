@@ -5,7 +5,7 @@ import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.progress.LagClock;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.links.progress.PartitionProgress.State;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaMirror;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -18,7 +18,7 @@ final class TaskStatus {
     private static final long LONG_WAIT_MS = 5_000;
     private static final long NOT_WAITING = Long.MAX_VALUE;
 
-    private final Partition partition;
+    private final ReplicaMirror partition;
     private final CopiedTotals totals;
     private final LagClock lag = new LagClock(FetcherEvents.nowMs());
     private final boolean startedEmpty;
@@ -30,7 +30,7 @@ final class TaskStatus {
     private String failure = "";
     private long waitingSinceMs = NOT_WAITING;
 
-    TaskStatus(Partition partition, PartitionMirror mirror, CopiedTotals totals) {
+    TaskStatus(ReplicaMirror partition, PartitionMirror mirror, CopiedTotals totals) {
         this.partition = partition;
         this.mirror = mirror;
         this.totals = totals;

@@ -2,8 +2,8 @@ package io.chronik.links.mirror;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogView;
-import io.chronik.replication.MirrorResult;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaMirror;
+import io.chronik.replication.append.MirrorResult;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,14 +20,14 @@ final class MirrorWriter {
 
     private record Uncommitted(long endOffset, int sizeBytes) {}
 
-    private final Partition partition;
+    private final ReplicaMirror partition;
     private final int leaderEpoch;
     private final Deque<Uncommitted> uncommitted = new ArrayDeque<>();
     private long uncommittedBytes;
     private volatile long copiedBytes;
     private volatile @Nullable String storageProblem;
 
-    MirrorWriter(Partition partition, int leaderEpoch) {
+    MirrorWriter(ReplicaMirror partition, int leaderEpoch) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
     }
@@ -90,7 +90,7 @@ final class MirrorWriter {
 
     private Optional<MirrorFailure> append(ByteBuffer batches, long endOffset) {
         int sizeBytes = batches.remaining();
-        switch (partition.appendMirrored(batches, endOffset, leaderEpoch)) {
+        switch (partition.append(batches, endOffset, leaderEpoch)) {
             case MirrorResult.Done _ -> {
                 uncommitted.add(new Uncommitted(log().endOffset(), sizeBytes));
                 uncommittedBytes += sizeBytes;

@@ -5,8 +5,8 @@ import io.chronik.log.batch.GapBatch;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogDamaged;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaMirror;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.LongConsumer;
@@ -47,7 +47,7 @@ public final class PartitionMirror {
     private static final long COMMIT_WAIT_MS = 5;
     private static final String REPARTITION_SUFFIX = "-repartition";
 
-    private final Partition partition;
+    private final ReplicaMirror partition;
     private final int leaderEpoch;
     private final Uuid sourceTopicId;
     private final LongConsumer retention;
@@ -88,7 +88,7 @@ public final class PartitionMirror {
 
     /// `sourceTopicId` is the id that the topic had at the source when the mirror was created, or zero if it had
     /// none. `retention` gets the source's log start offset after each fetch.
-    public PartitionMirror(Partition partition, int leaderEpoch, Uuid sourceTopicId, LongConsumer retention) {
+    public PartitionMirror(ReplicaMirror partition, int leaderEpoch, Uuid sourceTopicId, LongConsumer retention) {
         this.retention = retention;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;

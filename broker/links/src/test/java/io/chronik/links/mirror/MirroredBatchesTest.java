@@ -116,7 +116,7 @@ class MirroredBatchesTest {
     void aMirrorThatWasFilledUpToALogStartInsideABatchContinues() throws IOException {
         source.write("a", "b", "c");
         source.startOffset = 2;
-        var _ = one.partition.appendMirrored(ByteBuffer.allocate(0), 2, 0);
+        var _ = one.partition.mirror().append(ByteBuffer.allocate(0), 2, 0);
 
         one.run();
 
@@ -176,13 +176,13 @@ class MirroredBatchesTest {
         // When
         source.startOffset = 1;
         mirror.run();
-        long freedBytes = mirror.partition.deleteOldSegments();
+        long freedBytes = mirror.partition.retention().deleteOldSegments();
 
         // Then
         assertThat(freedBytes).isPositive();
         assertThat(mirror.uncommitted()).containsExactly("1=b", "2=c");
         mirror.promote();
-        mirror.partition.deleteOldSegments();
+        mirror.partition.retention().deleteOldSegments();
         assertThat(mirror.uncommitted()).isEmpty();
     }
 
@@ -196,12 +196,12 @@ class MirroredBatchesTest {
         mirror.restartUnassigned();
 
         // When
-        mirror.partition.deleteOldSegments();
+        mirror.partition.retention().deleteOldSegments();
 
         // Then
         assertThat(mirror.uncommitted()).containsExactly("0=a", "1=b", "2=c");
         mirror.promote();
-        assertThat(mirror.partition.deleteOldSegments()).isPositive();
+        assertThat(mirror.partition.retention().deleteOldSegments()).isPositive();
     }
 
     @Test

@@ -11,13 +11,13 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.CommittedReader;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Assignment;
-import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.isr.IsrProposal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -60,7 +60,10 @@ final class OneMirror {
         this.id = new TopicIdPartition(TestLogs.ID.topicId(), TestLogs.ID.partition(), topic);
         this.partition = open();
         this.mirror = new PartitionMirror(
-                partition, leaderEpoch, SOURCE_TOPIC_ID, offset -> partition.onSourceStart(offset, leaderEpoch));
+                partition.mirror(),
+                leaderEpoch,
+                SOURCE_TOPIC_ID,
+                offset -> partition.mirror().onSourceStart(offset, leaderEpoch));
     }
 
     private Partition open() {
@@ -104,7 +107,10 @@ final class OneMirror {
         lane.events.clear();
         partition = open();
         mirror = new PartitionMirror(
-                partition, leaderEpoch, SOURCE_TOPIC_ID, offset -> partition.onSourceStart(offset, leaderEpoch));
+                partition.mirror(),
+                leaderEpoch,
+                SOURCE_TOPIC_ID,
+                offset -> partition.mirror().onSourceStart(offset, leaderEpoch));
         settle();
     }
 

@@ -6,10 +6,10 @@ import io.chronik.log.Batches;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.config.LogSettings;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Assignment;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
+import io.chronik.replication.append.AppendOutcome;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ class ReadOnlyMirrorTest {
 
     private AppendOutcome commit(long producerId) {
         List<AppendOutcome> outcomes = new ArrayList<>();
-        one.partition.appendMarker(new EndMarker(producerId, (short) 0, 0, false), 1, 1_000, outcomes::add);
+        one.partition.writer().appendMarker(new EndMarker(producerId, (short) 0, 0, false), 1, 1_000, outcomes::add);
         one.settle();
         return outcomes.getFirst();
     }
@@ -44,7 +44,7 @@ class ReadOnlyMirrorTest {
         source.write("a");
         one.run();
 
-        assertThat(one.partition.deleteRecordsBefore(1)).isEqualTo(new Partition.DeleteRecordsResult.ReadOnly());
+        assertThat(one.partition.retention().deleteRecordsBefore(1)).isEqualTo(new DeleteRecordsResult.ReadOnly());
     }
 
     @Test

@@ -241,8 +241,8 @@ class LinkOperationsTest {
                 .findFirst()
                 .orElseThrow();
         mirror.lane()
-                .execute(() -> mirror.appendMirrored(
-                        ByteBuffer.allocate(0), 3, mirror.view().leaderEpoch()));
+                .execute(() -> mirror.mirror()
+                        .append(ByteBuffer.allocate(0), 3, mirror.view().leaderEpoch()));
         eventually(() -> assertThat(target.endOffset("hole-t")).isEqualTo(3));
         source.produce("hole-t", 3);
         source.produce("hole-t", 1);

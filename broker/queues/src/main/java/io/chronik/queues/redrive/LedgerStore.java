@@ -5,11 +5,10 @@ import io.chronik.base.MemoryPool;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaWriter;
 import io.chronik.replication.WallClock;
+import io.chronik.replication.append.AppendOutcome;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -38,20 +37,20 @@ final class LedgerStore {
     private static final int TIMEOUT_MS = 5_000;
     private static final int READ_BYTES = 1 << 20;
 
-    private record Loaded(Partition partition, int leaderEpoch, Ledger ledger) {
+    private record Loaded(ReplicaWriter partition, int leaderEpoch, Ledger ledger) {
         boolean isCurrent() {
             PartitionView view = partition.view();
             return view.leading() && view.leaderEpoch() == leaderEpoch;
         }
     }
 
-    private final Supplier<Optional<Partition>> replica;
+    private final Supplier<Optional<ReplicaWriter>> replica;
     private final MemoryPool memory;
     private final WallClock clock;
     private final ReentrantLock lock = new ReentrantLock(true);
     private @Nullable Loaded loaded;
 
-    LedgerStore(Supplier<Optional<Partition>> replica, MemoryPool memory, WallClock clock) {
+    LedgerStore(Supplier<Optional<ReplicaWriter>> replica, MemoryPool memory, WallClock clock) {
         this.replica = replica;
         this.memory = memory;
         this.clock = clock;
@@ -108,7 +107,7 @@ final class LedgerStore {
     }
 
     private Loaded current() {
-        Partition partition = replica.get().orElseThrow(LedgerStore::notLeader);
+        ReplicaWriter partition = replica.get().orElseThrow(LedgerStore::notLeader);
         Loaded now = loaded;
         if (now != null && now.partition().equals(partition) && now.isCurrent()) return now;
         unload();
@@ -147,10 +146,8 @@ final class LedgerStore {
                 Compression.NONE,
                 changes.stream().map(one -> LedgerCodec.encode(one, nowMs)).toArray(SimpleRecord[]::new));
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
-        into.partition().lane().execute(() -> {
-            if (into.isCurrent()) into.partition().append(batch, Acks.ALL, TIMEOUT_MS, outcome::complete);
-            else outcome.complete(new AppendOutcome.NotLeader());
-        });
+        ReplicaWriter writer = into.partition();
+        writer.lane().execute(() -> writer.append(batch, into.leaderEpoch(), TIMEOUT_MS, outcome::complete));
         Errors error = ErrorMapping.of(outcome.join());
         if (error != Errors.NONE) {
             unload();

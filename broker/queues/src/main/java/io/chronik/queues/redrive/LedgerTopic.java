@@ -4,7 +4,7 @@ import io.chronik.api.extension.PeerCall;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.peer.PeerNetwork.Purpose;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaWriter;
 import io.chronik.server.feature.ClusterContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -25,11 +25,11 @@ record LedgerTopic(ClusterContext cluster, Function<LedgerRequest, LedgerRespons
         return cluster.ensureExists(InternalTopics.REDRIVE);
     }
 
-    Optional<Partition> replica() {
+    Optional<ReplicaWriter> replica() {
         return cluster.metadata()
                 .image()
                 .topic(InternalTopics.REDRIVE)
-                .flatMap(topic -> cluster.replicas().find(new TopicIdPartition(topic.id(), 0, topic.name())));
+                .flatMap(topic -> cluster.replicas().writer(new TopicIdPartition(topic.id(), 0, topic.name())));
     }
 
     @Override

@@ -6,7 +6,7 @@ import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.read.ReadResult;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,7 +23,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 final class LogScan {
     private static final int READ_BYTES = 1 << 20;
 
-    private final Partition partition;
+    private final ReadOnlyReplica partition;
     private final Executor readers;
     private final Predicate<Record> visitor;
     private final long endOffset;
@@ -37,7 +37,7 @@ final class LogScan {
     /// @param dueHeaders the only headers that are read of [LargeRecords], which come last in their batch
     record Range(long fromOffset, long endOffset, long maxBytes, List<String> dueHeaders) {}
 
-    private LogScan(Partition partition, Range range, Executor readers, Predicate<Record> visitor) {
+    private LogScan(ReadOnlyReplica partition, Range range, Executor readers, Predicate<Record> visitor) {
         this.partition = partition;
         this.readers = readers;
         this.visitor = visitor;
@@ -48,7 +48,8 @@ final class LogScan {
     }
 
     /// Goes on while `visitor` returns true. Completes with the offset reached, or fails if the log is unreadable.
-    static CompletableFuture<Long> run(Partition partition, Range range, Executor readers, Predicate<Record> visitor) {
+    static CompletableFuture<Long> run(
+            ReadOnlyReplica partition, Range range, Executor readers, Predicate<Record> visitor) {
         LogScan scan = new LogScan(partition, range, readers, visitor);
         scan.next();
         return scan.done;

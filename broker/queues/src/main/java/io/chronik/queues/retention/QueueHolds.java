@@ -11,7 +11,7 @@ import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.queues.deadletter.Turns;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
@@ -56,7 +56,7 @@ public final class QueueHolds implements HoldSource {
             Lane lane,
             Executor readers) {}
 
-    private record Search(Partition partition, Deletion wanted, long maxBytes, long nowMs) {}
+    private record Search(ReadOnlyReplica partition, Deletion wanted, long maxBytes, long nowMs) {}
 
     private final Ports ports;
     private final Turns searches;
@@ -80,12 +80,12 @@ public final class QueueHolds implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         return find(new Search(partition, wanted, Long.MAX_VALUE, ports.clock.retentionNowMs()), searches);
     }
 
     @Override
-    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition, Deletion wanted) {
         return find(new Search(partition, wanted, PREVIEW_BYTES, ports.clock.retentionNowMs()), previews);
     }
 
@@ -98,7 +98,7 @@ public final class QueueHolds implements HoldSource {
 
     /// Only the leader counts, so that a removal is reported once.
     @Override
-    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+    public CompletableFuture<Runnable> beforeRemoval(ReadOnlyReplica partition, long endOffset, Cause cause) {
         List<QueueUses.Group> groups = ports.uses.get().delayGroups();
         List<String> awaitedHeaders = awaitedHeaders(partition.id());
         if ((groups.isEmpty() && awaitedHeaders.isEmpty())

@@ -2,7 +2,7 @@ package io.chronik.queues.retention;
 
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.Lane;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.WallClock;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -44,7 +44,7 @@ final class RemovedJobs {
 
     /// See [HoldSource#beforeRemoval].
     CompletableFuture<Runnable> watch(
-            Partition partition, long endOffset, HoldSource.Cause cause, List<KeepRule.Delayed> rules) {
+            ReadOnlyReplica partition, long endOffset, HoldSource.Cause cause, List<KeepRule.Delayed> rules) {
         long nowMs = clock.nowMs();
         Predicate<Record> isNotDue =
                 record -> rules.stream().anyMatch(rule -> rule.jobs().dueMs(record, rule.header()) > nowMs);
@@ -75,7 +75,7 @@ final class RemovedJobs {
         });
     }
 
-    private CompletableFuture<Count> count(Partition partition, LogScan.Range range, Predicate<Record> counts) {
+    private CompletableFuture<Count> count(ReadOnlyReplica partition, LogScan.Range range, Predicate<Record> counts) {
         AtomicLong count = new AtomicLong();
         return LogScan.run(partition, range, readers, record -> {
                     if (counts.test(record)) count.incrementAndGet();
@@ -84,7 +84,7 @@ final class RemovedJobs {
                 .thenApply(reached -> new Count(count.get(), reached));
     }
 
-    private static void onFailed(Partition partition, Throwable failure) {
+    private static void onFailed(ReadOnlyReplica partition, Throwable failure) {
         LOG.atWarn()
                 .setCause(failure)
                 .addKeyValue("partition", partition.id())

@@ -1,13 +1,18 @@
 package io.chronik.queues.runtime;
 
 import io.chronik.base.Lane;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import org.apache.kafka.server.share.SharePartitionKey;
 
 /// One share partition in one leader epoch: what all parts of its [SharePartitionLeader] have in common.
 record Leadership(
-        RuntimeContext context, Lane lane, String groupId, Partition replica, int leaderEpoch, CurrentConfig config) {
+        RuntimeContext context,
+        Lane lane,
+        String groupId,
+        ReadOnlyReplica replica,
+        int leaderEpoch,
+        CurrentConfig config) {
 
     SharePartitionKey key() {
         return SharePartitionKey.getInstance(groupId, replica.id());

@@ -3,8 +3,8 @@ package io.chronik.queues.runtime;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
 import io.chronik.partitions.api.records.PartitionLookup;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -62,18 +62,18 @@ public final class ShareShard {
         if (known != null) return new Opened.Leading(known);
         return switch (context.partitions().find(id.topicId(), id.partition())) {
             case PartitionLookup.Found.Missing(Errors error) -> new Opened.Rejected(new ApiError(error, null));
-            case PartitionLookup.Found.Local(Partition replica) -> load(groupId, id, replica);
+            case PartitionLookup.Found.Local local -> load(groupId, id, local.readOnly());
         };
     }
 
     /// Whether this node leads the topic partition.
     public boolean leads(PartitionId id) {
         return context.partitions().find(id.topicId(), id.partition()) instanceof PartitionLookup.Found.Local local
-                && local.partition().view().leading();
+                && local.readOnly().view().leading();
     }
 
     /// The memory's reserve is for this, so that a large backlog in one partition does not keep others from loading.
-    private Opened load(String groupId, PartitionId id, Partition replica) {
+    private Opened load(String groupId, PartitionId id, ReadOnlyReplica replica) {
         PartitionView view = replica.view();
         if (closed || !view.leading()) return new Opened.Rejected(SharePartitionLeader.NOT_LEADER);
         MemoryPool memory = context.memory();

@@ -27,8 +27,8 @@ final class NodeQueueStatus {
             Supplier<SharePartitions> runtime,
             Supplier<Optional<SharePartitions>> runtimeIfUsed) {
         this.runtimeIfUsed = runtimeIfUsed;
-        OldestRecords oldest = new OldestRecords(
-                id -> cluster.replicas().find(id).map(replica -> replica.view().whole()));
+        OldestRecords oldest = new OldestRecords(id ->
+                cluster.replicas().readOnly(id).map(replica -> replica.view().whole()));
         LedQueues led = new LedQueues(cluster.metadata()::image, runtime, oldest);
         this.leaders = new PeerLeaders(cluster, led);
         this.reader = new QueueStatusReader(cluster.metadata()::image, leaders);

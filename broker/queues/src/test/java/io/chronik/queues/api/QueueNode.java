@@ -38,9 +38,9 @@ import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.queues.runtime.RuntimeContext;
 import io.chronik.queues.runtime.SharePartitions;
 import io.chronik.queues.session.ShareSessions;
-import io.chronik.replication.Acks;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -183,7 +183,9 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
 
     void endTransaction(long producerId, boolean aborts) {
         onReplica(
-                0, replica -> replica.appendMarker(new EndMarker(producerId, (short) 1, 0, aborts), 2, 1_000, _ -> {}));
+                0,
+                replica -> replica.writer()
+                        .appendMarker(new EndMarker(producerId, (short) 1, 0, aborts), 2, 1_000, _ -> {}));
     }
 
     void onReplica(int partition, Consumer<Partition> event) {

@@ -141,7 +141,7 @@ class SentRecordsTest extends OnQueueNode {
         ann.ask(ann.requests.fetch(0).setMaxRecords(1).setShareAcquireMode((byte) 1));
         node.produce(0, 5, 1);
 
-        node.onReplica(0, replica -> replica.deleteRecordsBefore(7));
+        node.onReplica(0, replica -> replica.retention().deleteRecordsBefore(7));
 
         assertThat(bob.fetch(0)).isEqualTo("p0 7-9x1");
     }

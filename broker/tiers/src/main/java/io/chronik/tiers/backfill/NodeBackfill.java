@@ -5,8 +5,8 @@ import io.chronik.log.LogStore;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaLoading;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.tiers.restore.load.CopyReader;
@@ -62,8 +62,9 @@ public final class NodeBackfill implements TierPart {
     }
 
     private void look() {
-        List<Partition> due = cluster.replicas().all().stream()
-                .filter(partition -> PartitionBackfill.isDue(partition.view()))
+        List<ReplicaLoading> due = cluster.replicas().allReadOnly().stream()
+                .filter(replica -> PartitionBackfill.isDue(replica.view()))
+                .flatMap(replica -> cluster.replicas().loading(replica.id()).stream())
                 .toList();
         // A leader of an earlier release would stop serving the copy without asking its followers.
         if (due.isEmpty()
@@ -73,9 +74,9 @@ public final class NodeBackfill implements TierPart {
         } else Thread.ofVirtual().name("chronik-backfill").start(() -> run(due));
     }
 
-    private void run(List<Partition> due) {
+    private void run(List<ReplicaLoading> due) {
         List<String> causes = new ArrayList<>();
-        for (Partition partition : due) {
+        for (ReplicaLoading partition : due) {
             BooleanSupplier isWanted = () -> !closed && partition.view().role() != PartitionView.Role.IDLE;
             try {
                 new PartitionBackfill(partition, reader, isWanted).run(this::requireRoom);

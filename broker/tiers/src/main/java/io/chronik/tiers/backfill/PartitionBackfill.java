@@ -7,8 +7,8 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaLoading;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.restore.load.CopyReader;
 import java.io.IOException;
@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Downloads what one replica lacks of its restored copy, a segment at a time and the newest first. Blocks.
-record PartitionBackfill(Partition partition, CopyReader reader, BooleanSupplier isWanted) {
+record PartitionBackfill(ReplicaLoading partition, CopyReader reader, BooleanSupplier isWanted) {
     interface Room {
         /// @throws IOException if the disk should not take that much more
         void require(long sizeBytes) throws IOException;

@@ -1,8 +1,8 @@
 package io.chronik.tiers.backup;
 
 import io.chronik.api.records.HoldSource;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
@@ -45,7 +45,7 @@ final class PointBeforeDeletion implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         boolean isRetention =
                 wanted.deleter() == Deleter.LOCAL_RETENTION || wanted.deleter() == Deleter.STORE_RETENTION;
         return isRetention
@@ -54,17 +54,18 @@ final class PointBeforeDeletion implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition, Deletion wanted) {
         return NOTHING_HELD;
     }
 
     @Override
-    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, HoldSource.Cause cause) {
+    public CompletableFuture<Runnable> beforeRemoval(
+            ReadOnlyReplica partition, long endOffset, HoldSource.Cause cause) {
         return (cause == HoldSource.Cause.DELETE_RECORDS ? pointFor(partition, endOffset, ofRequests) : NO_WAIT)
                 .thenApply(_ -> () -> {});
     }
 
-    private CompletableFuture<Boolean> pointFor(Partition partition, long endOffset, Budget budget) {
+    private CompletableFuture<Boolean> pointFor(ReadOnlyReplica partition, long endOffset, Budget budget) {
         PartitionView view = partition.view();
         if (!view.leading()
                 || endOffset <= view.startOffset()

@@ -9,8 +9,9 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.partitions.holds.Holds;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.ReplicaTiering;
 import io.chronik.replication.WallClock;
 import io.chronik.tiers.store.Manifests;
 import io.chronik.tiers.store.Stores;
@@ -52,7 +53,7 @@ public final class Copier implements AutoCloseable {
     private static final long WARNING_PAUSE_MS = 30_000;
 
     private final int nodeId;
-    private final Collection<Partition> partitions;
+    private final Iterable<ReplicaTiering> partitions;
     private final Supplier<ClusterImage> image;
     private final CopyConfig config;
     private final Ports ports;
@@ -63,7 +64,7 @@ public final class Copier implements AutoCloseable {
     private final AtomicInteger checkRequests = new AtomicInteger();
     private final LongAdder repairedObjects = new LongAdder();
     private final ByteRateLimiter uploads = new ByteRateLimiter(Long.MAX_VALUE, 1, 0);
-    private final Map<Partition, LedPartition> led = new LinkedHashMap<>();
+    private final Map<ReadOnlyReplica, LedPartition> led = new LinkedHashMap<>();
     private final SequencedSet<LedPartition> awaitingTurn = new LinkedHashSet<>();
     private final List<Planning> toPlan = new ArrayList<>();
     private final Map<String, TopicCopySettings> topics = new HashMap<>();
@@ -100,7 +101,7 @@ public final class Copier implements AutoCloseable {
     /// `partitions` is a live view of the node's replicas.
     public Copier(
             int nodeId,
-            Collection<Partition> partitions,
+            Iterable<ReplicaTiering> partitions,
             Supplier<ClusterImage> image,
             CopyConfig config,
             Ports ports) {
@@ -122,7 +123,7 @@ public final class Copier implements AutoCloseable {
     }
 
     /// See `RemoteStorage#deleteRecords`. It waits neither for the store nor for an upload.
-    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+    public CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset) {
         CompletableFuture<Long> done = new CompletableFuture<>();
         lane.execute(() -> {
             PartitionView view = partition.view();
@@ -143,7 +144,7 @@ public final class Copier implements AutoCloseable {
     }
 
     /// Uploads one partition's records below `endOffset` without waiting for any interval.
-    void hurry(Partition partition, long endOffset) {
+    void hurry(ReadOnlyReplica partition, long endOffset) {
         lane.execute(() -> {
             LedPartition known = led.get(partition);
             if (known != null) known.hurry(endOffset);
@@ -162,7 +163,7 @@ public final class Copier implements AutoCloseable {
                 () -> {
                     List<CutMark> marks = new ArrayList<>();
                     if (isClosed || !settings.backsUp()) return marks;
-                    for (Partition partition : partitions) {
+                    for (ReplicaTiering partition : partitions) {
                         PartitionView view = partition.view();
                         if (view.leading() && wanted.test(partition.id()))
                             follow(partition, view).mark(cutId).ifPresent(marks::add);
@@ -173,7 +174,7 @@ public final class Copier implements AutoCloseable {
     }
 
     /// The records from this offset on may be in no cut yet.
-    public CompletableFuture<Long> cutEndOffset(Partition partition) {
+    public CompletableFuture<Long> cutEndOffset(ReadOnlyReplica partition) {
         return CompletableFuture.supplyAsync(
                 () -> Optional.ofNullable(led.get(partition))
                         .map(LedPartition::cutEndOffset)
@@ -259,7 +260,7 @@ public final class Copier implements AutoCloseable {
         if (MetadataVersions.finalized(image.get()) < MetadataVersions.TIERS) return;
         boolean hasChanged = led.entrySet()
                 .removeIf(entry -> endIfOver(entry.getValue(), entry.getKey().view()));
-        for (Partition partition : partitions) {
+        for (ReplicaTiering partition : partitions) {
             PartitionView view = partition.view();
             if (view.leading() && isCopied(view)) follow(partition, view).advance();
         }
@@ -280,15 +281,15 @@ public final class Copier implements AutoCloseable {
         return settings.backsUp() || view.tiered() || !RemoteParts.logOf(view).isEmpty();
     }
 
-    private LedPartition follow(Partition partition, PartitionView view) {
-        LedPartition known = led.get(partition);
+    private LedPartition follow(ReplicaTiering partition, PartitionView view) {
+        LedPartition known = led.get(partition.readOnly());
         if (known != null && known.leads(view)) return known;
         if (known != null) {
             known.end();
             published = List.of();
         }
         LedPartition added = new LedPartition(this, ports, partition, view.leaderEpoch());
-        led.put(partition, added);
+        led.put(partition.readOnly(), added);
         return added;
     }
 
@@ -323,7 +324,7 @@ public final class Copier implements AutoCloseable {
         return nodeId;
     }
 
-    CopyUpkeep newUpkeep(Partition partition) {
+    CopyUpkeep newUpkeep(ReadOnlyReplica partition) {
         boolean imports = ports.stores().own().isPresent()
                 && image.get()
                         .tiers()

@@ -3,8 +3,8 @@ package io.chronik.tiers.copy;
 import io.chronik.base.Backoff;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// times and their -1 are those of [CopyStatus].
 final class CopyHealth {
     private final Copier.Ports ports;
-    private final Partition partition;
+    private final ReadOnlyReplica partition;
     private final int leaderEpoch;
     private final Backlog backlog = new Backlog();
     private long pendingBytes;
@@ -22,7 +22,7 @@ final class CopyHealth {
     private volatile @Nullable CopyStatus status;
     private volatile long completeMs = -1;
 
-    CopyHealth(Copier.Ports ports, Partition partition, int leaderEpoch) {
+    CopyHealth(Copier.Ports ports, ReadOnlyReplica partition, int leaderEpoch) {
         this.ports = ports;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;

@@ -7,15 +7,14 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.partitions.holds.HoldReport;
 import io.chronik.partitions.holds.Holds;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaTiering;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.HoldPolicy;
 import io.chronik.replication.holds.Pressure;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,16 +42,16 @@ final class DiskRelief {
 
     private static final long ANY_AGE_MS = Duration.ofDays(3_650).toMillis();
 
-    private final Collection<Partition> partitions;
+    private final Iterable<ReplicaTiering> partitions;
     private final Supplier<LogStore.Usage> disk;
     private final Holds holds;
-    private final Set<Partition> asking = ConcurrentHashMap.newKeySet();
+    private final Set<ReplicaTiering> asking = ConcurrentHashMap.newKeySet();
     private int checksToSkip;
 
     /// `newestMs` also covers the partition's earlier segments, which must go first.
-    private record Droppable(Partition partition, long endOffset, long sizeBytes, long newestMs) {}
+    private record Droppable(ReplicaTiering partition, long endOffset, long sizeBytes, long newestMs) {}
 
-    DiskRelief(Collection<Partition> partitions, Supplier<LogStore.Usage> disk, Holds holds) {
+    DiskRelief(Iterable<ReplicaTiering> partitions, Supplier<LogStore.Usage> disk, Holds holds) {
         this.holds = holds;
         this.partitions = partitions;
         this.disk = disk;
@@ -74,8 +73,8 @@ final class DiskRelief {
 
     /// Rolls the larger active segments if all together exceed `maxBytes`.
     private void rollAbove(long maxBytes) {
-        Map<Partition, Long> sizes = new LinkedHashMap<>();
-        for (Partition partition : partitions) {
+        Map<ReplicaTiering, Long> sizes = new LinkedHashMap<>();
+        for (ReplicaTiering partition : partitions) {
             PartitionView view = partition.view();
             if (isTiered(view) && view.log().sealedEndOffset() < view.log().endOffset())
                 sizes.put(
@@ -91,13 +90,13 @@ final class DiskRelief {
 
     private void drop(long wantedBytes) {
         List<Droppable> droppable = new ArrayList<>();
-        for (Partition partition : partitions) addDroppable(partition, droppable);
+        for (ReplicaTiering partition : partitions) addDroppable(partition, droppable);
         // What was held at the last attempt must not take the turn of what can go.
         for (HoldReport.Stop stop : holds.needLocalLog() ? holds.report().stops() : List.<HoldReport.Stop>of())
-            droppable.removeIf(segment -> segment.partition.equals(stop.partition())
+            droppable.removeIf(segment -> segment.partition.readOnly().equals(stop.partition())
                     && segment.endOffset > stop.clearance().endOffset());
         droppable.sort(Comparator.comparingLong(Droppable::newestMs));
-        Map<Partition, Long> endOffsets = new LinkedHashMap<>();
+        Map<ReplicaTiering, Long> endOffsets = new LinkedHashMap<>();
         long sizeBytes = 0;
         for (Droppable segment : droppable) {
             if (sizeBytes >= wantedBytes) break;
@@ -113,7 +112,7 @@ final class DiskRelief {
         endOffsets.forEach(this::drop);
     }
 
-    private void addDroppable(Partition partition, List<Droppable> droppable) {
+    private void addDroppable(ReplicaTiering partition, List<Droppable> droppable) {
         PartitionView view = partition.view();
         if (!isTiered(view)) return;
         // From 0, because a follower has segments below the start offset that it has taken over.
@@ -133,20 +132,20 @@ final class DiskRelief {
         return RemoteParts.logOf(view).mode() == RemoteLog.Mode.TIERED;
     }
 
-    private void drop(Partition partition, long endOffset) {
+    private void drop(ReplicaTiering partition, long endOffset) {
         if (!asking.add(partition)) return;
         long fromOffset = partition.view().log().startOffset();
         // Whatever could ever be held from retention needs the local log, such as a dead letter of any age.
         Deletion wanted = holds.needLocalLog()
                 ? new Deletion(Deleter.LOCAL_RETENTION, fromOffset, endOffset, fromOffset, ANY_AGE_MS)
                 : Deletion.of(Deleter.DISK_RELIEF, fromOffset, endOffset);
-        var _ = holds.clear(partition, wanted).thenAccept(clearedOffset -> {
+        var _ = holds.clear(partition.readOnly(), wanted).thenAccept(clearedOffset -> {
             asking.remove(partition);
             onLane(partition, () -> partition.dropUploaded(clearedOffset));
         });
     }
 
-    private static void onLane(Partition partition, Runnable change) {
+    private static void onLane(ReplicaTiering partition, Runnable change) {
         partition.lane().execute(() -> {
             try {
                 if (isTiered(partition.view())) change.run();

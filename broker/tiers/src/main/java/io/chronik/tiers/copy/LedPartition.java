@@ -3,8 +3,8 @@ package io.chronik.tiers.copy;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaTiering;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.upkeep.CopyUpkeep;
@@ -49,7 +49,7 @@ final class LedPartition {
 
     private final Copier copier;
     private final Copier.Ports ports;
-    private final Partition partition;
+    private final ReplicaTiering partition;
     private final int leaderEpoch;
     private final RetentionGate retention;
     private final CopyUpkeep upkeep;
@@ -97,14 +97,14 @@ final class LedPartition {
         record Paused(long untilMs) implements Commit {}
     }
 
-    LedPartition(Copier copier, Copier.Ports ports, Partition partition, int leaderEpoch) {
+    LedPartition(Copier copier, Copier.Ports ports, ReplicaTiering partition, int leaderEpoch) {
         this.copier = copier;
         this.ports = ports;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
-        this.retention = new RetentionGate(ports.holds(), partition, ports.lane(), this::invalidatePlan);
-        this.upkeep = copier.newUpkeep(partition);
-        this.health = new CopyHealth(ports, partition, leaderEpoch);
+        this.retention = new RetentionGate(ports.holds(), partition.readOnly(), ports.lane(), this::invalidatePlan);
+        this.upkeep = copier.newUpkeep(partition.readOnly());
+        this.health = new CopyHealth(ports, partition.readOnly(), leaderEpoch);
     }
 
     CopyUpkeep upkeep() {
@@ -117,7 +117,7 @@ final class LedPartition {
 
     /// Whether a commit or a request depends on this object.
     boolean isBusy() {
-        return commit instanceof Commit.Sent || !deletions.isEmpty() || partition.isTieringInDoubt();
+        return commit instanceof Commit.Sent || !deletions.isEmpty() || partition.isInDoubt();
     }
 
     CopyHealth health() {
@@ -187,7 +187,7 @@ final class LedPartition {
         if (commit instanceof Commit.Paused(long untilMs) && nowMs < untilMs) return;
         if (commitDeletions(view, log) || commitUploaded(log)) return;
         // A new version makes the controller reject the commit that is in doubt.
-        if (partition.isTieringInDoubt()) commit(log, log);
+        if (partition.isInDoubt()) commit(log, log);
         else if (view.servesLatest() && needsPlan(view, log, nowMs)) plan(view, log, nowMs, wallMs);
     }
 
@@ -269,7 +269,7 @@ final class LedPartition {
     private void commit(RemoteLog current, RemoteLog next) {
         if (!current.mode().isServed()
                 && next.mode().isServed()
-                && !partition.proposeTiering(leaderEpoch, current.version(), next.startOffset())) {
+                && !partition.propose(leaderEpoch, current.version(), next.startOffset())) {
             invalidatePlan();
             return;
         }
@@ -440,13 +440,13 @@ final class LedPartition {
     }
 
     private void startUpload(Situation planned, Step.Copy step, long generation) {
-        Upload upload = new Upload(ports, partition, planned, step, generation, copier::throttle);
+        Upload upload = new Upload(ports, partition.readOnly(), planned, step, generation, copier::throttle);
         run(step, upload.start(), upload::cancel, result -> onUploaded(planned, step, result));
     }
 
     private void startUpkeep(Situation planned, Step step, long generation) {
         RemoteLog base = planned.log();
-        var writer = new UpkeepWriter(ports, partition, planned, generation, copier::throttle);
+        var writer = new UpkeepWriter(ports, partition.readOnly(), planned, generation, copier::throttle);
         run(step, upkeep.start(writer.context()), () -> {}, result -> {
             if (result.isEmpty()) return;
             RemoteLog next = base.withManifest(Optional.of(result.get().address()));

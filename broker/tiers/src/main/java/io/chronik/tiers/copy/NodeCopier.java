@@ -54,7 +54,11 @@ public final class NodeCopier implements TierPart {
                 cluster.replicas()::diskUsage,
                 cluster.replicas().holds());
         copier = new Copier(
-                cluster.nodeId(), cluster.replicas().all(), cluster.metadata()::image, new NodeCopyConfig(node), ports);
+                cluster.nodeId(),
+                cluster.replicas().allTiering(),
+                cluster.metadata()::image,
+                new NodeCopyConfig(node),
+                ports);
         cluster.replicas().holds().register(copier.pendingUploads());
     }
 

@@ -1,8 +1,8 @@
 package io.chronik.tiers.copy;
 
 import io.chronik.api.records.HoldSource;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
@@ -22,13 +22,13 @@ record PendingUploads(Copier copier, BooleanSupplier backsUp) implements HoldSou
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         if (backsUp.getAsBoolean() && of(partition.view()).binds(wanted)) copier.hurry(partition, wanted.endOffset());
         return preview(partition, wanted);
     }
 
     @Override
-    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition, Deletion wanted) {
         return backsUp.getAsBoolean() ? CompletableFuture.completedFuture(List.of(of(partition.view()))) : NOTHING_HELD;
     }
 }

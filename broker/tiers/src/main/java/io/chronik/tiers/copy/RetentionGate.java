@@ -2,7 +2,7 @@ package io.chronik.tiers.copy;
 
 import io.chronik.base.Lane;
 import io.chronik.partitions.holds.Holds;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -16,14 +16,14 @@ final class RetentionGate {
     private record Response(long endOffset, long atMs) {}
 
     private final Holds holds;
-    private final Partition partition;
+    private final ReadOnlyReplica partition;
     private final Lane lane;
     private final Runnable planAgain;
     private volatile boolean isAsking;
     private volatile @Nullable Response unused;
 
     /// `planAgain` runs on `lane`.
-    RetentionGate(Holds holds, Partition partition, Lane lane, Runnable planAgain) {
+    RetentionGate(Holds holds, ReadOnlyReplica partition, Lane lane, Runnable planAgain) {
         this.holds = holds;
         this.partition = partition;
         this.lane = lane;

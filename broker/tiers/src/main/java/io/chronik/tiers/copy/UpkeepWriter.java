@@ -2,8 +2,8 @@ package io.chronik.tiers.copy;
 
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.upkeep.UpkeepContext;
 import java.util.concurrent.CompletableFuture;
@@ -11,7 +11,7 @@ import java.util.function.LongUnaryOperator;
 
 /// Writes the objects of a [Step.Upkeep] under the same limits as uploads.
 record UpkeepWriter(
-        Copier.Ports ports, Partition partition, Situation planned, long generation, LongUnaryOperator throttle) {
+        Copier.Ports ports, ReadOnlyReplica partition, Situation planned, long generation, LongUnaryOperator throttle) {
     private static final long MAX_PAUSE_MS = 1_000;
 
     UpkeepContext context() {

@@ -7,7 +7,7 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.tiers.format.Location;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
@@ -37,7 +37,7 @@ final class Upload {
     private static final long MAX_PAUSE_MS = 1_000;
 
     private final Copier.Ports ports;
-    private final Partition partition;
+    private final ReadOnlyReplica partition;
     private final Situation planned;
     private final Step.Copy step;
     private final long generation;
@@ -72,7 +72,7 @@ final class Upload {
     /// `throttle` is called on the lane; see [Copier#throttle].
     Upload(
             Copier.Ports ports,
-            Partition partition,
+            ReadOnlyReplica partition,
             Situation planned,
             Step.Copy step,
             long generation,

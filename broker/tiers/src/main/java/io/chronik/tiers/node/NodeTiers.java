@@ -7,8 +7,8 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
 import io.chronik.objectstore.StoreOptions;
 import io.chronik.objectstore.open.ObjectStores;
-import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
+import io.chronik.replication.ReplicaTiering;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.tiers.backfill.NodeBackfill;
@@ -142,7 +142,7 @@ public final class NodeTiers implements TierPart {
         return reads.reader(id, log);
     }
 
-    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+    public CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset) {
         return copier.deleteRecords(partition, offset);
     }
 

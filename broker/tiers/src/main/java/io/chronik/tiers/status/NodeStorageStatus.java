@@ -8,8 +8,8 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.TiersImage;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.copy.CopyStatus;
 import java.util.ArrayList;
@@ -97,8 +97,8 @@ public record NodeStorageStatus(ClusterContext cluster, Optional<StorageParts> p
             TopicIdPartition id = copy.partition();
             if (onlyTopic.isPresent() && !onlyTopic.get().equals(id.topic())) continue;
             cluster.replicas()
-                    .find(id)
-                    .map(Partition::view)
+                    .readOnly(id)
+                    .map(ReadOnlyReplica::view)
                     .filter(PartitionView::leading)
                     .ifPresent(view -> {
                         LogView log = view.log();

@@ -13,8 +13,8 @@ import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.extension.ExtensionClient;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
@@ -93,7 +93,7 @@ class RestoredNodesTest {
             }
 
             @Override
-            public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+            public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
                 return CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.DELAYED_JOBS, name(), 0)));
             }
         };

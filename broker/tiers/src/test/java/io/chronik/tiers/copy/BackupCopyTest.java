@@ -146,7 +146,7 @@ class BackupCopyTest extends CopyingNode {
         write(2);
 
         // When
-        partition().deleteRecordsBefore(5);
+        partition().retention().deleteRecordsBefore(5);
         time.advance(DUE_MS);
 
         // Then
@@ -161,7 +161,7 @@ class BackupCopyTest extends CopyingNode {
         write(6);
         time.advance(DUE_MS);
 
-        partition().deleteRecordsBefore(5);
+        partition().retention().deleteRecordsBefore(5);
         tick();
 
         assertThat(copied(remote())).isEqualTo(written(5, 6));

@@ -31,14 +31,14 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.partitions.RemoteStorage;
 import io.chronik.partitions.holds.Holds;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Assignment;
-import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FollowerPosition;
+import io.chronik.replication.isr.IsrProposal;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ManifestCodec;
 import io.chronik.tiers.format.RemoteSegment;
@@ -216,7 +216,8 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
                 this::submit,
                 () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000),
                 holds);
-        copier = new Copier(SELF, partitions, () -> image, this, ports);
+        copier = new Copier(
+                SELF, () -> partitions.stream().map(Partition::tiering).iterator(), () -> image, this, ports);
         copier.start();
         time.settle();
     }
@@ -288,7 +289,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     }
 
     final void endTransaction(long producerId, boolean aborts) {
-        partition().appendMarker(new EndMarker(producerId, (short) 0, 1, aborts), 1, 30_000, _ -> {});
+        partition().writer().appendMarker(new EndMarker(producerId, (short) 0, 1, aborts), 1, 30_000, _ -> {});
         syncer.runRound();
     }
 
@@ -297,7 +298,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     }
 
     final void applyLocalRetention() {
-        partition().deleteOldSegments();
+        partition().retention().deleteOldSegments();
         syncer.runRound();
     }
 
@@ -367,7 +368,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
         image = image.apply(command);
         if (command.partition() == 0) history.add(command.log());
         Partition partition = partitions.get(command.partition());
-        partition.assignRemote(RemoteParts.of(partition.id(), command.log(), RemoteStorage.NONE));
+        partition.tiering().assign(RemoteParts.of(partition.id(), command.log(), RemoteStorage.NONE));
     }
 
     @Override

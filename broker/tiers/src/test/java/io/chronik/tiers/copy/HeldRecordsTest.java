@@ -7,7 +7,7 @@ import io.chronik.log.Batches;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.config.LogSettings.TieringSettings;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
@@ -31,7 +31,7 @@ class HeldRecordsTest extends CopyingNode implements HoldSource {
     }
 
     @Override
-    public CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
         return needs;
     }
 

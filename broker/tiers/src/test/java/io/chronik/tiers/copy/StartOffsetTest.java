@@ -7,7 +7,7 @@ import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.RemoteLog.Mode;
 import io.chronik.objectstore.StoreFailure.Kind;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
@@ -42,7 +42,7 @@ class StartOffsetTest extends CopyingNode {
         mayWrite = false;
         start(1);
         write(6);
-        partition().deleteRecordsBefore(3);
+        partition().retention().deleteRecordsBefore(3);
 
         configure(log.withTiering(new TieringSettings(true, -1, -1)));
         tick();
@@ -63,15 +63,15 @@ class StartOffsetTest extends CopyingNode {
         configure(log.withTiering(TieringSettings.OFF));
 
         // When
-        var inDoubt = partition().deleteRecordsBefore(3);
+        var inDoubt = partition().retention().deleteRecordsBefore(3);
         losesRequest = () -> false;
         time.advance(TASK_MS);
-        var retried = partition().deleteRecordsBefore(3);
+        var retried = partition().retention().deleteRecordsBefore(3);
         configure(log.withTiering(new TieringSettings(true, -1, -1)));
 
         // Then
-        assertThat(inDoubt).isNotInstanceOf(Partition.DeleteRecordsResult.Deleted.class);
-        assertThat(retried).isEqualTo(new Partition.DeleteRecordsResult.Deleted(3));
+        assertThat(inDoubt).isNotInstanceOf(DeleteRecordsResult.Deleted.class);
+        assertThat(retried).isEqualTo(new DeleteRecordsResult.Deleted(3));
         assertThat(delayed.decide(image).commands()).isEmpty();
     }
 
@@ -87,7 +87,7 @@ class StartOffsetTest extends CopyingNode {
         meanwhile = () -> {
             meanwhile = () -> {};
             configure(log.withTiering(TieringSettings.OFF));
-            assertThat(partition().deleteRecordsBefore(3)).isEqualTo(new Partition.DeleteRecordsResult.Deleted(3));
+            assertThat(partition().retention().deleteRecordsBefore(3)).isEqualTo(new DeleteRecordsResult.Deleted(3));
             configure(log.withTiering(tiering));
         };
         time.advance(2 * TICK_MS);
@@ -133,7 +133,7 @@ class StartOffsetTest extends CopyingNode {
         startTiered();
         write(3 * PER_SEGMENT + 1);
         tick();
-        partition().deleteOldSegments(PER_SEGMENT);
+        partition().retention().deleteOldSegments(PER_SEGMENT);
 
         retain(1_000, -1);
         time.advance(2 * TASK_MS);
@@ -194,7 +194,7 @@ class StartOffsetTest extends CopyingNode {
         tick();
 
         // When
-        CompletableFuture<Long> deleted = copier().deleteRecords(partition(), 6);
+        CompletableFuture<Long> deleted = copier().deleteRecords(partition().tiering(), 6);
         time.settle();
         boolean wasDone = deleted.isDone();
         store.release();
@@ -217,7 +217,7 @@ class StartOffsetTest extends CopyingNode {
         write(PER_SEGMENT);
         store.hold(_ -> true);
         tick();
-        var _ = copier().deleteRecords(partition(), 3 * PER_SEGMENT + 1);
+        var _ = copier().deleteRecords(partition().tiering(), 3 * PER_SEGMENT + 1);
         time.settle();
 
         // When: the collector has taken what the empty copy does not need.
@@ -235,7 +235,7 @@ class StartOffsetTest extends CopyingNode {
         write(3);
         configure(log.withTiering(new TieringSettings(true, -1, -1)));
 
-        CompletableFuture<Long> deleted = copier().deleteRecords(partition(), 2);
+        CompletableFuture<Long> deleted = copier().deleteRecords(partition().tiering(), 2);
         time.settle();
 
         assertThat(deleted).isCompletedWithValue(2L);
@@ -247,7 +247,7 @@ class StartOffsetTest extends CopyingNode {
     void deleteRecordsFailsWhenTheLeadershipEndsBeforeItsCommit() {
         tierThreeSegments();
         losesRequest = () -> true;
-        CompletableFuture<Long> deleted = copier().deleteRecords(partition(), 2);
+        CompletableFuture<Long> deleted = copier().deleteRecords(partition().tiering(), 2);
         tick();
 
         elect(2);
@@ -334,7 +334,7 @@ class StartOffsetTest extends CopyingNode {
                 case 7 -> applyLocalRetention();
                 case 8 -> {
                     deletedOffset += random.nextLong(local().endOffset() - deletedOffset + 1) / (1 + random.nextInt(4));
-                    var _ = copier().deleteRecords(partition(), deletedOffset);
+                    var _ = copier().deleteRecords(partition().tiering(), deletedOffset);
                 }
                 default -> write(random.nextInt(2 * PER_SEGMENT));
             }

@@ -114,7 +114,7 @@ class UpkeepTest extends CopyingNode {
             time.advance(CHECK_MS);
             assertThat(kinds()).containsExactly(ObjectIssue.Kind.LOST);
         }
-        var _ = copier().deleteRecords(partition(), PER_SEGMENT);
+        var _ = copier().deleteRecords(partition().tiering(), PER_SEGMENT);
         tick();
         copier().checkObjects();
         tick();

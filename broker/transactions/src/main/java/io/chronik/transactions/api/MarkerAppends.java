@@ -6,7 +6,7 @@ import io.chronik.net.response.ErrorResponses;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.partitions.coordinator.TransactionParticipant;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaWriter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntPredicate;
@@ -29,8 +29,8 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
         Optional<TransactionParticipant> participant = coordinators.participant(partition.topic());
         if (participant.isPresent()) {
             // The coordinator takes its events in order, and writes in its own leader epoch only.
-            int leaderEpoch = found instanceof PartitionLookup.Found.Local(Partition replica)
-                    ? replica.view().leaderEpoch()
+            int leaderEpoch = found instanceof PartitionLookup.Found.Local local
+                    ? local.readOnly().view().leaderEpoch()
                     : -1;
             if (!isCurrent.test(leaderEpoch)) return CompletableFuture.completedFuture(Errors.NOT_LEADER_OR_FOLLOWER);
             return participant
@@ -40,7 +40,8 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
         }
         return switch (found) {
             case PartitionLookup.Found.Missing(Errors error) -> CompletableFuture.completedFuture(error);
-            case PartitionLookup.Found.Local(Partition replica) -> {
+            case PartitionLookup.Found.Local local -> {
+                ReplicaWriter replica = local.writer();
                 CompletableFuture<Errors> answer = new CompletableFuture<>();
                 replica.lane().execute(() -> {
                     if (!isCurrent.test(replica.view().leaderEpoch())) {

@@ -1,6 +1,6 @@
 package io.chronik.api.records;
 
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import java.util.List;
@@ -16,10 +16,10 @@ public interface HoldSource {
 
     /// The holds on the records of `wanted`. Those behind one that is within its deadline may be left out.
     /// Followers ask too, because each replica compacts its own log.
-    CompletableFuture<List<Hold>> holds(Partition partition, Deletion wanted);
+    CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted);
 
     /// Like [#holds], for display. It has no effects, and may leave out what takes long to find.
-    default CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+    default CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition, Deletion wanted) {
         return holds(partition, wanted);
     }
 
@@ -30,7 +30,7 @@ public interface HoldSource {
 
     /// Records below `endOffset` are about to be removed, whatever holds them. The caller waits for the future,
     /// which never fails, and runs its result afterwards.
-    default CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, Cause cause) {
+    default CompletableFuture<Runnable> beforeRemoval(ReadOnlyReplica partition, long endOffset, Cause cause) {
         return CompletableFuture.completedFuture(() -> {});
     }
 

@@ -1,12 +1,16 @@
 package io.chronik.api.records;
 
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.ReplicaWriter;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// The partition replicas on this node. Thread-safe.
 public interface LocalReplicas {
-    Optional<Partition> find(TopicIdPartition id);
+    Optional<ReadOnlyReplica> readOnly(TopicIdPartition id);
+
+    /// For a service that keeps its state in an internal topic.
+    Optional<ReplicaWriter> writer(TopicIdPartition id);
 
     /// `source` is asked before each deletion of records.
     void addHoldSource(HoldSource source);

@@ -3,7 +3,7 @@ package io.chronik.api.request;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
-import io.chronik.replication.AppendOutcome;
+import io.chronik.replication.append.AppendOutcome;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;

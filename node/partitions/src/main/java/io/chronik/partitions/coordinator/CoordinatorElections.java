@@ -3,8 +3,8 @@ package io.chronik.partitions.coordinator;
 import io.chronik.coordinators.ElectionListener;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.replication.HighWatermarkListener;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -30,7 +30,7 @@ final class CoordinatorElections implements LeadershipListener {
     }
 
     @Override
-    public void onLeading(Partition partition, int leaderEpoch) {
+    public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
         if (!isOurs(partition)) return;
         Gate gate = new Gate(partition, leaderEpoch);
         replace(gate);
@@ -49,20 +49,20 @@ final class CoordinatorElections implements LeadershipListener {
     }
 
     @Override
-    public void onNotLeading(Partition partition, int leaderEpoch) {
+    public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {
         if (!isOurs(partition)) return;
         resign(partition, leaderEpoch);
     }
 
     /// Late news of a topic that was deleted must not end its successor.
-    private synchronized void resign(Partition partition, int leaderEpoch) {
+    private synchronized void resign(ReadOnlyReplica partition, int leaderEpoch) {
         Gate gate = gates.get(partition.id().partition());
         if (gate != null && !gate.topicId().equals(partition.id().topicId())) return;
         gates.remove(partition.id().partition());
         coordinator.onResignation(partition.id().partition(), OptionalInt.of(leaderEpoch));
     }
 
-    private boolean isOurs(Partition partition) {
+    private boolean isOurs(ReadOnlyReplica partition) {
         return partition.id().topic().equals(topic);
     }
 
@@ -75,10 +75,10 @@ final class CoordinatorElections implements LeadershipListener {
 
     /// One election that waits to be told; on the partition's lane.
     private final class Gate implements HighWatermarkListener {
-        private final Partition partition;
+        private final ReadOnlyReplica partition;
         private final int leaderEpoch;
 
-        Gate(Partition partition, int leaderEpoch) {
+        Gate(ReadOnlyReplica partition, int leaderEpoch) {
             this.partition = partition;
             this.leaderEpoch = leaderEpoch;
         }

@@ -13,6 +13,8 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
+import io.chronik.replication.append.CoordinatorAppendResult;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Optional;
@@ -61,7 +63,7 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
 
     @Override
     public long append(TopicPartition id, MemoryRecords records) {
-        return append(id, (partition, leaderEpoch) -> partition.appendAsCoordinator(records, leaderEpoch));
+        return append(id, (partition, leaderEpoch) -> partition.writer().appendAsCoordinator(records, leaderEpoch));
     }
 
     @Override
@@ -69,7 +71,8 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
         EndMarker end = EndMarker.of(marker);
         return append(
                 id,
-                (partition, leaderEpoch) -> partition.appendMarkerAsCoordinator(end, transactionVersion, leaderEpoch));
+                (partition, leaderEpoch) ->
+                        partition.writer().appendMarkerAsCoordinator(end, transactionVersion, leaderEpoch));
     }
 
     @Override
@@ -89,14 +92,14 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
 
     /// A write of the coordinator of a leader epoch.
     private interface Write {
-        Partition.CoordinatorAppendResult to(Partition partition, int leaderEpoch);
+        CoordinatorAppendResult to(Partition partition, int leaderEpoch);
     }
 
     private long append(TopicPartition id, Write write) {
         Watch coordinator = watches.get(id);
         if (coordinator == null) throw notLeader(id);
         Partition partition = coordinator.partition;
-        CompletableFuture<Partition.CoordinatorAppendResult> appended = new CompletableFuture<>();
+        CompletableFuture<CoordinatorAppendResult> appended = new CompletableFuture<>();
         partition.lane().execute(() -> {
             try {
                 appended.complete(write.to(partition, coordinator.leaderEpoch));
@@ -106,9 +109,9 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
             }
         });
         return switch (appended.join()) {
-            case Partition.CoordinatorAppendResult.Appended(long endOffset) -> endOffset;
-            case Partition.CoordinatorAppendResult.NotLeader _ -> throw notLeader(id);
-            case Partition.CoordinatorAppendResult.Failed(var error, var message) -> throw error.exception(message);
+            case CoordinatorAppendResult.Appended(long endOffset) -> endOffset;
+            case CoordinatorAppendResult.NotLeader _ -> throw notLeader(id);
+            case CoordinatorAppendResult.Failed(var error, var message) -> throw error.exception(message);
         };
     }
 
@@ -174,14 +177,13 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
         Partition partition = leading(id);
         CompletableFuture<Void> done = new CompletableFuture<>();
         workers.execute(() -> partition.lane().execute(() -> {
-            switch (partition.deleteRecordsBefore(offset)) {
-                case Partition.DeleteRecordsResult.Deleted _ -> done.complete(null);
-                case Partition.DeleteRecordsResult.NotLeader _,
-                        Partition.DeleteRecordsResult.ReadOnly _,
-                        Partition.DeleteRecordsResult.Tiered _ -> done.completeExceptionally(notLeader(id));
-                case Partition.DeleteRecordsResult.OutOfRange _ ->
+            switch (partition.retention().deleteRecordsBefore(offset)) {
+                case DeleteRecordsResult.Deleted _ -> done.complete(null);
+                case DeleteRecordsResult.NotLeader _, DeleteRecordsResult.ReadOnly _, DeleteRecordsResult.Tiered _ ->
+                    done.completeExceptionally(notLeader(id));
+                case DeleteRecordsResult.OutOfRange _ ->
                     done.completeExceptionally(new OffsetOutOfRangeException("offset " + offset + " of " + id));
-                case Partition.DeleteRecordsResult.StorageFailed(var message) ->
+                case DeleteRecordsResult.StorageFailed(var message) ->
                     done.completeExceptionally(new KafkaStorageException(message));
             }
         }));

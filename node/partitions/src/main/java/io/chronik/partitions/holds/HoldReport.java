@@ -1,7 +1,7 @@
 package io.chronik.partitions.holds;
 
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Clearance;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
@@ -31,7 +31,7 @@ public final class HoldReport {
     /// @param sizeBytes what the deleter has had to leave
     /// @param stall has been the same since `sinceMs`
     public record Stop(
-            Partition partition,
+            ReadOnlyReplica partition,
             int leaderEpoch,
             Deletion wanted,
             Clearance clearance,
@@ -42,7 +42,7 @@ public final class HoldReport {
     /// The lowest held offset, and why it is held. A change of either counts as progress.
     public record Stall(long offset, Set<HoldKind> kinds) {}
 
-    private record Key(Partition partition, Deleter deleter) {}
+    private record Key(ReadOnlyReplica partition, Deleter deleter) {}
 
     private record Seen(Stop stop, Map<Hold, Long> firstSeenMs, long atMs) {}
 
@@ -51,13 +51,13 @@ public final class HoldReport {
     private final Map<Key, Seen> stops = new LinkedHashMap<>();
     private final Map<HoldKind, Yield> yields = new EnumMap<>(HoldKind.class);
 
-    synchronized long stalledSinceMs(Partition partition, Deleter deleter, Stall stall, long nowMs) {
+    synchronized long stalledSinceMs(ReadOnlyReplica partition, Deleter deleter, Stall stall, long nowMs) {
         Seen last = stops.get(new Key(partition, deleter));
         return last != null && last.stop.stall.equals(stall) ? last.stop.sinceMs : nowMs;
     }
 
     /// Since when each of `holds` has been the same. A young hold does not inherit the wait of a lower one.
-    synchronized Map<Hold, Long> firstSeenMs(Partition partition, Deleter deleter, List<Hold> holds, long nowMs) {
+    synchronized Map<Hold, Long> firstSeenMs(ReadOnlyReplica partition, Deleter deleter, List<Hold> holds, long nowMs) {
         Seen last = stops.get(new Key(partition, deleter));
         Map<Hold, Long> times = new HashMap<>();
         for (Hold hold : holds) times.put(hold, last == null ? nowMs : last.firstSeenMs.getOrDefault(hold, nowMs));
@@ -66,8 +66,8 @@ public final class HoldReport {
 
     /// The held bytes that count against a replica which holds `ownBytes` on the disk: those of all replicas,
     /// unless it is below their average. So the large ones yield first.
-    synchronized long weighedBytes(Partition partition, long ownBytes) {
-        Map<Partition, Long> sizes = new HashMap<>();
+    synchronized long weighedBytes(ReadOnlyReplica partition, long ownBytes) {
+        Map<ReadOnlyReplica, Long> sizes = new HashMap<>();
         for (Stop stop : stops()) {
             if (stop.wanted.deleter() != Deleter.STORE_RETENTION)
                 sizes.merge(stop.partition, stop.sizeBytes, Math::max);
@@ -78,7 +78,7 @@ public final class HoldReport {
     }
 
     /// The deleter has nothing to delete, or nothing of it is held.
-    public synchronized void onUnheld(Partition partition, Deleter deleter) {
+    public synchronized void onUnheld(ReadOnlyReplica partition, Deleter deleter) {
         if (!stops.isEmpty()) stops.remove(new Key(partition, deleter));
     }
 

@@ -3,8 +3,8 @@ package io.chronik.partitions.holds;
 import io.chronik.api.records.HoldSource;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Clearance;
 import io.chronik.replication.holds.Deleter;
@@ -72,7 +72,7 @@ public final class Holds {
     }
 
     /// Completes, on any thread, with the offset below which `wanted` may go ahead. It never fails.
-    public CompletableFuture<Long> clear(Partition partition, Deletion wanted) {
+    public CompletableFuture<Long> clear(ReadOnlyReplica partition, Deletion wanted) {
         CompletableFuture<List<Hold>> collected = collect(partition, wanted, source -> source.holds(partition, wanted));
         // A response may arrive on an event loop, where the caller must not go on to delete files.
         return (collected.isDone() ? collected : collected.thenApplyAsync(holds -> holds, workers))
@@ -92,14 +92,15 @@ public final class Holds {
     }
 
     /// The holds that `wanted` would meet. It never fails.
-    public CompletableFuture<List<Hold>> preview(Partition partition, Deletion wanted) {
+    public CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition, Deletion wanted) {
         return collect(partition, wanted, source -> source.preview(partition, wanted))
                 .thenApply(holds -> HoldPolicy.decide(wanted, holds, Pressure.NONE, clock.retentionNowMs())
                         .holding());
     }
 
     /// See [HoldSource#beforeRemoval].
-    public CompletableFuture<Runnable> beforeRemoval(Partition partition, long endOffset, HoldSource.Cause cause) {
+    public CompletableFuture<Runnable> beforeRemoval(
+            ReadOnlyReplica partition, long endOffset, HoldSource.Cause cause) {
         CompletableFuture<Runnable> all = CompletableFuture.completedFuture(() -> {});
         for (HoldSource source : sources) {
             all = all.thenCombine(source.beforeRemoval(partition, endOffset, cause), (first, second) -> () -> {
@@ -111,7 +112,7 @@ public final class Holds {
     }
 
     private CompletableFuture<List<Hold>> collect(
-            Partition partition, Deletion wanted, Function<HoldSource, CompletableFuture<List<Hold>>> ask) {
+            ReadOnlyReplica partition, Deletion wanted, Function<HoldSource, CompletableFuture<List<Hold>>> ask) {
         if (wanted.isEmpty() || sources.isEmpty()) return HoldSource.NOTHING_HELD;
         List<CompletableFuture<List<Hold>>> parts = new ArrayList<>();
         for (HoldSource source : sources) {
@@ -130,7 +131,7 @@ public final class Holds {
                         holds.stream().filter(hold -> hold.binds(wanted)).toList());
     }
 
-    private long decide(Partition partition, Deletion wanted, List<Hold> holds) {
+    private long decide(ReadOnlyReplica partition, Deletion wanted, List<Hold> holds) {
         long nowMs = clock.retentionNowMs();
         long firstOffset = holds.stream().mapToLong(Hold::fromOffset).min().orElseThrow();
 

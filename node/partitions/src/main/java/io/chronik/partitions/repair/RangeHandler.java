@@ -11,8 +11,8 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.partitions.PartitionRegistry;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -38,9 +38,9 @@ public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> im
     }
 
     private RangeCopy copy(RangeRequest range) {
-        Partition partition = image.get()
+        ReadOnlyReplica partition = image.get()
                 .topic(range.topicId())
-                .flatMap(topic -> registry.find(new TopicIdPartition(topic.id(), range.partition(), topic.name())))
+                .flatMap(topic -> registry.readOnly(new TopicIdPartition(topic.id(), range.partition(), topic.name())))
                 .orElseThrow(Errors.REPLICA_NOT_AVAILABLE::exception);
         PartitionView view = partition.view();
         try {

@@ -14,8 +14,8 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension.Reply;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.Iterator;
@@ -55,7 +55,7 @@ final class RangeSearch {
     }
 
     private final Repairs.Context context;
-    private final Partition partition;
+    private final ReadOnlyReplica partition;
     private final PartitionImage state;
     private final SegmentRepair repair;
     private final long fromOffset;
@@ -74,7 +74,7 @@ final class RangeSearch {
     /// its way, so a damaged object counts as such only if earlier rounds have failed for some time: `isLasting`.
     RangeSearch(
             Repairs.Context context,
-            Partition partition,
+            ReadOnlyReplica partition,
             SegmentRepair repair,
             long fromOffset,
             long toOffset,

@@ -6,7 +6,7 @@ import io.chronik.log.repair.Patch;
 import io.chronik.log.repair.PatchSource;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaRepair;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class RepairRound {
     }
 
     private final Repairs.Context context;
-    private final Partition partition;
+    private final ReplicaRepair partition;
     private final Skip skip;
     private final boolean isLasting;
     private final AtomicLong transferredBytes;
@@ -50,7 +50,11 @@ final class RepairRound {
 
     /// See [RangeSearch] for `isLasting`.
     RepairRound(
-            Repairs.Context context, Partition partition, Skip skip, boolean isLasting, AtomicLong transferredBytes) {
+            Repairs.Context context,
+            ReplicaRepair partition,
+            Skip skip,
+            boolean isLasting,
+            AtomicLong transferredBytes) {
         this.context = context;
         this.partition = partition;
         this.skip = skip;
@@ -85,7 +89,7 @@ final class RepairRound {
     }
 
     private CompletableFuture<Void> repairSegmentOf(DamagedRange range) {
-        return onLane(() -> partition.prepareRepair(range))
+        return onLane(() -> partition.prepare(range))
                 .thenCompose(prepared ->
                         prepared.isEmpty() ? CompletableFuture.completedFuture(null) : repair(prepared.get()));
     }
@@ -119,7 +123,9 @@ final class RepairRound {
             long from = Math.max(
                     Math.max(offset, range.fromOffset()), partition.view().log().startOffset());
             if (from >= range.toOffset()) continue;
-            var search = new RangeSearch(context, partition, repair, from, range.toOffset(), silent, isLasting).run();
+            var search = new RangeSearch(
+                            context, partition.readOnly(), repair, from, range.toOffset(), silent, isLasting)
+                    .run();
             var _ = search.whenCompleteAsync(
                     (_, _) -> attempt(written, () -> fill(repair, apply(repair, range, from, search.join()), written)),
                     context.diskReaders());
@@ -157,7 +163,7 @@ final class RepairRound {
 
     private @Nullable Void complete(SegmentRepair repair) {
         try (repair) {
-            if (!partition.completeRepair(repair)) return null;
+            if (!partition.complete(repair)) return null;
             progress = true;
             skippedCount += skippedInSegment;
             repair.ranges().forEach(reasons::remove);
@@ -189,18 +195,18 @@ final class RepairRound {
             }
             lost.add(range);
         }
-        partition.onRepairsTried(lost, deletedOffset);
+        partition.onTried(lost, deletedOffset);
         return null;
     }
 
     private void escalate() {
         if (reasons.containsValue(RangeSearch.Reason.OLD_RELEASE))
-            context.registry().copyAgain(partition);
+            context.registry().copyAgain(partition.readOnly());
         else if (reasons.containsValue(RangeSearch.Reason.UNCOMMITTED)
-                && partition.view().leading()) context.registry().resign(partition);
+                && partition.view().leading()) context.registry().resign(partition.readOnly());
     }
 
-    static void logFailure(Partition partition, Throwable failure) {
+    static void logFailure(ReplicaRepair partition, Throwable failure) {
         LOG.atWarn().addKeyValue("partition", partition.id()).setCause(failure).log("a repair failed; it is retried");
     }
 

@@ -8,8 +8,9 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.ReplicaRepair;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -79,7 +80,7 @@ public final class Repairs {
 
     /// A replica that has damage, or whose checkpoints are to be checked.
     private static final class Entry {
-        final Partition partition;
+        final ReplicaRepair partition;
         final long sinceMs;
 
         /// Bounded by the operator's requests in flight.
@@ -90,14 +91,14 @@ public final class Repairs {
         boolean watched;
         Lane.Timer retry = () -> {};
 
-        Entry(Partition partition, long sinceMs) {
+        Entry(ReplicaRepair partition, long sinceMs) {
             this.partition = partition;
             this.sinceMs = sinceMs;
         }
     }
 
     private final Context context;
-    private final Map<Partition, Entry> entries = new HashMap<>();
+    private final Map<ReplicaRepair, Entry> entries = new HashMap<>();
     private final Set<Entry> due = new LinkedHashSet<>();
     private final Set<TopicIdPartition> running = new HashSet<>();
     private final Set<TopicIdPartition> resigned = new HashSet<>();
@@ -124,7 +125,7 @@ public final class Repairs {
 
     public RepairStatus status() {
         List<RepairStatus.Range> ranges = new ArrayList<>();
-        for (Partition partition : context.registry.all()) {
+        for (ReadOnlyReplica partition : context.registry.allReadOnly()) {
             LogView log = partition.view().log();
             for (DamagedRange range : log.damage()) {
                 ranges.add(new RepairStatus.Range(
@@ -140,7 +141,7 @@ public final class Repairs {
     /// Gives up the records in [fromOffset, toOffset) that are damaged in the local replica and that no reachable
     /// source has. Completes with the number of those offsets.
     public CompletableFuture<Long> skip(TopicIdPartition id, long fromOffset, long toOffset, boolean force) {
-        Partition partition = context.registry.find(id).orElse(null);
+        ReplicaRepair partition = context.registry.repair(id).orElse(null);
         if (partition == null) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
         SkipRequest request =
                 new SkipRequest(new RepairRound.Skip(fromOffset, toOffset, force), new CompletableFuture<>());
@@ -153,13 +154,13 @@ public final class Repairs {
     }
 
     /// Replaces a replica that has missed tombstones or transaction markers. It counts as one range.
-    public void copyOutdated(Partition partition) {
+    public void copyOutdated(ReadOnlyReplica partition) {
         foundCount.incrementAndGet();
         repairedCount.incrementAndGet();
         context.registry.copyOutdated(partition);
     }
 
-    private Entry entryOf(Partition partition) {
+    private Entry entryOf(ReplicaRepair partition) {
         return entries.computeIfAbsent(partition, _ -> new Entry(partition, context.lane.nowMs()));
     }
 
@@ -187,11 +188,11 @@ public final class Repairs {
         });
     }
 
-    private void resign(Partition partition) {
+    private void resign(ReplicaRepair partition) {
         PartitionView view = partition.view();
         if (!view.leading() || view.assignment().isr().size() < 2 || !resigned.add(partition.id())) return;
         context.lane.after((long) RESIGN_PAUSE_FACTOR * context.timeoutMs, () -> resigned.remove(partition.id()));
-        context.registry.resign(partition);
+        context.registry.resign(partition.readOnly());
     }
 
     private void startRounds() {

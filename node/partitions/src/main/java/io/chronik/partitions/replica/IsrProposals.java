@@ -2,9 +2,9 @@ package io.chronik.partitions.replica;
 
 import io.chronik.base.Lane;
 import io.chronik.quorum.controller.ControllerChannel;
-import io.chronik.replication.IsrProposal;
-import io.chronik.replication.IsrProposalResult;
 import io.chronik.replication.Partition;
+import io.chronik.replication.isr.IsrProposal;
+import io.chronik.replication.isr.IsrProposalResult;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

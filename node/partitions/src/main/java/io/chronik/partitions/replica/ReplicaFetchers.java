@@ -2,10 +2,10 @@ package io.chronik.partitions.replica;
 
 import io.chronik.base.Lane;
 import io.chronik.net.peer.PeerNetwork;
-import io.chronik.replication.IsrProposal;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.fetch.FetchPoint;
+import io.chronik.replication.isr.IsrProposal;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;

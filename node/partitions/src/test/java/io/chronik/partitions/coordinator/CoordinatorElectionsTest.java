@@ -14,6 +14,7 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.partitions.NoPeers;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.CoordinatorAppendResult;
 import io.chronik.replication.fetch.FollowerPosition;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -101,11 +102,13 @@ class CoordinatorElectionsTest {
 
     private void append(Partition partition) {
         partition.lane().execute(() -> {
-            Partition.CoordinatorAppendResult appended = partition.appendAsCoordinator(
-                    MemoryRecords.withRecords(
-                            Compression.NONE, new SimpleRecord("k".getBytes(UTF_8), "v".getBytes(UTF_8))),
-                    partition.view().leaderEpoch());
-            assertThat(appended).isInstanceOf(Partition.CoordinatorAppendResult.Appended.class);
+            CoordinatorAppendResult appended = partition
+                    .writer()
+                    .appendAsCoordinator(
+                            MemoryRecords.withRecords(
+                                    Compression.NONE, new SimpleRecord("k".getBytes(UTF_8), "v".getBytes(UTF_8))),
+                            partition.view().leaderEpoch());
+            assertThat(appended).isInstanceOf(CoordinatorAppendResult.Appended.class);
         });
         time.settle();
     }

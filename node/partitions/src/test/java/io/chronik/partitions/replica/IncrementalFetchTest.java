@@ -22,8 +22,8 @@ import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.fetch.FetchHandler;
 import io.chronik.partitions.fetch.ReadPermissions;
 import io.chronik.partitions.fetch.ReadReplicas;
-import io.chronik.replication.Acks;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
@@ -338,7 +338,7 @@ class IncrementalFetchTest {
         // When
         partition(1).lane().execute(() -> {
             requireNonNull(node.logs.get(1)).advanceStartOffset(1);
-            partition(1).deleteOldSegments();
+            partition(1).retention().deleteOldSegments();
         });
         node.time.advance(WAIT_MS);
         // Then

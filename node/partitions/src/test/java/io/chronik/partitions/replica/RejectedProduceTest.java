@@ -123,7 +123,7 @@ class RejectedProduceTest {
 
     private void writeAndAbort() {
         produce(connection, transactional(0));
-        partition.appendMarker(new EndMarker(PRODUCER, (short) 0, 1, false), 1, 1_000, _ -> {});
+        partition.writer().appendMarker(new EndMarker(PRODUCER, (short) 0, 1, false), 1, 1_000, _ -> {});
     }
 
     private void produceBeforeTheReplicaIsOpen(MemoryRecords records) {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.harness.Deadline;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;

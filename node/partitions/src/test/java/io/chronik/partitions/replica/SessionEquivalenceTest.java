@@ -17,8 +17,8 @@ import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.fetch.FetchHandler;
 import io.chronik.partitions.fetch.ReadAuthorizer;
 import io.chronik.partitions.fetch.ReadReplicas;
-import io.chronik.replication.Acks;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -132,7 +132,7 @@ class SessionEquivalenceTest {
             default -> {
                 // A session that is not used for this long ends its subscriptions.
                 if (random.nextInt(4) == 0) node.time.advance(150_000);
-                else partition.lane().execute(() -> partition.deleteRecordsBefore(-1));
+                else partition.lane().execute(() -> partition.retention().deleteRecordsBefore(-1));
             }
         }
     }
@@ -145,7 +145,7 @@ class SessionEquivalenceTest {
         if (!partition.view().leading()) return;
         Long open = transactions.remove(index);
         if (open != null) {
-            partition.appendMarker(new EndMarker(open, (short) 1, 1, random.nextBoolean()), 2, 1_000, _ -> {});
+            partition.writer().appendMarker(new EndMarker(open, (short) 1, 1, random.nextBoolean()), 2, 1_000, _ -> {});
             return;
         }
         long producerId = nextProducerId++;

@@ -7,9 +7,9 @@ import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.partitions.api.records.TransactionVerifier;
 import io.chronik.partitions.api.records.TransactionVerifier.Writer;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -235,8 +235,10 @@ class TransactionGateTest {
     private void end(EndMarker marker) {
         partition
                 .lane()
-                .execute(() -> partition.appendMarkerAsCoordinator(
-                        marker, RAISING, partition.view().leaderEpoch()));
+                .execute(() -> partition
+                        .writer()
+                        .appendMarkerAsCoordinator(
+                                marker, RAISING, partition.view().leaderEpoch()));
     }
 
     private long endOffset() {

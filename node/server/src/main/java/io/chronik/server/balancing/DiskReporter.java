@@ -7,7 +7,7 @@ import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.quorum.controller.DiskReportField;
 import io.chronik.quorum.membership.ControllerSession;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -49,7 +49,7 @@ final class DiskReporter {
     void report() {
         Map<PartitionKey, Long> sizes = new HashMap<>();
         int count = 0;
-        for (Partition partition : replicas.all()) {
+        for (ReadOnlyReplica partition : replicas.allReadOnly()) {
             long sizeBytes = partition.view().log().sizeBytes();
             if (sizeBytes > 0)
                 sizes.put(

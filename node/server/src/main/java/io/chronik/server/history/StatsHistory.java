@@ -6,7 +6,7 @@ import io.chronik.net.DelegatingRequest;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.protocol.ChronikTaggedField;
 import io.chronik.protocol.stats.StatsSample;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.metrics.TrafficTotals;
 import java.util.List;
@@ -51,8 +51,8 @@ public final class StatsHistory implements Sampler.Probe {
     private StatsSample stats(TrafficTotals before, TrafficTotals now) {
         double seconds = (now.timeNs() - before.timeNs()) / 1e9;
         LogStore.Usage disk = store.usage();
-        long underReplicated = registry.all().stream()
-                .map(Partition::view)
+        long underReplicated = registry.allReadOnly().stream()
+                .map(ReadOnlyReplica::view)
                 .filter(view -> view.leading()
                         && view.assignment().isr().size()
                                 < view.assignment().replicas().size())

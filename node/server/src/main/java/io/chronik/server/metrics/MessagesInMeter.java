@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.partitions.LeadershipListener;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.TreeMap;
@@ -33,7 +33,7 @@ final class MessagesInMeter implements LeadershipListener {
     private long ended;
 
     @Override
-    public void onLeading(Partition partition, int leaderEpoch) {
+    public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
         onLeading(
                 partition.id(),
                 partition.view().log().endOffset(),
@@ -46,7 +46,7 @@ final class MessagesInMeter implements LeadershipListener {
     }
 
     @Override
-    public void onNotLeading(Partition partition, int leaderEpoch) {
+    public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {
         onNotLeading(partition.id());
     }
 

@@ -4,8 +4,8 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.repair.ReplicaComparison;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.fetch.Dispute;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
@@ -27,19 +27,19 @@ final class EpochDisputes {
 
     /// Does not block.
     void settle() {
-        boolean hasAny = registry.all().stream()
+        boolean hasAny = registry.allReadOnly().stream()
                 .anyMatch(partition -> partition.view().dispute().orElse(null) instanceof Dispute.End);
         if (!hasAny || !running.compareAndSet(false, true)) return;
         Thread.ofPlatform().name("chronik-disputes").daemon().start(() -> {
             try {
-                registry.all().forEach(this::settle);
+                registry.allReadOnly().forEach(this::settle);
             } finally {
                 running.set(false);
             }
         });
     }
 
-    private void settle(Partition partition) {
+    private void settle(ReadOnlyReplica partition) {
         PartitionView view = partition.view();
         try {
             if (view.dispute().orElse(null) instanceof Dispute.End(long offset))

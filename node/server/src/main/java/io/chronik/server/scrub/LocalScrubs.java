@@ -64,7 +64,7 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
     }
 
     private long totalBytes() {
-        return cluster.replicas().all().stream()
+        return cluster.replicas().allReadOnly().stream()
                 .mapToLong(partition -> partition.view().log().sizeBytes())
                 .sum();
     }
@@ -102,7 +102,7 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
         if (scrubber.isTooSlowFor(totalBytes()))
             findings.add("a scrub cannot read all replicas within chronik.scrub.interval.ms;"
                     + " raise that or chronik.scrub.bytes.per.second");
-        cluster.replicas().all().stream()
+        cluster.replicas().allReadOnly().stream()
                 .flatMap(partition -> dispute(partition.id(), partition.view()).stream())
                 .limit(MAX_FINDINGS)
                 .forEach(findings::add);

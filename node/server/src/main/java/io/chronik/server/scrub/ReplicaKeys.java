@@ -10,8 +10,8 @@ import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.repair.Repairs;
 import io.chronik.protocol.extension.Codec;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -83,7 +83,7 @@ public record ReplicaKeys(int nodeId, PartitionRegistry registry, Repairs repair
     }
 
     KeyPage respond(Request request) {
-        Partition partition = registry.find(
+        ReadOnlyReplica partition = registry.readOnly(
                         new TopicIdPartition(Uuid.fromString(request.topicId()), request.partition(), request.topic()))
                 .filter(found -> found.view().leaderEpoch() == request.leaderEpoch())
                 .orElseThrow(Errors.REPLICA_NOT_AVAILABLE::exception);

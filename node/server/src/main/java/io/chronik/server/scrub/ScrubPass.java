@@ -9,8 +9,8 @@ import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.repair.Fingerprint;
 import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.protocol.scrub.ScrubStatus;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -67,7 +67,7 @@ final class ScrubPass {
         this.nodeId = nodeId;
         this.registry = registry;
         this.comparison = comparison;
-        for (Partition partition : registry.all()) {
+        for (ReadOnlyReplica partition : registry.allReadOnly()) {
             String name = PartitionDirectory.name(
                     partition.id().topicId(), partition.id().partition());
             if (name.compareTo(from.partition()) < 0)
@@ -100,7 +100,7 @@ final class ScrubPass {
         if (byKeys != null) return compareKeys(id, byKeys);
         long bytes = 0;
         try {
-            Partition partition = registry.find(id).orElse(null);
+            ReadOnlyReplica partition = registry.readOnly(id).orElse(null);
             if (partition == null && registry.isOffline(id))
                 throw LogFailure.of(id.toString(), new IOException("the replica is offline"));
             bytes = partition == null ? verifyTrashed(id) : verify(id, partition.view());
@@ -127,7 +127,7 @@ final class ScrubPass {
 
     /// Returns whether this node leads the partition, and some replica of it is compacted.
     private boolean beginKeys(TopicIdPartition id) {
-        PartitionView view = registry.find(id).map(Partition::view).orElse(null);
+        PartitionView view = registry.readOnly(id).map(ReadOnlyReplica::view).orElse(null);
         if (view == null || !view.leading() || view.assignment().isr().size() < 2) return false;
         keysEpoch = view.leaderEpoch();
         byKeys = keys.begin(id, view).filter(begun -> begun.verdict().isEmpty()).orElse(null);

@@ -75,7 +75,7 @@ public final class Scrubs {
         ClusterImage image = cluster.metadata().image();
         boolean hasOnlyTrash =
                 image.topicsById().isEmpty() && !image.trash().topics().isEmpty();
-        return (hasOnlyTrash || !cluster.replicas().all().isEmpty())
+        return (hasOnlyTrash || !cluster.replicas().allReadOnly().isEmpty())
                 && cluster.replicas().settled().isDone();
     }
 

@@ -44,10 +44,10 @@ public final class NodeTrash {
         Extensions.servePeers(cluster.apis(), Tags.TRASH, request -> TrashCopies.respond(request, trash.files.get()));
         cluster.metadata().addListener(trash::onImage);
         cluster.replicas()
-                .addLeadershipListener(RestoredTransactions.of(
+                .writeWhenLeading(RestoredTransactions.of(
                         cluster.metadata()::image,
                         clock,
-                        cluster.node().config().settings()));
+                        cluster.node().config().settings())::onLeading);
         cluster.node().metrics().register(trash::collect);
         cluster.node()
                 .health()

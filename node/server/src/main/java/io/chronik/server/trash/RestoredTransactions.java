@@ -9,11 +9,10 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TransactionOutcome;
 import io.chronik.metadata.controller.trash.MissedMarkers;
-import io.chronik.partitions.LeadershipListener;
-import io.chronik.replication.AppendOutcome;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaWriter;
 import io.chronik.replication.WallClock;
+import io.chronik.replication.append.AppendOutcome;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -26,8 +25,7 @@ import org.slf4j.LoggerFactory;
 /// still open at its coordinator. If it has none when it must have timed out, it is aborted.
 ///
 /// @param abortAfterMs how long after the deletion an unknown outcome is awaited
-public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock, long abortAfterMs)
-        implements LeadershipListener {
+public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock, long abortAfterMs) {
     private static final Logger LOG = LoggerFactory.getLogger(RestoredTransactions.class);
 
     /// Time for a coordinator to notice a timeout and record the outcome, even if it fails over meanwhile.
@@ -44,16 +42,12 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
     }
 
     /// Runs in the event that makes the partition the leader, so the markers precede the producers' next transactions.
-    @Override
-    public void onLeading(Partition partition, int leaderEpoch) {
+    public void onLeading(ReplicaWriter partition, int leaderEpoch) {
         if (!image.get().trash().deletionsOf(partition.id().topicId()).isEmpty()) end(partition, leaderEpoch);
     }
 
-    @Override
-    public void onNotLeading(Partition partition, int leaderEpoch) {}
-
     /// Continues by itself while an interrupted transaction is open.
-    private void end(Partition partition, int leaderEpoch) {
+    private void end(ReplicaWriter partition, int leaderEpoch) {
         PartitionView view = partition.view();
         if (!view.leading() || view.leaderEpoch() != leaderEpoch) return;
         ClusterImage now = image.get();
@@ -71,7 +65,7 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
         if (anyOpen) partition.lane().after(RECHECK_MS, () -> end(partition, leaderEpoch));
     }
 
-    private void end(Partition partition, ActiveProducer producer, TopicDeletion deletion, ClusterImage now) {
+    private void end(ReplicaWriter partition, ActiveProducer producer, TopicDeletion deletion, ClusterImage now) {
         TransactionOutcome outcome = deletion.outcomes().get(producer.producerId());
         if (outcome != null && ends(outcome, producer)) {
             int coordinatorEpoch = Math.max(outcome.coordinatorEpoch(), producer.coordinatorEpoch());

@@ -19,7 +19,7 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.quorum.election.LogEndReporter;
 import io.chronik.quorum.membership.ControllerSession;
 import io.chronik.quorum.membership.SessionSettings;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -122,7 +122,7 @@ public final class ClusterMember {
                 session::epoch,
                 lanes.apply("log ends"),
                 Math.max(1, sessionMs / 4),
-                id -> replicas.find(id).map(Partition::view),
+                id -> replicas.readOnly(id).map(ReadOnlyReplica::view),
                 request -> channel.send(request, 2 * sessionMs, AssignReplicasToDirsResponse.class)));
     }
 }

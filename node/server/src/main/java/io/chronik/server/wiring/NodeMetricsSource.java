@@ -107,7 +107,7 @@ final class NodeMetricsSource implements MetricsSource {
 
     private List<Partition> partitions(JoinedNode now, ClusterImage image) {
         List<Partition> partitions = new ArrayList<>();
-        for (var replica : now.replicas().registry().all()) {
+        for (var replica : now.replicas().registry().allReadOnly()) {
             PartitionView view = replica.view();
             Assignment assignment = view.assignment();
             String topic = replica.id().topic();
@@ -137,7 +137,7 @@ final class NodeMetricsSource implements MetricsSource {
     }
 
     private static int storage(JoinedNode now) {
-        boolean damaged = now.replicas().registry().all().stream()
+        boolean damaged = now.replicas().registry().allReadOnly().stream()
                 .anyMatch(replica -> replica.view().log().damaged());
         return damaged || now.replicas().registry().offlineCount() > 0 ? 1 : 0;
     }

@@ -10,8 +10,9 @@ import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.LogChunk;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.HighWatermarkListener;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaWriter;
+import io.chronik.replication.append.CoordinatorAppendResult;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -28,11 +29,11 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 final class LeaderEpoch {
     private static final int CHUNK_BYTES = 4 << 20;
 
-    private final Partition partition;
+    private final ReplicaWriter partition;
     private final int leaderEpoch;
     private final Peers peers;
 
-    private LeaderEpoch(Partition partition, int leaderEpoch, Peers peers) {
+    private LeaderEpoch(ReplicaWriter partition, int leaderEpoch, Peers peers) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.peers = peers;
@@ -40,7 +41,7 @@ final class LeaderEpoch {
 
     /// A new leader counts only once its high watermark covers everything that its predecessor acknowledged.
     static LeaderEpoch current(RegistryTopic topic, Peers peers) {
-        Partition partition = topic.replica().orElseThrow(() -> notLeader(peers));
+        ReplicaWriter partition = topic.replica().orElseThrow(() -> notLeader(peers));
         PartitionView view = partition.view();
         if (!view.leading()) {
             throw notLeader(peers);
@@ -108,9 +109,9 @@ final class LeaderEpoch {
                         .toArray(SimpleRecord[]::new));
         return switch (onLane(() -> partition.appendAsCoordinator(batch, leaderEpoch))
                 .join()) {
-            case Partition.CoordinatorAppendResult.Appended(long endOffset) -> endOffset;
-            case Partition.CoordinatorAppendResult.NotLeader() -> throw notLeader(peers);
-            case Partition.CoordinatorAppendResult.Failed(Errors error, String message) ->
+            case CoordinatorAppendResult.Appended(long endOffset) -> endOffset;
+            case CoordinatorAppendResult.NotLeader() -> throw notLeader(peers);
+            case CoordinatorAppendResult.Failed(Errors error, String message) ->
                 throw new RegistryUnavailableException(
                         RegistryUnavailableException.STORE_FAILED,
                         "its topic rejects the write with " + error + ": "
@@ -133,11 +134,11 @@ final class LeaderEpoch {
                 committed.complete(endOffset);
             }
         };
-        partition.lane().execute(() -> partition.addListener(listener));
+        partition.lane().execute(() -> partition.readOnly().addListener(listener));
         try {
             deadline.await(committed, "the replication of its topic");
         } finally {
-            partition.lane().execute(() -> partition.removeListener(listener));
+            partition.lane().execute(() -> partition.readOnly().removeListener(listener));
         }
     }
 

@@ -10,7 +10,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaWriter;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -40,8 +40,8 @@ public final class RegistryTopic {
     }
 
     /// This node's replica, in any role.
-    Optional<Partition> replica() {
-        return id().flatMap(id -> cluster.replicas().find(new TopicIdPartition(id, 0, InternalTopics.SCHEMAS)));
+    Optional<ReplicaWriter> replica() {
+        return id().flatMap(id -> cluster.replicas().writer(new TopicIdPartition(id, 0, InternalTopics.SCHEMAS)));
     }
 
     List<Integer> unfencedNodes() {

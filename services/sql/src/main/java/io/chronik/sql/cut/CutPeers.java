@@ -9,7 +9,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -64,9 +64,9 @@ public record CutPeers(ServiceCluster cluster) {
     private Stream<Cut.End> ends(TopicImage topic) {
         return IntStream.range(0, topic.partitions().size())
                 .boxed()
-                .flatMap(
-                        index -> cluster.replicas().find(new TopicIdPartition(topic.id(), index, topic.name())).stream()
-                                .map(Partition::view)
+                .flatMap(index ->
+                        cluster.replicas().readOnly(new TopicIdPartition(topic.id(), index, topic.name())).stream()
+                                .map(ReadOnlyReplica::view)
                                 .filter(view -> view.leading() && view.servesLatest())
                                 .map(view -> new Cut.End(
                                         topic.id(),

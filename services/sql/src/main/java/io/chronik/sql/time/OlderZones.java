@@ -8,8 +8,8 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.TimeOrder;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -105,7 +105,7 @@ final class OlderZones {
     }
 
     private Optional<PartitionView> led(TopicIdPartition id) {
-        return replicas.find(id).map(Partition::view).filter(PartitionView::leading);
+        return replicas.readOnly(id).map(ReadOnlyReplica::view).filter(PartitionView::leading);
     }
 
     private static Learned readMore(Learned before, PartitionView view) throws IOException {

@@ -13,8 +13,8 @@ import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -57,7 +57,8 @@ public final class TimeLimitService implements ExtensionService<TimeLimits, Time
 
     private List<OffsetRange> narrow(TimeLimits request, OffsetRange range) {
         var id = new TopicIdPartition(request.topicId(), range.partition(), request.topic());
-        PartitionView view = cluster.replicas().find(id).map(Partition::view).orElse(null);
+        PartitionView view =
+                cluster.replicas().readOnly(id).map(ReadOnlyReplica::view).orElse(null);
         if (view == null || !view.leading() || view.highWatermark() < range.end()) return List.of(range);
         // A lower bound has the time index, so only an upper bound is worth reading the older records for.
         List<TimeOrder.Zone> zones = request.lastMs() == Long.MAX_VALUE

@@ -135,6 +135,29 @@ class ArchitectureTest {
         mayUse("postgres", belowTheNodeAnd("admin", "sql.message", "sql.protocol", "sql.syntax"));
     }
 
+    /// Everything else has a `ReadOnlyReplica`, or the `ReplicaPart` for its job.
+    @Test
+    void onlyTheOwnersOfReplicasUsePartition() {
+        Predicate<String> owners = inOurs("replication", "partitions")
+                .and(inOurs("partitions.holds", "partitions.repair").negate());
+        assertNoUse(owners.negate(), "io.chronik.replication.Partition"::equals);
+    }
+
+    @Test
+    void eachPartOfAReplicaIsUsedOnlyForItsJob() {
+        Map.of(
+                        "ReplicaMirror", inOurs("links"),
+                        "ReplicaLoading", inOurs("tiers.restore", "tiers.backfill"),
+                        "ReplicaTiering", inOurs("tiers"),
+                        "ReplicaWriter", inOurs("api", "registry", "transactions", "queues.redrive", "server.trash"),
+                        "ReplicaRepair", inOurs(),
+                        "ReplicaRetention", inOurs(),
+                        "ReplicaCompaction", inOurs())
+                .forEach((part, users) -> assertNoUse(
+                        users.or(inOurs("replication", "partitions")).negate(),
+                        ("io.chronik.replication." + part)::equals));
+    }
+
     @Test
     void theApiOfServicesStaysSmall() {
         assertThat(CLASSES)

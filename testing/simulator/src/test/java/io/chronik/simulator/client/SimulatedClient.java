@@ -2,8 +2,8 @@ package io.chronik.simulator.client;
 
 import io.chronik.log.Batches;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;

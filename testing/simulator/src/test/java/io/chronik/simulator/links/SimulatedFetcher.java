@@ -44,10 +44,10 @@ final class SimulatedFetcher {
         this.process = replica.node().running().orElseThrow().process();
         this.leaderEpoch = replica.partition().view().leaderEpoch();
         this.mirror = new PartitionMirror(
-                replica.partition(),
+                replica.partition().mirror(),
                 leaderEpoch,
                 Uuid.ZERO_UUID,
-                offset -> replica.partition().onSourceStart(offset, leaderEpoch));
+                offset -> replica.partition().mirror().onSourceStart(offset, leaderEpoch));
         this.sourceEpoch = source.leaderEpoch();
         tell(ticket, mirror::next);
     }

@@ -41,7 +41,7 @@ public final class WrongClock implements MachineFault {
     }
 
     private void check(Replica replica) {
-        long retentionNowMs = replica.partition().retentionReach().nowMs();
+        long retentionNowMs = replica.partition().retention().reach().nowMs();
         Oracle.check(
                 retentionNowMs <= cluster.time().nowMs(),
                 "C1: %s applies retention as of %d ms",

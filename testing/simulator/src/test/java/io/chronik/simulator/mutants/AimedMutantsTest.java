@@ -235,7 +235,7 @@ class AimedMutantsTest {
                 aimed(
                         mutant(
                                 "a follower applies retention alone",
-                                "replication/Partition",
+                                "ReplicaRetention",
                                 "expirableEndOffset()",
                                 "highWatermark()"),
                         START,

@@ -3,9 +3,9 @@ package io.chronik.simulator.tiers;
 import static io.chronik.simulator.oracle.Oracle.check;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.replication.Acks;
-import io.chronik.replication.AppendOutcome;
 import io.chronik.replication.Partition;
+import io.chronik.replication.append.Acks;
+import io.chronik.replication.append.AppendOutcome;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;

@@ -6,6 +6,7 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.config.TieringConfig;
 import io.chronik.partitions.PartitionMaintenance;
 import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
@@ -107,11 +108,13 @@ public final class TierOperator {
         if (!partition.view().leading() || offset > partition.view().highWatermark()) return;
         cluster.trace("%s: DeleteRecords below %d", replica, offset);
         tiers.model(index).release(offset);
-        if (!(partition.deleteRecordsBefore(offset) instanceof Partition.DeleteRecordsResult.Tiered)) return;
-        var _ = tiers.processOf(replica.node()).deleteRecords(partition, offset).thenAccept(startOffset -> {
-            cluster.time().failOn(() -> tiers.oracle().onRecordsDeleted(index, offset));
-            PartitionMaintenance.deleteOldSegments(partition, startOffset);
-        });
+        if (!(partition.retention().deleteRecordsBefore(offset) instanceof DeleteRecordsResult.Tiered)) return;
+        var _ = tiers.processOf(replica.node())
+                .deleteRecords(partition.tiering(), offset)
+                .thenAccept(startOffset -> {
+                    cluster.time().failOn(() -> tiers.oracle().onRecordsDeleted(index, offset));
+                    PartitionMaintenance.deleteOldSegments(partition, startOffset);
+                });
     }
 
     private static void onLane(SimulatedNode node, int index, Consumer<Replica> action) {

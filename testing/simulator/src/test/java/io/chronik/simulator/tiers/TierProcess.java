@@ -10,8 +10,8 @@ import io.chronik.net.ClientRequest;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.partitions.RemoteStorage;
 import io.chronik.quorum.controller.MetadataService;
-import io.chronik.replication.Partition;
 import io.chronik.replication.RemotePart;
+import io.chronik.replication.ReplicaTiering;
 import io.chronik.replication.WallClock;
 import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
@@ -79,7 +79,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
                 commit -> CopyCommit.DECISION.submit(metadata, commit),
                 () -> new LogStore.Usage(0, DISK_BYTES / 100 * (100 - diskPercent), DISK_BYTES),
                 node.registry().holds());
-        this.copier = new Copier(node.nodeId(), node.registry().all(), metadata::image, this, ports);
+        this.copier = new Copier(node.nodeId(), node.registry().allTiering(), metadata::image, this, ports);
         this.reads = new RemoteReads(this, manifests, sizes.read(), process.exactLane(), threads);
         node.registry().useRemoteStorage(this);
         process.afterUs(0, this::start);
@@ -113,7 +113,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
     }
 
     @Override
-    public CompletableFuture<Long> deleteRecords(Partition partition, long offset) {
+    public CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset) {
         return copier.deleteRecords(partition, offset);
     }
 

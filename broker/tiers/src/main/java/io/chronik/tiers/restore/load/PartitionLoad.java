@@ -4,8 +4,8 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.replication.MirrorResult;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaLoading;
+import io.chronik.replication.append.MirrorResult;
 import io.chronik.server.recovery.LogRepair;
 import io.chronik.server.recovery.RestoreRepair;
 import io.chronik.tiers.backup.point.BackupFailure;
@@ -23,7 +23,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Fills the log of a loading leader from its backup. It begins at the log's end, so it resumes after a crash.
-record PartitionLoad(Partition partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
+record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLoad.class);
     private static final int REPAIRS_PER_BATCH = 20;
     private static final long POLL_NS = 5_000_000;
@@ -97,7 +97,7 @@ record PartitionLoad(Partition partition, int leaderEpoch, RemoteLog copy, Boole
     private void appendOnLane(ByteBuffer batches, long endOffset) {
         if (!isWanted.getAsBoolean()) throw new CancellationException();
         CompletableFuture<MirrorResult> result = new CompletableFuture<>();
-        partition.lane().execute(() -> result.complete(partition.appendLoaded(batches, endOffset, leaderEpoch)));
+        partition.lane().execute(() -> result.complete(partition.append(batches, endOffset, leaderEpoch)));
         switch (result.join()) {
             case MirrorResult.Done() -> {}
             case MirrorResult.NotMirroring() -> throw new CancellationException();

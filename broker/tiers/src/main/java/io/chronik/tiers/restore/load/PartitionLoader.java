@@ -11,7 +11,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReplicaLoading;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.restore.plan.LoadedPartitions;
@@ -119,8 +119,8 @@ public final class PartitionLoader implements TierPart {
 
     /// Returns false if the replica is not open in the task's epoch yet.
     private boolean load(Task task) throws IOException {
-        Optional<Partition> replica =
-                cluster.replicas().find(task.id).filter(found -> found.view().leaderEpoch() == task.leaderEpoch);
+        Optional<ReplicaLoading> replica =
+                cluster.replicas().loading(task.id).filter(found -> found.view().leaderEpoch() == task.leaderEpoch);
         if (replica.isEmpty()) return false;
         boolean isInternal = InternalTopics.contains(task.id.topic());
         // A repair needs the ends of all topics, which are known once the restore is complete.

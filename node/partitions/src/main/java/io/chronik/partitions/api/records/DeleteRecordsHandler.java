@@ -15,6 +15,7 @@ import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -80,18 +81,18 @@ public record DeleteRecordsHandler(
                 var watched = holds.beforeRemoval(replica, endOffset, HoldSource.Cause.DELETE_RECORDS);
                 var _ = watched.thenAcceptAsync(
                         afterwards -> replica.lane().execute(() -> {
-                            switch (replica.deleteRecordsBefore(
-                                    requested.offset() == -1 ? endOffset : requested.offset())) {
-                                case Partition.DeleteRecordsResult.Deleted(long startOffset) -> {
+                            switch (replica.retention()
+                                    .deleteRecordsBefore(requested.offset() == -1 ? endOffset : requested.offset())) {
+                                case DeleteRecordsResult.Deleted(long startOffset) -> {
                                     afterwards.run();
                                     new PendingDeletion(replica, startOffset, slot, done).start(timeoutMs);
                                 }
-                                case Partition.DeleteRecordsResult.Tiered(long offset) -> {
+                                case DeleteRecordsResult.Tiered(long offset) -> {
                                     var _ = deleteTiered(replica, offset, timeoutMs, slot)
                                             .thenRun(afterwards)
                                             .thenRun(() -> done.complete(null));
                                 }
-                                case Partition.DeleteRecordsResult result -> {
+                                case DeleteRecordsResult result -> {
                                     fail(slot, errorOf(result));
                                     done.complete(null);
                                 }
@@ -107,7 +108,7 @@ public record DeleteRecordsHandler(
     private CompletableFuture<Void> deleteTiered(
             Partition replica, long offset, int timeoutMs, DeleteRecordsPartitionResult slot) {
         CompletableFuture<Long> committed =
-                remote.deleteRecords(replica, offset).copy();
+                remote.deleteRecords(replica.tiering(), offset).copy();
         Lane.Timer timer = replica.lane()
                 .after(
                         Math.max(0, timeoutMs),
@@ -134,13 +135,13 @@ public record DeleteRecordsHandler(
         slot.setErrorCode(error.code()).setLowWatermark(DeleteRecordsResponse.INVALID_LOW_WATERMARK);
     }
 
-    private static Errors errorOf(Partition.DeleteRecordsResult result) {
+    private static Errors errorOf(DeleteRecordsResult result) {
         return switch (result) {
-            case Partition.DeleteRecordsResult.Deleted _, Partition.DeleteRecordsResult.Tiered _ -> Errors.NONE;
-            case Partition.DeleteRecordsResult.OutOfRange _ -> Errors.OFFSET_OUT_OF_RANGE;
-            case Partition.DeleteRecordsResult.NotLeader _ -> Errors.NOT_LEADER_OR_FOLLOWER;
-            case Partition.DeleteRecordsResult.ReadOnly _ -> Errors.POLICY_VIOLATION;
-            case Partition.DeleteRecordsResult.StorageFailed _ -> Errors.KAFKA_STORAGE_ERROR;
+            case DeleteRecordsResult.Deleted _, DeleteRecordsResult.Tiered _ -> Errors.NONE;
+            case DeleteRecordsResult.OutOfRange _ -> Errors.OFFSET_OUT_OF_RANGE;
+            case DeleteRecordsResult.NotLeader _ -> Errors.NOT_LEADER_OR_FOLLOWER;
+            case DeleteRecordsResult.ReadOnly _ -> Errors.POLICY_VIOLATION;
+            case DeleteRecordsResult.StorageFailed _ -> Errors.KAFKA_STORAGE_ERROR;
         };
     }
 
@@ -176,7 +177,7 @@ public record DeleteRecordsHandler(
         @Override
         public void onChange(PartitionView view) {
             if (done.isDone()) return;
-            long lowWatermark = partition.lowWatermark();
+            long lowWatermark = partition.retention().lowWatermark();
             if (!view.leading()) fail(slot, Errors.NOT_LEADER_OR_FOLLOWER);
             else if (lowWatermark < startOffset) return;
             else slot.setLowWatermark(lowWatermark);

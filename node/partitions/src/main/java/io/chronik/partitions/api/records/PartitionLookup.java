@@ -6,6 +6,8 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.ReplicaWriter;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -51,7 +53,15 @@ public final class PartitionLookup {
 
     /// A local replica, or the error that explains why there is none.
     public sealed interface Found {
-        record Local(Partition partition) implements Found {}
+        record Local(Partition partition) implements Found {
+            public ReadOnlyReplica readOnly() {
+                return partition;
+            }
+
+            public ReplicaWriter writer() {
+                return partition.writer();
+            }
+        }
 
         record Missing(Errors error) implements Found {}
     }

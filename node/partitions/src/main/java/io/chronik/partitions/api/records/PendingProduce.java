@@ -2,7 +2,7 @@ package io.chronik.partitions.api.records;
 
 import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
-import io.chronik.replication.Acks;
+import io.chronik.replication.append.Acks;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;

@@ -5,8 +5,8 @@ import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.holds.HeldBytes;
 import io.chronik.partitions.holds.HoldReport;
 import io.chronik.protocol.holds.TopicHolds;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
@@ -30,10 +30,10 @@ record LedHolds(PartitionRegistry replicas) {
 
     /// The partitions that this node does not lead count as silent.
     TopicHolds of(TopicImage topic) {
-        Map<Partition, CompletableFuture<List<Hold>>> previews = new LinkedHashMap<>();
+        Map<ReadOnlyReplica, CompletableFuture<List<Hold>>> previews = new LinkedHashMap<>();
         List<Integer> silent = new ArrayList<>();
         for (int index = 0; index < topic.partitions().size(); index++) {
-            Optional<Partition> led = replicas.find(new TopicIdPartition(topic.id(), index, topic.name()))
+            Optional<ReadOnlyReplica> led = replicas.readOnly(new TopicIdPartition(topic.id(), index, topic.name()))
                     .filter(partition -> partition.view().leading());
             if (led.isPresent()) previews.put(led.get(), preview(led.get()));
             else silent.add(index);
@@ -46,7 +46,7 @@ record LedHolds(PartitionRegistry replicas) {
         return new TopicHolds(held, silent);
     }
 
-    private CompletableFuture<List<Hold>> preview(Partition partition) {
+    private CompletableFuture<List<Hold>> preview(ReadOnlyReplica partition) {
         PartitionView view = partition.view();
         return replicas.holds()
                 .preview(partition, Deletion.of(Deleter.LOCAL_RETENTION, view.startOffset(), view.highWatermark()))
@@ -55,7 +55,7 @@ record LedHolds(PartitionRegistry replicas) {
 
     /// One for each kind and holder.
     private static Collection<TopicHolds.HeldRecords> rows(
-            Partition partition, List<HoldReport.Stop> stops, List<Hold> previewed) {
+            ReadOnlyReplica partition, List<HoldReport.Stop> stops, List<Hold> previewed) {
         PartitionView view = partition.view();
         long expiredEnd = stops.stream()
                 .mapToLong(stop -> stop.wanted().endOffset())

@@ -13,8 +13,8 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -100,8 +100,8 @@ public final class ClusterLeadership implements Leadership {
         for (int index : request.partitions()) {
             try {
                 cluster.replicas()
-                        .find(new TopicIdPartition(request.topicId(), index, name.get()))
-                        .map(Partition::view)
+                        .readOnly(new TopicIdPartition(request.topicId(), index, name.get()))
+                        .map(ReadOnlyReplica::view)
                         .filter(view -> view.leading() && view.servesLatest())
                         .ifPresent(view -> logs.add(describe(index, view, isCompacted)));
             } catch (NotLoaded | LogFailure _) {

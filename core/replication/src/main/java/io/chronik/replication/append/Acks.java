@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.append;
 
 import java.util.Optional;
 

@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.isr;
 
 import java.util.List;
 

@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.append;
 
 /// The result of a change that a link makes to its mirror.
 public sealed interface MirrorResult {
