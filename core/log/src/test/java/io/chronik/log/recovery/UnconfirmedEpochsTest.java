@@ -15,10 +15,16 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class UnconfirmedEpochsTest {
     private static final LogSettings SETTINGS = TestSettings.compacted(1 << 20);
+
+    public enum Event {
+        CHECKPOINT,
+        CLEAN_STOP,
+        COMPACTION
+    }
 
     private final TestLogs logs = new TestLogs(new SimulatedDisk(), Path.of("/data"));
     private PartitionLog log = logs.open(SETTINGS);
@@ -38,16 +44,16 @@ class UnconfirmedEpochsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"checkpoint", "clean stop", "compaction"})
-    void storedEpochsStayInDoubtUntilTheyAreConfirmed(String event) throws IOException {
+    @EnumSource
+    void storedEpochsStayInDoubtUntilTheyAreConfirmed(Event event) throws IOException {
         // Given
         append(1, 2);
         restart();
 
         // When
-        if (event.equals("clean stop")) logs.stop(log);
+        if (event == Event.CLEAN_STOP) logs.stop(log);
         else log.roll();
-        if (event.equals("compaction")) {
+        if (event == Event.COMPACTION) {
             Compaction compaction =
                     log.compaction().prepare(2, Long.MAX_VALUE, 3_000).orElseThrow();
             compaction.run();

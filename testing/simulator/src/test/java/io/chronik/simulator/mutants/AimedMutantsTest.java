@@ -43,7 +43,7 @@ class AimedMutantsTest {
                                 "files.unconfirmedEpochs().store();",
                                 ""),
                         "log.recovery.UnconfirmedEpochsTest",
-                        "storedEpochsStayInDoubtUntilTheyAreConfirmed checkpoint"),
+                        "storedEpochsStayInDoubtUntilTheyAreConfirmed CHECKPOINT"),
                 aimed(
                         mutant("a gap ends a cut file", "SegmentRecovery", " && !isCut(segment, size)", ""),
                         REPAIR,
