@@ -34,6 +34,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Copies that are only for a restore.
 class BackupCopyTest extends CopyingNode {
     private static final long DELETE_RETENTION_MS = 200_000;
+
+    /// The other replica never reports, so a tombstone waits six more periods for it.
+    private static final long PURGED_AFTER_MS = 7 * DELETE_RETENTION_MS + TICK_MS;
+
     private static final long DUE_MS = BACKUP_MS / 2 + TICK_MS;
 
     private void startCompacted(long slackBytes) {
@@ -276,7 +280,7 @@ class BackupCopyTest extends CopyingNode {
         put("gone", null);
         overwrite(2 * PER_SEGMENT);
         compact();
-        time.advance(DELETE_RETENTION_MS + TICK_MS);
+        time.advance(PURGED_AFTER_MS);
         overwrite(2 * PER_SEGMENT);
         compact();
 
@@ -337,7 +341,7 @@ class BackupCopyTest extends CopyingNode {
         store.hold(_ -> store.objects().size() == 1);
         time.advance(DUE_MS);
         compact();
-        time.advance(DELETE_RETENTION_MS + TICK_MS);
+        time.advance(PURGED_AFTER_MS);
         overwrite(2 * PER_SEGMENT);
         compact();
 
