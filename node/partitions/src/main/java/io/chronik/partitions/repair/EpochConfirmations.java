@@ -3,8 +3,8 @@ package io.chronik.partitions.repair;
 import io.chronik.log.read.LogView;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.replication.Assignment;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +25,7 @@ public final class EpochConfirmations {
     private final Executor diskReaders;
     private final AtomicBoolean running = new AtomicBoolean();
     /// The ISR of the last comparison. While a replica is out of sync, that is not repeated.
-    private final Map<Partition, List<Integer>> compared = new ConcurrentHashMap<>();
+    private final Map<ReadOnlyReplica, List<Integer>> compared = new ConcurrentHashMap<>();
 
     public EpochConfirmations(
             int nodeId, PartitionRegistry registry, ReplicaComparison comparison, Executor diskReaders) {
@@ -40,9 +40,9 @@ public final class EpochConfirmations {
         if (!running.compareAndSet(false, true)) return;
         compared.keySet()
                 .removeIf(partition ->
-                        !partition.equals(registry.find(partition.id()).orElse(null)));
+                        !partition.equals(registry.readOnly(partition.id()).orElse(null)));
         CompletableFuture<Void> all = CompletableFuture.completedFuture(null);
-        for (Partition partition : registry.all()) {
+        for (ReadOnlyReplica partition : registry.allReadOnly()) {
             if (!isDue(partition)) continue;
             all = all.thenComposeAsync(_ -> confirm(partition), diskReaders).exceptionally(failure -> {
                 compared.remove(partition);
@@ -56,7 +56,7 @@ public final class EpochConfirmations {
         var _ = all.thenRun(() -> running.set(false));
     }
 
-    private boolean isDue(Partition partition) {
+    private boolean isDue(ReadOnlyReplica partition) {
         PartitionView view = partition.view();
         if (!view.log().hasUnconfirmedEpochs() || view.role() == PartitionView.Role.IDLE) return false;
         Assignment assignment = view.assignment();
@@ -66,7 +66,7 @@ public final class EpochConfirmations {
                 && view.log().awaitedUnseen().isEmpty();
     }
 
-    private CompletableFuture<Void> confirm(Partition partition) {
+    private CompletableFuture<Void> confirm(ReadOnlyReplica partition) {
         PartitionView view = partition.view();
         LogView log = view.log();
         List<Long> starts = log.unconfirmedEpochStarts();

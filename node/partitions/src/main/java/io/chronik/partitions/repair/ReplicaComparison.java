@@ -9,8 +9,8 @@ import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -206,9 +206,9 @@ public final class ReplicaComparison {
     }
 
     private Response respond(Request request) {
-        PartitionView view = registry.find(
+        PartitionView view = registry.readOnly(
                         new TopicIdPartition(Uuid.fromString(request.topicId()), request.partition(), request.topic()))
-                .map(Partition::view)
+                .map(ReadOnlyReplica::view)
                 .orElse(null);
         if (view == null || view.leaderEpoch() != request.leaderEpoch()) return Response.ABSTAINS;
         for (Fingerprint batch : request.outvoted()) view.log().declareDamaged(batch.baseOffset(), batch.endOffset());

@@ -8,7 +8,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.protocol.scrub.ScrubStatus.Damage;
-import io.chronik.replication.Partition;
+import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -110,9 +110,9 @@ final class TrashScrub {
     void repairRestored() {
         ClusterImage now = image.get();
         for (Finding found : List.copyOf(findings)) {
-            Partition partition = now.topic(now.trash().currentId(found.id.topicId()))
+            ReadOnlyReplica partition = now.topic(now.trash().currentId(found.id.topicId()))
                     .flatMap(topic ->
-                            registry.find(new TopicIdPartition(topic.id(), found.id.partition(), topic.name())))
+                            registry.readOnly(new TopicIdPartition(topic.id(), found.id.partition(), topic.name())))
                     .orElse(null);
             if (partition == null) continue;
             findings.remove(found);
