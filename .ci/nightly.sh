@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sourced by ./check: the stages of --nightly, which CONTRIBUTING.md describes. They run one after the other.
 # shellcheck disable=SC2154 # The variables are from check, build.sh and suites.sh.
-nightly_stages=(ecosystem upgrade simulations fuzz queries node fault crash cluster chaos memory requests limits overload
+nightly_stages=(ecosystem upgrade years simulations fuzz queries node fault crash cluster chaos memory requests limits overload
   semantic-search console packages bench speed)
 scale=1
 
@@ -10,6 +10,7 @@ nightly_stage() {
     ecosystem) testing/integration-tests/run.sh ecosystem ;;
     upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 &&
       one_test testing/integration-tests/upgrade.sh e0a2483 ;;
+    years) one_test testing/integration-tests/years.sh "$(scaled 12)" ;;
     # Fewer seeds than the minimum would not reach all cases, which the tests check.
     simulations) simulations "$planned" -Dsim.{seeds,queue.seeds,tier.seeds,combined.seeds,absence.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
     fuzz)

@@ -7,26 +7,12 @@
 # The first run builds COMMIT from git into ${CHRONIK_CACHE:-~/.cache/chronik}. IT_OPTS="-Dit.keep=1" keeps the nodes' logs.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
-if ! commit=$(git rev-parse -q --verify "${1:-af6ff0d}^{commit}" 2>/dev/null); then
-  echo "upgrade.sh: this clone has no commit ${1:-af6ff0d}; usage: testing/integration-tests/upgrade.sh [COMMIT]" >&2
-  exit 2
-fi
+old=$(./release.sh "${1:-af6ff0d}")
 ../../.ci/build.sh
 JAVA_HOME=$(../../chronik --java-home)
 export JAVA_HOME CHRONIK_CLASS_ARCHIVE=off
 
-old=${CHRONIK_CACHE:-$HOME/.cache/chronik}/release-$commit
-if [ ! -d "$old" ]; then
-  echo "upgrade.sh: building $commit"
-  mkdir -p "${old%/*}"
-  source=$(mktemp -d "$old.XXXXXX")
-  trap 'rm -rf "$source"' EXIT
-  git -C ../.. archive "$commit" | tar -x -C "$source"
-  MAVEN_OPTS=-XX:TieredStopAtLevel=1 "$(../../chronik --maven)" -B -q -f "$source/pom.xml" -P 'product,!format' -DskipTests -pl :chronik-cli -am package
-  mv "$(find "$source" -type d -path '*/cli/target/chronik-*/chronik-*' -prune)" "$old"
-fi
-
 # shellcheck disable=SC2086 # IT_OPTS has several options.
 "$JAVA_HOME/bin/java" -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 --enable-native-access=ALL-UNNAMED \
   --sun-misc-unsafe-memory-access=allow ${IT_OPTS:-} -cp "${UPGRADE_CLASSPATH:-target/test-classes:$(cat target/test.classpath)}" \
-  io.chronik.it.released.RollingUpgradeCommand "$old/bin/chronik"
+  io.chronik.it.released.RollingUpgradeCommand "$old"

@@ -96,6 +96,18 @@ public final class NodeProcess implements Node, AutoCloseable {
         return this;
     }
 
+    /// Undoes [#launcher].
+    public NodeProcess thisBuild() {
+        launcher = null;
+        return this;
+    }
+
+    /// Undoes every [#set].
+    public NodeProcess defaultSettings() {
+        settings.clear();
+        return this;
+    }
+
     /// The `chronik` command up to its first argument, for what is not a node that runs.
     public static List<String> chronik() {
         return Launch.clientCommand();
