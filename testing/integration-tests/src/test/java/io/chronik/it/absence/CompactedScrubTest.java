@@ -188,11 +188,8 @@ class CompactedScrubTest {
             ClusterProcess.await("purged tombstones").ignoreExceptions().untilAsserted(() -> {
                 for (int node : RIGHT)
                     for (int partition = 0; partition < 3; partition++)
-                        if (cluster.leaderOf(topic, partition) != 3)
-                            assertThat(cleanerState(node, topic, partition)
-                                            .level()
-                                            .purgedEndOffset())
-                                    .isPositive();
+                        assertThat(cleanerState(node, topic, partition).level().purgedEndOffset())
+                                .isPositive();
             });
 
             // When

@@ -90,13 +90,16 @@ class ErasedKeysTest {
 
     @Test
     void anErasedKeyLeavesTheDisksEvenIfNothingElseIsWritten() {
-        // Given
+        // Given small writes, which go through the commit journal
         String key = "bob@example.org";
         try (var producer = Clients.producer(cluster, "linger.ms", 0)) {
-            Clients.get(producer.send(new ProducerRecord<>(idle, key, "Bob's address")));
-            ClusterProcess.await("the key in the files")
-                    .until(() ->
-                            LEFT.stream().noneMatch(node -> filesWith(node, key).isEmpty()));
+            ClusterProcess.await("the key in the journals").until(() -> {
+                for (int i = 0; i < 200; i++)
+                    Clients.get(producer.send(new ProducerRecord<>(idle, key, "Bob's address")));
+                return LEFT.stream()
+                        .allMatch(node ->
+                                filesWith(node, key).stream().anyMatch(file -> file.endsWith("commit-journal")));
+            });
 
             // When
             Clients.get(producer.send(new ProducerRecord<>(idle, key, null)));
@@ -139,7 +142,7 @@ class ErasedKeysTest {
     }
 
     private List<Path> filesWith(int node, String text) {
-        return FileTrees.containing(cluster.node(node).dataDir().resolve("partitions"), text);
+        return FileTrees.containing(cluster.node(node).dataDir(), text);
     }
 
     private List<Replica.Entry> entries(int node, String key) {
