@@ -16,7 +16,8 @@ public final class ReplicaCompaction {
 
     private final ReplicaState replica;
     private final SettledOffset settled = new SettledOffset();
-    private volatile PurgeLimit forFollowers = PurgeLimit.NOTHING;
+    /// A follower has fetched whatever it could purge, so it needs no agreement for what is overdue.
+    private volatile PurgeLimit forFollowers = new PurgeLimit(0, Long.MAX_VALUE, 0);
 
     ReplicaCompaction(ReplicaState replica) {
         this.replica = replica;
