@@ -261,7 +261,11 @@ class AimedMutantsTest {
                         START,
                         "theLeadersRetentionIsConfirmedOnlyByAFollowerThatHadTheRecords"),
                 aimed(
-                        mutant("a restart confirms the start", "OffsetCheckpoints", "lines.get(1)", "lines.getLast()"),
+                        mutant(
+                                "a restart confirms the start",
+                                "OffsetCheckpoints",
+                                "parseLong(lines.get(1))",
+                                "parseLong(lines.getLast())"),
                         REPAIR,
                         "aRestartConfirmsNoDeletionAndNorDoesAFileThatNamesNoPartition"));
     }

@@ -11,7 +11,22 @@ import org.junit.jupiter.api.Test;
 class MutantSourcesTest {
     @Test
     void everyMutantStillApplies() {
-        assertAll(Stream.of(Mutants.ALL, TailMutants.ALL, JournalMutants.ALL, QueueMutants.ALL, TierMutants.ALL)
+        assertAll(Stream.of(
+                        Mutants.ALL,
+                        TailMutants.ALL,
+                        JournalMutants.ALL,
+                        QueueMutants.ALL,
+                        TierMutants.ALL,
+                        LinkMutants.ALL,
+                        AbsenceMutantsTest.mutants(),
+                        BalancingMutantsTest.mutants(),
+                        ClockMutantsTest.mutants(),
+                        ElectionMutantsTest.mutants(),
+                        HandOverMutantsTest.mutants(),
+                        HoldMutantsTest.mutants(),
+                        RecoveryMutantsTest.mutants(),
+                        RepairMutantsTest.mutants(),
+                        TrashMutantsTest.mutants())
                 .flatMap(List::stream)
                 .map(mutant -> () -> {
                     var _ = MutantSources.patched(mutant);

@@ -28,8 +28,8 @@ class TrashMutantsTest {
                 mutant(
                         "a node with an empty disk stays in the ISRs of the trash",
                         "NodeLifecycle",
-                        "if (lostData) commands.addAll(",
-                        "if (false) commands.addAll(",
+                        "if (lostData) commands.addAll(TrashCommand",
+                        "if (false) commands.addAll(TrashCommand",
                         134L),
                 mutant(
                         "a start quarantines trashed topics",
