@@ -165,6 +165,8 @@ public final class LogCompaction {
                 savedBytes = replace(finished.sources(), swap.get());
                 hasExpiredLeft = finished.hasLeftExpired();
                 abandoned = null;
+                if (finished.hasPurged())
+                    log.context.services().journal().eraseOlderThan(deleteRetentionMs(), finished.preparedMs());
             } else {
                 discardLater(finished);
             }

@@ -52,6 +52,7 @@ public final class SegmentCompaction implements Compaction {
     private long cleanEndOffset;
     private boolean hasMappedDirty;
     private boolean hasLeftExpired;
+    private boolean hasPurged;
     private BooleanSupplier isUrgent = () -> false;
     private volatile boolean hasStarted;
 
@@ -115,6 +116,11 @@ public final class SegmentCompaction implements Compaction {
         return hasLeftExpired;
     }
 
+    /// Whether it has removed a tombstone or a marker.
+    public boolean hasPurged() {
+        return hasPurged;
+    }
+
     public boolean hasStarted() {
         return hasStarted;
     }
@@ -150,6 +156,7 @@ public final class SegmentCompaction implements Compaction {
             long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
             CompactionLevel level = new CompactionLevel(purgedEndOffset, dedupedEndOffset);
             check.checkLevel(level);
+            hasPurged = filter.purgedEndOffset() > 0;
             after = new CleanerState(Math.max(before.cleanEndOffset(), cleanEndOffset), level, filter.firstExpiry());
         } catch (Invariant.Violation e) {
             violation = e;

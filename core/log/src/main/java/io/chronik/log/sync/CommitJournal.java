@@ -69,6 +69,9 @@ public final class CommitJournal implements AutoCloseable {
     /// The journal grows once, by this factor. It is not that large from the start, because recovery reads all of it.
     private static final int GROWTH = 4;
 
+    /// The compactions of one round share an erasure.
+    private static final long ERASURE_DELAY_MS = 1_000;
+
     private final Disk disk;
     private final Path dataDir;
     private final JournalSpace space;
@@ -94,6 +97,11 @@ public final class CommitJournal implements AutoCloseable {
 
     /// How many threads wait for the overlapped writes to end.
     private int awaitingCount;
+
+    /// When the last erasure was requested. Only the background thread uses this and `isErasureDue`.
+    private long erasedMs;
+
+    private boolean isErasureDue;
 
     private enum Growth {
         NOT_WANTED,
@@ -346,7 +354,7 @@ public final class CommitJournal implements AutoCloseable {
     private synchronized void onOld(JournalHalf half) throws IOException {
         if (!(state instanceof Ready(JournalFile file))) return;
         if (half == file.active()) await(file::isWriting);
-        if (half != file.active() || state instanceof Closed || failure.get() != null) return;
+        if (half != file.active() || !isOpen(file) || failure.get() != null) return;
         if (file.isSyncing()) switchWhenOld(half);
         else switchHalves(file);
     }
@@ -408,11 +416,63 @@ public final class CommitJournal implements AutoCloseable {
         }
     }
 
-    /// Waits for the other half's fsyncs and the overlapped writes. Returns false if the journal was closed meanwhile.
+    /// Waits for the other half's fsyncs and the overlapped writes. Returns false if the file was closed meanwhile.
     private boolean awaitIdle(JournalFile file) throws IOException {
         await(() -> file.isSyncing() || file.isWriting());
         checkNoFailure();
-        return state instanceof Ready;
+        return isOpen(file);
+    }
+
+    private boolean isOpen(JournalFile file) {
+        return state instanceof Ready(JournalFile open) && open.equals(file);
+    }
+
+    // ---- Erasure ----
+
+    /// Makes sure that nothing which was journaled `ageMs` ago stays on the disk, by replacing the file soon. Records
+    /// are otherwise only overwritten, and an idle node never does that. Does not block.
+    public void eraseOlderThan(long ageMs, long nowMs) {
+        background.execute(() -> {
+            if (isErasureDue || (nowMs >= erasedMs && nowMs - erasedMs < ageMs)) return;
+            erasedMs = nowMs;
+            eraseLater();
+        });
+    }
+
+    private void eraseLater() {
+        isErasureDue = true;
+        background.after(ERASURE_DELAY_MS, () -> {
+            isErasureDue = false;
+            try {
+                erase();
+            } catch (IOException | RuntimeException e) {
+                onSyncFailed.accept(e);
+            }
+        });
+    }
+
+    /// The next group commit that wants the journal creates a new file.
+    private synchronized void erase() throws IOException {
+        if (state instanceof Ready(JournalFile file)) await(file::isWriting);
+        if (state instanceof Closed || failure.get() != null) return;
+        // Both wait for this thread.
+        if (state instanceof Creating || (state instanceof Ready(JournalFile file) && file.isSyncing())) {
+            eraseLater();
+            return;
+        }
+        if (state instanceof Ready(JournalFile file)) {
+            reset(file);
+            become(new NotCreated());
+            growth = Growth.NOT_WANTED;
+            file.close();
+        }
+        try {
+            disk.delete(path());
+            disk.syncDirectory(dataDir);
+        } catch (IOException e) {
+            erasedMs = 0;
+            LOG.atWarn().addKeyValue("directory", dataDir).setCause(e).log("could not erase the commit journal");
+        }
     }
 
     // ---- Resets ----

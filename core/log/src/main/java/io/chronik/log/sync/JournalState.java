@@ -7,7 +7,7 @@ import io.chronik.base.Invariant;
 /// ```
 ///   NotCreated ──first use──▶ Creating ──▶ Ready           any ──close──▶ Closed
 ///       │   ▲                   │  └─────▶ Unavailable
-///       │   └──the file had another size
+///       │   └──the file had another size, or is erased when Ready
 ///       └──the file was replayed──▶ Ready
 /// ```
 sealed interface JournalState {
@@ -27,7 +27,8 @@ sealed interface JournalState {
     /// Returns `next`, if it may follow this state.
     default JournalState to(JournalState next) {
         boolean mayFollow = switch (next) {
-            case NotCreated _, Unavailable _ -> this instanceof Creating;
+            case NotCreated _ -> this instanceof Creating || this instanceof Ready;
+            case Unavailable _ -> this instanceof Creating;
             case Creating _ -> this instanceof NotCreated;
             case Ready _ -> this instanceof NotCreated || this instanceof Creating;
             case Closed _ -> true;

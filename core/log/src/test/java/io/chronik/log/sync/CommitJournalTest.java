@@ -23,6 +23,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CommitJournalTest {
     private static final Path DATA = Path.of("/data");
@@ -149,6 +151,41 @@ class CommitJournalTest {
 
         // Then
         assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=a new one that is longer");
+    }
+
+    @Test
+    void anErasureLeavesNoFileAndLosesNothing() throws IOException {
+        // Given
+        append(open.getFirst(), "second");
+        journal(open.getFirst());
+        whenOld.clear();
+
+        // When
+        logs.journal().eraseOlderThan(1_000, 5_000);
+        changeHalves();
+
+        // Then
+        assertThat(disk.exists(DATA.resolve(CommitJournal.FILE))).isFalse();
+        append(open.getFirst(), "third");
+        journal(open.getFirst());
+        assertThat(valuesAfterPowerCut(0)).containsExactly("0=first", "1=second", "2=third");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5999, true", "6000, false", "10, false"})
+    void aFileIsErasedAgainOnlyIfItMayHaveBytesOfThatAge(long nowMs, boolean stays) throws IOException {
+        // Given
+        logs.journal().eraseOlderThan(1_000, 5_000);
+        changeHalves();
+        append(open.getFirst(), "second");
+        journal(open.getFirst());
+
+        // When
+        logs.journal().eraseOlderThan(1_000, nowMs);
+        changeHalves();
+
+        // Then
+        assertThat(disk.exists(DATA.resolve(CommitJournal.FILE))).isEqualTo(stays);
     }
 
     @Test

@@ -114,14 +114,20 @@ class JournalFileTest {
     }
 
     @Test
-    void aJournalIsOpenedOnceAndNotAfterItIsClosed() {
+    void aJournalIsOpenedOnlyWithoutAFileAndNotAfterItIsClosed() {
         Ready ready = new Ready(file);
 
-        assertThat(new NotCreated().to(new Creating()).to(ready).to(new Closed()))
+        assertThat(new NotCreated()
+                        .to(new Creating())
+                        .to(ready)
+                        .to(new NotCreated())
+                        .to(new Closed()))
                 .isEqualTo(new Closed());
         for (JournalState state : List.of(ready, new Unavailable(), new Closed())) {
-            for (JournalState next : List.of(new NotCreated(), new Creating(), ready, new Unavailable()))
+            for (JournalState next : List.of(new Creating(), ready, new Unavailable()))
                 assertStopped(() -> state.to(next), "cannot go from");
         }
+        for (JournalState state : List.of(new Unavailable(), new Closed()))
+            assertStopped(() -> state.to(new NotCreated()), "cannot go from");
     }
 }
