@@ -66,7 +66,8 @@ def await_rollout(release: str) -> None:
 
 
 def create_tls_secret(name: str, names: str) -> None:
-    request = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes", "-days", "90"]
+    request = ["openssl", "req", "-x509", "-newkey", "ec", "-pkeyopt", "ec_paramgen_curve:P-256", "-nodes"]
+    request += ["-days", "90"]
     run(*request, "-subj", f"/CN={name} CA", "-keyout", "ca.key", "-out", f"{name}-ca.crt")
     extensions = ["-addext", f"subjectAltName={names}", "-addext", "basicConstraints=CA:false"]
     signed = ["-CA", f"{name}-ca.crt", "-CAkey", "ca.key", "-keyout", "tls.key", "-out", "tls.crt"]

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.read.ListAppender;
+import ch.qos.logback.core.spi.FilterReply;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
@@ -79,6 +81,14 @@ class RequestAuthorizerTest {
 
     @BeforeEach
     void begin() {
+        // Nodes of other tests may still write to the same logger.
+        Thread own = Thread.currentThread();
+        lines.addFilter(new Filter<>() {
+            @Override
+            public FilterReply decide(ILoggingEvent line) {
+                return Thread.currentThread().equals(own) ? FilterReply.NEUTRAL : FilterReply.DENY;
+            }
+        });
         lines.start();
         log.addAppender(lines);
         log.setAdditive(false);

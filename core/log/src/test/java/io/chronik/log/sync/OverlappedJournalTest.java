@@ -124,6 +124,14 @@ class OverlappedJournalTest {
         assertThat(TestLogs.readAll(afterLosingThePageCache().view(), 0)).containsExactly("0=first");
     }
 
+    /// In their order, as the syncer does.
+    private void acknowledge(List<Commit> unacknowledged, List<Commit> unwritten) {
+        while (!unacknowledged.isEmpty() && !unwritten.contains(unacknowledged.getFirst())) {
+            unacknowledged.getFirst().task.onJournaled();
+            log.onSynced(unacknowledged.removeFirst().task);
+        }
+    }
+
     static IntStream seeds() {
         return IntStream.range(0, 200 * Integer.getInteger("test.scale", 1));
     }
@@ -146,15 +154,13 @@ class OverlappedJournalTest {
                 SyncStrategy.Write write = logs.journal().begin(List.of(task)).orElse(null);
                 if (write == null) {
                     while (!unwritten.isEmpty()) unwritten.removeLast().write.run();
+                    acknowledge(unacknowledged, unwritten);
                     for (SyncTask other : logs.journal().sync(List.of(task))) other.sync();
                 }
                 unacknowledged.add(new Commit(task, write == null ? () -> {} : write));
                 if (write != null) unwritten.add(unacknowledged.getLast());
             }
-            while (!unacknowledged.isEmpty() && !unwritten.contains(unacknowledged.getFirst())) {
-                unacknowledged.getFirst().task.onJournaled();
-                log.onSynced(unacknowledged.removeFirst().task);
-            }
+            acknowledge(unacknowledged, unwritten);
         }
         int acknowledgedCount = (int) log.view().durableEndOffset();
 

@@ -6,14 +6,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.api.HealthChecks;
+import io.chronik.harness.Deadline;
 import io.chronik.net.TestPorts;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.server.TestCluster;
 import io.chronik.server.feature.Features;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -22,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.utils.Utils;
@@ -31,7 +38,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Nodes that start with an empty data directory, an earlier one, or an older copy.
+/// Nodes that start with an empty data directory, an earlier one, or an older copy. It is in this module because a node
+/// needs a security provider.
 @Tag("slow")
 @Execution(ExecutionMode.CONCURRENT)
 class NodeHistoryTest {
@@ -49,9 +57,21 @@ class NodeHistoryTest {
             cluster.createTopic(new NewTopic("one", Map.of(0, List.of(1))));
             cluster.stop(1);
             Files.move(directory(1), root.resolve("volume"));
+            awaitCalls(cluster);
 
             // When it has an empty directory
             cluster.start(1);
+            // Unlike a process, it can start before the others have called, and is then stopped by their next call.
+            for (int attempt = 1; attempt < 10 && !clusterId(cluster, 1).equals(clusterId); attempt++) {
+                eventually(() -> assertThat(cluster.takeFatal())
+                        .singleElement()
+                        .asString()
+                        .contains("second cluster"));
+                cluster.stop(1);
+                Utils.delete(directory(1).toFile());
+                awaitCalls(cluster);
+                cluster.start(1);
+            }
 
             // Then
             assertThat(clusterId(cluster, 1)).isEqualTo(clusterId);
@@ -157,15 +177,32 @@ class NodeHistoryTest {
     }
 
     /// Leaves the nodes 1 to 3 stopped. Of these, only node 1 knows the topic.
-    private void forgetALaterTopic(TestCluster cluster) throws IOException {
+    private void forgetALaterTopic(TestCluster cluster) throws Exception {
         cluster.stop(3);
         copy(directory(3), root.resolve("snapshot"));
         cluster.start(3);
         cluster.stop(2);
         cluster.createTopic(new NewTopic("later", Map.of(0, List.of(1, 3))));
-        eventually(() -> assertThat(partitions(1)).isNotEmpty());
+        try (var producer = cluster.producer(Map.of("acks", "1", "enable.idempotence", "false"))) {
+            producer.send(new ProducerRecord<>("later", "value")).get();
+        }
         cluster.stop(1, 3);
         replace(3, "snapshot");
+    }
+
+    /// Until the others have noticed that node 1 is gone, which they do before a process can restart.
+    private static void awaitCalls(TestCluster cluster) throws IOException {
+        try (ServerSocket port = new ServerSocket(cluster.internalPort(1), 0, InetAddress.getLoopbackAddress())) {
+            port.setSoTimeout((int) Deadline.ms());
+            String greeting = "";
+            while (!greeting.contains(PeerNetwork.ROLL_CALL_SUFFIX)) {
+                try (Socket caller = port.accept()) {
+                    byte[] bytes = new byte[256];
+                    greeting = new String(
+                            bytes, 0, Math.max(0, caller.getInputStream().read(bytes)), StandardCharsets.ISO_8859_1);
+                }
+            }
+        }
     }
 
     /// Node 1 names no other node.
