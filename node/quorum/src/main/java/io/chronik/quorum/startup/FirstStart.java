@@ -2,6 +2,7 @@ package io.chronik.quorum.startup;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.host.liveness.RunQueue;
 import io.chronik.host.startup.StartFailure;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.quorum.directory.NodeProperties;
@@ -14,6 +15,7 @@ import java.net.StandardSocketOptions;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -27,6 +29,7 @@ public final class FirstStart implements AutoCloseable {
     /// Long enough for two calls.
     static final long LISTEN_MS = 5 * RollCall.MISSING_MS / 2;
 
+    private static final int MAX_FACTOR = 8;
     private static final int TLS_HANDSHAKE = 0x16;
     private static final int GREETING_BYTES = 256;
     private static final int GREETING_MS = 100;
@@ -79,7 +82,9 @@ public final class FirstStart implements AutoCloseable {
     public void endListening() throws IOException {
         if (socket == null) return;
         try (socket) {
-            Utils.sleep(Math.max(0, LISTEN_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNs)));
+            // On an overloaded machine the callers may be late too.
+            long factor = Math.clamp((long) new RunQueue(Path.of("/proc")).getAsDouble() / 2, 1, MAX_FACTOR);
+            Utils.sleep(Math.max(0, factor * LISTEN_MS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - sinceNs)));
             for (int i = 0; i < MAX_CONNECTIONS && heard != Heard.ROLL_CALL; i++) {
                 try (SocketChannel connection = socket.accept()) {
                     if (connection == null) return;

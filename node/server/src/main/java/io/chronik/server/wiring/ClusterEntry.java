@@ -50,6 +50,7 @@ import org.slf4j.LoggerFactory;
 public record ClusterEntry(NodeResources resources) {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterEntry.class);
     private static final long HISTORY_RETRY_MS = 1_000;
+    private static final int LEADERLESS_RETRIES = 10;
 
     /// Blocks until the node has a cluster, which is forever if the configured peers never respond.
     public static MetadataQuorum enter(NodeResources resources) throws BindFailure, InterruptedException {
@@ -114,7 +115,8 @@ public record ClusterEntry(NodeResources resources) {
                 .orElseGet(() -> CompletableFuture.completedFuture(Verdict.UNKNOWN));
     }
 
-    /// Blocks until a controller has this node's metadata. Following one that lacks it would delete topics.
+    /// Blocks while a controller lacks this node's metadata. Following it would delete topics. A controller that has
+    /// gone may merely have been deposed, and the next election may need this node.
     private void stayOut(Supplier<CompletableFuture<Verdict>> history) throws InterruptedException {
         String reason = "the controller lacks metadata that this node has committed, probably because another node was"
                 + " restored from an old disk snapshot. This node stays out of the cluster, and its data is untouched; see"
@@ -122,11 +124,15 @@ public record ClusterEntry(NodeResources resources) {
         LOG.atError().log(reason);
         resources.node().readiness().waitsFor(reason);
         resources.calls().setHasOtherHistory(true);
-        do {
+        int leaderlessCount = 0;
+        while (leaderlessCount < LEADERLESS_RETRIES) {
             Thread.sleep(HISTORY_RETRY_MS);
-        } while (history.get().join() != Verdict.SHARED);
+            Verdict verdict = history.get().join();
+            if (verdict == Verdict.SHARED) break;
+            leaderlessCount = verdict == Verdict.UNKNOWN ? leaderlessCount + 1 : 0;
+        }
         resources.calls().setHasOtherHistory(false);
-        LOG.atInfo().log("a controller has this node's metadata; joining the cluster");
+        LOG.atInfo().log("no controller lacks this node's metadata any more; joining the cluster");
     }
 
     private RaftPeers raftPeers(RaftSettings raft, AddressBook addresses, ElectionFloor floor) {
