@@ -29,6 +29,7 @@ import io.chronik.log.sync.ParallelSync;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -37,6 +38,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -263,12 +265,23 @@ public final class FileLogStore implements LogStore {
     }
 
     @Override
-    public void deleteOldQuarantine(long nowMs) {
+    public void discard(Uuid topicId, int partition, long nowMs) {
+        quarantine(topicId, partition, nowMs);
+        Path tree = dataDir.resolve(QUARANTINE).resolve(nowMs + "-" + PartitionDirectory.name(topicId, partition));
+        background.execute(() -> deleteTree(tree));
+    }
+
+    @Override
+    public void deleteOldQuarantine(long nowMs, Collection<StoredPartition> kept) {
+        Set<String> keptNames = kept.stream()
+                .map(each -> PartitionDirectory.name(each.topicId(), each.partition()))
+                .collect(Collectors.toSet());
         Path quarantine = dataDir.resolve(QUARANTINE);
         try {
             for (String name : disk.list(quarantine)) {
                 long sinceMs = Long.parseLong(name.substring(0, name.indexOf('-')));
-                if (nowMs - sinceMs > services.options().quarantineMs()) {
+                boolean isKept = keptNames.contains(name.substring(name.indexOf('-') + 1));
+                if (!isKept && nowMs - sinceMs > services.options().quarantineMs()) {
                     background.execute(() -> deleteTree(quarantine.resolve(name)));
                 }
             }

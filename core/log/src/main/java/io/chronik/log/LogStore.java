@@ -5,6 +5,7 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
 import io.chronik.log.sync.DiskSyncer;
+import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -28,8 +29,11 @@ public interface LogStore extends AutoCloseable {
     /// The partitions that have a directory but no open log.
     ClosedPartitions closed();
 
-    /// Deletes what has been in quarantine for a day.
-    void deleteOldQuarantine(long nowMs);
+    /// Like [#quarantine], but deletes the files at once, in the background.
+    void discard(Uuid topicId, int partition, long nowMs);
+
+    /// Deletes what has been in quarantine for a day, except the former files of the partitions in `kept`.
+    void deleteOldQuarantine(long nowMs, Collection<StoredPartition> kept);
 
     /// The checkpointed high watermark, clamped to the start and end offsets of `log`. After a crash it can be
     /// lower than the true value, but never higher.

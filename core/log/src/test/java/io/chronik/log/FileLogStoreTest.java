@@ -198,12 +198,12 @@ class FileLogStoreTest {
 
         // When
         store.quarantine(TestLogs.ID.topicId(), TestLogs.ID.partition(), 1000);
-        store.deleteOldQuarantine(5000);
+        store.deleteOldQuarantine(5000, List.of());
 
         // Then
         assertThat(store.stored()).isEmpty();
         assertThat(quarantine).isNotEmptyDirectory();
-        store.deleteOldQuarantine(1000 + 25L * 60 * 60 * 1000);
+        store.deleteOldQuarantine(1000 + 25L * 60 * 60 * 1000, List.of());
         store.close();
         assertThat(quarantine).isEmptyDirectory();
     }

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 ///   [ReplicaState#truncateTo] would not allow that, it keeps its data, and asks again until one of the two logs is
 ///   repaired or the leader changes.
 /// - It appends nothing from a leader that has removed tombstones or markers which it needs, and so stays out of the
-///   ISR until it is copied afresh.
+///   ISR until it is copied afresh. So does one that would have to truncate records with which it was compacted.
 final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
@@ -220,9 +220,8 @@ final class Following implements ReplicaRole {
         if (isReportSent) settledOffset = FetchPoint.NO_REPORT;
         purgeLimit = fetched.purgeLimit().orElse(purgeLimit);
         restartIfLeaderStartsAtEnd(fetched);
-        if (!replica.log.compaction().canContinueFrom(fetched.leaderLevel())) {
-            replica.onDeadEnd(DeadEnd.MISSED_TOMBSTONES);
-            fetchLater(RETRY_APPEND_MS);
+        if (!replica.log.compaction().canContinueFrom(fetched.leaderLevel()) || isCopyOfLostLog(fetched)) {
+            stopAsOutdated();
             return;
         }
         switch (replica.log.appendAsFollower(fetched.records(), fetched.leaderLevel(), replica.wallClock.nowMs())) {
@@ -240,6 +239,26 @@ final class Following implements ReplicaRole {
                 fetchLater(RETRY_APPEND_MS);
             }
         }
+    }
+
+    /// Whether this is part of a log that was compacted with later records, which an unclean election may have lost.
+    private boolean isCopyOfLostLog(FetchResult.Records fetched) {
+        LogView log = replica.log.view();
+        return log.compactionLevel().dedupedEndOffset() > fetched.leaderLevel().dedupedEndOffset()
+                && lacksValuesWithout(log.endOffset(), log);
+    }
+
+    /// Whether compaction has removed values below `endOffset` for records that an unclean leader need not have.
+    private boolean lacksValuesWithout(long endOffset, LogView log) {
+        return endOffset > log.startOffset()
+                && endOffset
+                        < Math.max(log.cleanEndOffset(), log.compactionLevel().dedupedEndOffset())
+                && replica.assignment().uncleanEpoch() > log.lastEpoch();
+    }
+
+    private void stopAsOutdated() {
+        replica.onDeadEnd(DeadEnd.MISSED_TOMBSTONES);
+        fetchLater(RETRY_APPEND_MS);
     }
 
     /// Handles a leader whose log start offset is this log's end offset, inside a batch. The leader can no longer
@@ -297,9 +316,13 @@ final class Following implements ReplicaRole {
                 stayStuck(endOffset);
                 return;
             }
-            loseCommitted(endOffset);
+            if (replica.deadEnd().isEmpty()) loseCommitted(endOffset);
         }
         LogView before = replica.log.view();
+        if (lacksValuesWithout(endOffset, before)) {
+            stopAsOutdated();
+            return;
+        }
         if (endOffset < before.endOffset() && uncleanEpoch > before.lastEpoch()) {
             // These records may have been committed, because this replica's high watermark can be seconds old.
             LOG.atWarn()

@@ -9,6 +9,7 @@ import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
 import io.chronik.log.TestSettings;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.CheckpointFile;
@@ -299,6 +300,41 @@ class AbsentReplicaTest {
 
         assertThat(follower.partition.repair().deadEnd()).isEmpty();
         assertThat(follower.has()).containsExactly("value", "tombstone");
+    }
+
+    @Test
+    void aFollowerThatWasCompactedWithRecordsThatAnUncleanLeaderLacksIsCopiedAfresh() throws IOException {
+        // Given
+        write("key", "newer");
+        fill();
+        catchUp();
+        follower.compactIfDue();
+
+        // When the next leader has only the first value
+        follower.partition.assign(new Assignment(List.of(1, 2), List.of(1), 1, 1, 1, 1));
+        follower.partition.onFetched(
+                new FetchResult.Diverged(follower.peers.lastPoint().fetchId(), 0, 1));
+
+        // Then
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+    }
+
+    @Test
+    void aCopyOfACompactedLogDoesNotGoOnFromAnUncleanLeaderThatIsCompactedLess() throws IOException {
+        // Given
+        write("key", "newer");
+        fill();
+        passAlone(1);
+        follower = new Replica(2);
+        fetch();
+
+        // When
+        follower.partition.assign(new Assignment(List.of(1, 2), List.of(1), 1, 1, 1, 1));
+        follower.partition.onFetched(new FetchResult.Records(
+                follower.peers.lastPoint().fetchId(), MemoryRecords.EMPTY, 2, LogStart.confirmed(0)));
+
+        // Then
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
     }
 
     @Test

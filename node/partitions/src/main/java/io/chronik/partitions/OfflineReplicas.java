@@ -116,7 +116,7 @@ final class OfflineReplicas {
     void add(TopicIdPartition id, ReplicaLoss loss) {
         lost.put(id, loss);
         String cause = loss == ReplicaLoss.OUTDATED
-                ? "this replica has missed tombstones or transaction markers that compaction has removed since"
+                ? "this replica has missed tombstones or transaction markers that compaction has removed since, or was compacted with records that an unclean election has lost"
                 : "this replica's records are missing or damaged";
         LOG.atLevel(loss == ReplicaLoss.OUTDATED ? Level.WARN : Level.ERROR)
                 .addKeyValue("partition", id)
@@ -151,6 +151,10 @@ final class OfflineReplicas {
 
     boolean contains(TopicIdPartition id) {
         return closing.contains(id) || lost.containsKey(id);
+    }
+
+    Set<TopicIdPartition> ids() {
+        return Set.copyOf(lost.keySet());
     }
 
     int count() {
@@ -289,12 +293,14 @@ final class OfflineReplicas {
         return false;
     }
 
-    /// All compacted replicas of a node can be outdated at once. Their files are kept only if the disk has room for
-    /// them beside the new copies.
+    /// All compacted replicas of a node can be outdated at once, and may not fit on the disk beside their new copies.
+    /// But where only one other replica is in sync, the files may have the only intact copy of a record.
     private void discardOutdated(TopicIdPartition id) {
         LogStore.Usage disk = store.usage();
         boolean hasRoom = disk.usableBytes() >= disk.totalBytes() / 3 * 2;
-        store.quarantine(id.topicId(), id.partition(), hasRoom ? wallClock.nowMs() : wallClock.nowMs() / 2);
-        if (!hasRoom) store.deleteOldQuarantine(wallClock.retentionNowMs());
+        boolean hasTwoOthers =
+                registry.assigned(id).filter(state -> state.isr().size() >= 2).isPresent();
+        if (hasRoom || !hasTwoOthers) store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
+        else store.discard(id.topicId(), id.partition(), wallClock.nowMs());
     }
 }

@@ -44,6 +44,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -580,6 +581,17 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
             partition.lane().execute(() -> done.complete(null));
             return done;
         }
+    }
+
+    /// Deletes old quarantined files, but not those of a replica whose new copy is not in sync yet. Blocks.
+    public void deleteOldQuarantine() {
+        List<StoredPartition> incomplete = Stream.concat(all().stream().map(Partition::id), offline.ids().stream())
+                .filter(id -> offline.assigned(id)
+                        .filter(state -> !state.isr().contains(nodeId))
+                        .isPresent())
+                .map(id -> new StoredPartition(id.topicId(), id.partition()))
+                .toList();
+        store.deleteOldQuarantine(wallClock.retentionNowMs(), incomplete);
     }
 
     /// Quarantines the partitions on this disk that the metadata neither assigns to this node nor has in the trash.

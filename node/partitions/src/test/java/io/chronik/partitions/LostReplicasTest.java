@@ -151,6 +151,23 @@ class LostReplicasTest {
     }
 
     @Test
+    void theFormerFilesOfAReplicaStayUntilItsNewCopyIsInSync() throws Exception {
+        // Given
+        tenRecords(List.of(SELF, 2));
+        leaveIsr(2, List.of(2));
+        Path needed = Files.createDirectory(dataDir.resolve("quarantine/1-" + TOPIC + "-0"));
+        Path needless = Files.createDirectory(dataDir.resolve("quarantine/1-" + TOPIC + "-1"));
+
+        // When
+        life.registry.deleteOldQuarantine();
+        restart(true);
+
+        // Then
+        assertThat(needless).doesNotExist();
+        assertThat(needed).exists();
+    }
+
+    @Test
     void aReplicaThatHasLostItsTailIsReportedAndKeepsTheRest() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));

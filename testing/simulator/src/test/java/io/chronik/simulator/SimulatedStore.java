@@ -11,6 +11,7 @@ import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
 import io.chronik.log.sync.DiskSyncer;
 import java.io.UncheckedIOException;
+import java.util.Collection;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -58,7 +59,12 @@ final class SimulatedStore implements LogStore {
     }
 
     @Override
-    public void deleteOldQuarantine(long nowMs) {}
+    public void discard(Uuid topicId, int partition, long nowMs) {
+        quarantine(topicId, partition, nowMs);
+    }
+
+    @Override
+    public void deleteOldQuarantine(long nowMs, Collection<StoredPartition> kept) {}
 
     @Override
     public long highWatermark(PartitionLog log) {

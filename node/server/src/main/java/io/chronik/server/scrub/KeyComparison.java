@@ -53,6 +53,9 @@ final class KeyComparison {
 
     private final List<Replica> replicas;
     private final int replicationFactor;
+    /// Earlier releases left followers without values after one, so that a majority proves no deletion.
+    private final boolean hadUncleanElection;
+
     private final int maxKeys;
     /// What was compacted when the comparison began. Later records only settle earlier differences.
     private final long endOffset;
@@ -71,11 +74,13 @@ final class KeyComparison {
     private Optional<Verdict> verdict = Optional.empty();
 
     /// `byNode` has at least two of the `replicationFactor` replicas, the leader first.
-    KeyComparison(Map<Integer, KeyPage.Offsets> byNode, int replicationFactor, int maxKeys) {
+    KeyComparison(
+            Map<Integer, KeyPage.Offsets> byNode, int replicationFactor, boolean hadUncleanElection, int maxKeys) {
         this.replicas = byNode.entrySet().stream()
                 .map(entry -> new Replica(entry.getKey(), entry.getValue()))
                 .toList();
         this.replicationFactor = replicationFactor;
+        this.hadUncleanElection = hadUncleanElection;
         this.maxKeys = maxKeys;
         this.furthest = byNode.values().stream()
                 .max(Comparator.comparingLong(KeyPage.Offsets::compacted))
@@ -200,7 +205,7 @@ final class KeyComparison {
                 if (hasMajority && !isMajority(offsets[i], offsets)) outvoted.add(replicas.get(i).node);
             }
         }
-        return outvoted.size() == 1
+        return outvoted.size() == 1 && !hadUncleanElection
                 ? new Verdict.Outdated(outvoted.iterator().next(), range.getMin())
                 : new Verdict.Disputed(range.getMin(), range.getMax());
     }

@@ -56,8 +56,11 @@ public record ReplicaKeys(int nodeId, PartitionRegistry registry, Repairs repair
                         .ifPresent(page -> byNode.put(node, page.offsets())));
         return byNode.size() < 2
                 ? Optional.empty()
-                : Optional.of(
-                        new KeyComparison(byNode, leader.assignment().replicas().size(), MAX_DIFFERING_KEYS));
+                : Optional.of(new KeyComparison(
+                        byNode,
+                        leader.assignment().replicas().size(),
+                        leader.assignment().uncleanEpoch() >= 0,
+                        MAX_DIFFERING_KEYS));
     }
 
     Optional<KeyPage> page(TopicIdPartition id, int leaderEpoch, KeyComparison.Wanted wanted) {
@@ -86,6 +89,8 @@ public record ReplicaKeys(int nodeId, PartitionRegistry registry, Repairs repair
         ReadOnlyReplica partition = registry.readOnly(
                         new TopicIdPartition(Uuid.fromString(request.topicId()), request.partition(), request.topic()))
                 .filter(found -> found.view().leaderEpoch() == request.leaderEpoch())
+                // Damage holds back the last stable offset, as a missed marker does.
+                .filter(found -> !found.view().log().damaged())
                 .orElseThrow(Errors.REPLICA_NOT_AVAILABLE::exception);
         try {
             KeyPage page = KeyPage.read(partition.view(), request.fromOffset(), request.toOffset());

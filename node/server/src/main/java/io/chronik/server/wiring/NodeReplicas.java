@@ -102,8 +102,6 @@ record NodeReplicas(
         lanes.everyOnOwnThread("compaction", compactionPauseMs, maintenance::hasCompactionWork, maintenance::compact);
         lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
         lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
-        lanes.every(
-                QUARANTINE_CHECK_MS,
-                () -> resources.store().deleteOldQuarantine(resources.clock().retentionNowMs()));
+        lanes.every(QUARANTINE_CHECK_MS, registry::deleteOldQuarantine);
     }
 }

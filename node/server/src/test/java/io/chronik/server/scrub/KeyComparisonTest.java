@@ -13,6 +13,8 @@ import java.util.function.IntConsumer;
 import org.junit.jupiter.api.Test;
 
 class KeyComparisonTest {
+    private boolean hadUncleanElection;
+
     private static final int END = 300;
     private static final int PAGE_OFFSETS = 17;
 
@@ -73,16 +75,16 @@ class KeyComparisonTest {
         return new Replica().without(200).compactedBelow(100, 0);
     }
 
-    private static Verdict compare(int maxKeys, Replica... replicas) {
+    private Verdict compare(int maxKeys, Replica... replicas) {
         return compare(maxKeys, _ -> {}, replicas);
     }
 
     /// Nodes are numbered from 0. `meanwhile` gets the number of pages so far.
-    private static Verdict compare(int maxKeys, IntConsumer meanwhile, Replica... replicas) {
+    private Verdict compare(int maxKeys, IntConsumer meanwhile, Replica... replicas) {
         Map<Integer, KeyPage.Offsets> byNode = new LinkedHashMap<>();
         for (Replica replica : replicas)
             byNode.put(byNode.size(), replica.page(0, 0).offsets());
-        KeyComparison comparison = new KeyComparison(byNode, replicas.length, maxKeys);
+        KeyComparison comparison = new KeyComparison(byNode, replicas.length, hadUncleanElection, maxKeys);
         for (int pages = 0; comparison.verdict().isEmpty(); pages++) {
             meanwhile.accept(pages);
             KeyComparison.Wanted wanted = comparison.wanted();
@@ -120,6 +122,14 @@ class KeyComparisonTest {
         for (int maxKeys : List.of(1, 3, 1_000))
             assertThat(compare(maxKeys, purged(), thatMissedTheTombstone(), purged()))
                     .isEqualTo(new Verdict.Outdated(1, 150));
+    }
+
+    @Test
+    void afterAnUncleanElectionTheOnlyReplicaWithAValueIsNotOutvoted() {
+        hadUncleanElection = true;
+
+        assertThat(compare(100, purged(), thatMissedTheTombstone(), purged()))
+                .isEqualTo(new Verdict.Disputed(150, 150));
     }
 
     @Test

@@ -129,6 +129,26 @@ class AbsenceMutantsTest {
                                 "true"),
                         SCRUB + "aReplicaThatHasNotHeardOfAMarkerYetIsNotJudged"),
                 Arguments.of(
+                        mutant(
+                                "a compacted log is truncated",
+                                "Following",
+                                "(lacksValuesWithout(endOffset, before))",
+                                "(false)"),
+                        ABSENT + "aFollowerThatWasCompactedWithRecordsThatAnUncleanLeaderLacksIsCopiedAfresh"),
+                Arguments.of(
+                        mutant("a copy mixes two histories", "Following", "|| isCopyOfLostLog(fetched)", ""),
+                        ABSENT + "aCopyOfACompactedLogDoesNotGoOnFromAnUncleanLeaderThatIsCompactedLess"),
+                Arguments.of(
+                        mutant("a majority outvotes an unclean leader", "KeyComparison", " && !hadUncleanElection", ""),
+                        SCRUB + "afterAnUncleanElectionTheOnlyReplicaWithAValueIsNotOutvoted"),
+                Arguments.of(
+                        mutant(
+                                "the journal is erased before its files are synced",
+                                "CommitJournal",
+                                "reset(file);\n            become(",
+                                "become("),
+                        "log.sync.CommitJournalTest#anErasureLeavesNoFileAndLosesNothing"),
+                Arguments.of(
                         mutant("a catch-up counts for ever", "ReplicaProgress", "follower.forgetGoals();", ""),
                         ISR + "aReplicaThatHasLeftDoesNotReturnOnTheStrengthOfAnEarlierCatchUp"));
     }
