@@ -58,8 +58,16 @@ final class Absences {
         SimulatedNode node = absent;
         if (node == null || mount != null) return;
         longestMs = Math.max(longestMs, cluster.wallMs() - leftMs);
-        if (isFenced(node) && (isNeeded(node) || chance.percent(UNMOUNTED_PERCENT))) startUnmounted(node);
+        if (isFenced(node) && !isSecondBadDisk(node) && (isNeeded(node) || chance.percent(UNMOUNTED_PERCENT)))
+            startUnmounted(node);
         else release(node);
+    }
+
+    /// The controller takes an empty directory for a lost disk, and the fault model has only one.
+    private boolean isSecondBadDisk(SimulatedNode node) {
+        return cluster.nodes().stream()
+                .anyMatch(
+                        other -> other.id() != node.id() && cluster.badMachine().mayLoseData(other.id()));
     }
 
     private boolean isNeeded(SimulatedNode node) {
