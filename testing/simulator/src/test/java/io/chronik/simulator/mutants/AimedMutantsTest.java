@@ -316,6 +316,14 @@ class AimedMutantsTest {
         return List.of(
                 aimed(
                         mutant(
+                                "a node with an empty disk stays in the ISRs of the trash",
+                                "NodeLifecycle",
+                                "if (lostData) commands.addAll(TrashCommand",
+                                "if (false) commands.addAll(TrashCommand"),
+                        directory,
+                        "anEmptyDirectoryLeavesTheIsrsOfTheTrash"),
+                aimed(
+                        mutant(
                                 "a hand-over shrinks any ISR",
                                 "PartitionElections",
                                 "suffice(others, topic, before)",

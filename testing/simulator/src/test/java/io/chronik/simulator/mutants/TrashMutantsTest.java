@@ -26,12 +26,6 @@ class TrashMutantsTest {
                         "trashed.replicas().stream()"),
                 mutant("a restore keeps the leader epoch", "TrashCommandApplier", "lastEpoch + 1", "lastEpoch"),
                 mutant(
-                        "a node with an empty disk stays in the ISRs of the trash",
-                        "NodeLifecycle",
-                        "if (lostData) commands.addAll(TrashCommand",
-                        "if (false) commands.addAll(TrashCommand",
-                        134L),
-                mutant(
                         "a start quarantines trashed topics",
                         "PartitionRegistry",
                         "if (trashed.isNeeded(stored, image)) continue;",

@@ -7,6 +7,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
 import io.chronik.metadata.election.Elr;
@@ -69,6 +70,23 @@ class ReturningDirectoryTest {
 
         assertThat(state("one").candidates()).isEmpty();
         assertThat(state("later").candidates()).isEmpty();
+    }
+
+    @Test
+    void anEmptyDirectoryLeavesTheIsrsOfTheTrash() {
+        create("deleted", List.of(3, 2), List.of(3, 2));
+        Uuid topicId = image.topic("deleted").orElseThrow().id();
+        image = image.apply(new TrashCommand.TrashTopic(topicId, 1_000));
+
+        start(EMPTY, -1);
+
+        assertThat(image.trash()
+                        .topic(topicId)
+                        .orElseThrow()
+                        .partitions()
+                        .getFirst()
+                        .isr())
+                .containsExactly(2);
     }
 
     @Test
