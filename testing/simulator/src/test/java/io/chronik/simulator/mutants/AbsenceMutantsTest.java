@@ -149,6 +149,13 @@ class AbsenceMutantsTest {
                                 "become("),
                         "log.sync.CommitJournalTest#anErasureLeavesNoFileAndLosesNothing"),
                 Arguments.of(
+                        mutant(
+                                "a replica joins at a high watermark that is stale",
+                                "ReplicaProgress",
+                                "follower.reachedMs >= sinceMs;",
+                                "follower.fetchedMs >= sinceMs;"),
+                        ISR + "aReplicaFarBehindTheLeaderDoesNotJoinAtAHighWatermarkThatStandsStill"),
+                Arguments.of(
                         mutant("a catch-up counts for ever", "ReplicaProgress", "follower.forgetGoals();", ""),
                         ISR + "aReplicaThatHasLeftDoesNotReturnOnTheStrengthOfAnEarlierCatchUp"));
     }

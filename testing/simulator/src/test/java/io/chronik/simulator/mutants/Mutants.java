@@ -57,12 +57,6 @@ final class Mutants {
                         "ReplicaProgress",
                         "return follower.durableEnd >= highWatermark && follower.reachedMs",
                         "return follower.reachedMs"),
-                mutant(
-                        "a replica joins at a high watermark that is stale",
-                        "ReplicaProgress",
-                        "follower.reachedMs >= sinceMs;",
-                        "follower.fetchedMs >= sinceMs;",
-                        209L),
                 mutant("the first fetch does not wait for a sync", "Following", """
                     void begin() {
                             syncThenFetch();""", """
