@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import io.chronik.replication.fetch.FetchResult;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 

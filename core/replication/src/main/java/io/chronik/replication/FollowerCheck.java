@@ -3,7 +3,6 @@ package io.chronik.replication;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.producer.ProducerSnapshot;
-import io.chronik.replication.fetch.FetchResult;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 

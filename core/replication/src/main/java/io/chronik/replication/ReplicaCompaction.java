@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import io.chronik.log.LogCompaction;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SettledOffset;

@@ -1,7 +1,6 @@
 package io.chronik.replication;
 
 import io.chronik.base.Invariant;
-import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.isr.IsrProposal;
 import java.util.ArrayList;
 import java.util.List;

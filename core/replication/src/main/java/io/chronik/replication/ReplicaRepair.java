@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import io.chronik.log.PartitionLog;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.replication.fetch.DeadEnd;

@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import io.chronik.log.PartitionLog;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
 

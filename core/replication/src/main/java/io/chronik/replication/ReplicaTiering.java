@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import io.chronik.log.PartitionLog;
 import io.chronik.log.disk.LogFailure;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
