@@ -80,13 +80,9 @@ class ReturningDirectoryTest {
 
         start(EMPTY, -1);
 
-        assertThat(image.trash()
-                        .topic(topicId)
-                        .orElseThrow()
-                        .partitions()
-                        .getFirst()
-                        .isr())
-                .containsExactly(2);
+        PartitionImage trashed =
+                image.trash().topic(topicId).orElseThrow().partitions().getFirst();
+        assertThat(trashed.candidates()).containsExactly(2);
     }
 
     @Test
