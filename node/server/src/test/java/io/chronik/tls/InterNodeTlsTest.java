@@ -3,16 +3,18 @@ package io.chronik.tls;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.net.NoLeaks;
 import io.chronik.net.tls.Encryption.Mode;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.ssl.SslHandler;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
 /// Which servers a node's internal Kafka client trusts.
 @Tag("slow")
+@ExtendWith(NoLeaks.class)
 class InterNodeTlsTest {
     private final TestCa authority = new TestCa();
 
@@ -24,12 +26,7 @@ class InterNodeTlsTest {
         InterNodeTls there = new InterNodeTls();
         there.use(other, Mode.REQUIRED, true);
         SslHandler checking = new SslHandler(here.checkingEngine());
-        EmbeddedChannel client = new EmbeddedChannel(checking);
-        EmbeddedChannel server = new EmbeddedChannel(there.context().newHandler(ByteBufAllocator.DEFAULT));
-        while (!client.outboundMessages().isEmpty()) {
-            server.writeInbound(client.<Object>readOutbound());
-            while (!server.outboundMessages().isEmpty()) client.writeInbound(server.<Object>readOutbound());
-        }
+        Handshakes.run(checking, there.context().newHandler(ByteBufAllocator.DEFAULT));
         return checking.handshakeFuture().isSuccess();
     }
 

@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.net.NoLeaks;
 import io.chronik.net.tls.Encryption;
 import io.chronik.tls.TestCa.Identity;
 import io.netty.buffer.ByteBufAllocator;
-import io.netty.channel.embedded.EmbeddedChannel;
 import io.netty.handler.codec.DecoderException;
 import io.netty.handler.ssl.OpenSsl;
 import io.netty.handler.ssl.OpenSslContext;
@@ -31,6 +31,7 @@ import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -38,6 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /// What is negotiated with each configuration, found by handshakes in memory.
 @Tag("slow")
+@ExtendWith(NoLeaks.class)
 class TlsOptionsTest {
     private static final String AES_128 = "TLS_AES_128_GCM_SHA256";
     private static final String AES_256 = "TLS_AES_256_GCM_SHA384";
@@ -86,13 +88,8 @@ class TlsOptionsTest {
     /// The server's session; empty when the handshake fails.
     private static Optional<SSLSession> handshake(SslContext context, SSLEngine engine) {
         SslHandler accepting = context.newHandler(ByteBufAllocator.DEFAULT);
-        EmbeddedChannel client = new EmbeddedChannel(new SslHandler(engine));
-        EmbeddedChannel server = new EmbeddedChannel(accepting);
         try {
-            while (!client.outboundMessages().isEmpty()) {
-                server.writeInbound(client.<Object>readOutbound());
-                while (!server.outboundMessages().isEmpty()) client.writeInbound(server.<Object>readOutbound());
-            }
+            Handshakes.run(new SslHandler(engine), accepting);
         } catch (DecoderException rejected) {
             return Optional.empty();
         }
