@@ -12,7 +12,10 @@ import io.chronik.it.node.Nodes;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.wire.RawKafka;
 import io.chronik.it.wire.WireClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -312,10 +315,21 @@ public final class ClusterProcess implements Node, AutoCloseable {
     public void awaitHealthy(int voters) {
         await("healthy cluster").untilAsserted(() -> {
             assertThat(active()).isEqualTo(alive());
-            assertThat(voters()).hasSize(voters);
+            assertThat(quorum().voters()).hasSize(voters).allMatch(this::isNodesDirectory, "has its node's directory");
             assertThat(troubles()).isEmpty();
             if (nodes.size() > 1) assertThat(alive()).allMatch(this::isWatched, "has a sentinel");
         });
+    }
+
+    /// After a disk is replaced, the vote stays with the old directory for a moment, where it is of no use.
+    private boolean isNodesDirectory(QuorumInfo.ReplicaState voter) {
+        if (!alive().contains(voter.replicaId())) return true;
+        try {
+            return Files.readString(node(voter.replicaId()).dataDir().resolve("node.properties"))
+                    .contains(voter.replicaDirectoryId().toString());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /// Or nobody may: some containers forbid it, and the node says so.
@@ -365,8 +379,7 @@ public final class ClusterProcess implements Node, AutoCloseable {
         return Awaitility.await(what)
                 .pollDelay(Duration.ZERO)
                 .pollInterval((tries, _) -> Duration.ofMillis(Math.min(20L * tries, 150)))
-                .ignoreExceptionsMatching(
-                        e -> e instanceof KafkaException || e instanceof java.io.UncheckedIOException);
+                .ignoreExceptionsMatching(e -> e instanceof KafkaException || e instanceof UncheckedIOException);
     }
 
     /// The last lines of every node, for a failure message.

@@ -64,7 +64,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
         command.addAll(List.of("--http", place.address(2)));
         command.addAll(place.arguments);
         settings.forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
-        return new Launch(command, " ready", true);
+        return new Launch(command, "Chronik is ready", true);
     }
 
     /// `chronik` up to and without its first argument, with the JVM flags that the launcher gives a command.
