@@ -324,6 +324,14 @@ class AimedMutantsTest {
                         "anEmptyDirectoryLeavesTheIsrsOfTheTrash"),
                 aimed(
                         mutant(
+                                "the trash ignores a directory that returns",
+                                "DirectoryChange",
+                                "commands.addAll(readmitInTrash(former));",
+                                ""),
+                        directory,
+                        "aTrashedPartitionGetsItsLastReplicaBack"),
+                aimed(
+                        mutant(
                                 "a hand-over shrinks any ISR",
                                 "PartitionElections",
                                 "suffice(others, topic, before)",

@@ -7,10 +7,13 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.election.Elr;
 import io.chronik.metadata.election.FormerDirectory;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -18,7 +21,7 @@ import org.apache.kafka.common.Uuid;
 
 /// Decides about the partitions that are left without a leader when a node registers with another data directory, or
 /// an older copy of its own. Nothing is committed without a leader, so a directory that was complete stays complete
-/// until the next election.
+/// until the next election. The same holds for a trashed partition until it is restored.
 ///
 /// @param before the image without the registration
 /// @param after the image in which the node has left all ISRs
@@ -32,10 +35,11 @@ public record DirectoryChange(int nodeId, ClusterImage before, ClusterImage afte
         for (FormerDirectory former : new TreeMap<>(before.formerDirectories()).values()) {
             boolean isBack = former.id().equals(directoryId);
             if (isBack && previousIndex < former.reportedIndex()) continue; // An older copy of it.
-            if (isBack) commands.addAll(readmit(former));
-            if (isBack
-                    || former.replicas().stream()
-                            .allMatch(replica -> waiting(replica).isEmpty()))
+            if (isBack) {
+                commands.addAll(readmit(former));
+                commands.addAll(readmitInTrash(former));
+            }
+            if (isBack || former.replicas().stream().noneMatch(this::isAwaited))
                 commands.add(new Command.RemoveFormerDirectory(former.id()));
         }
         replaced().parts().forEach(part -> commands.add(new Command.AddFormerDirectory(part)));
@@ -73,6 +77,15 @@ public record DirectoryChange(int nodeId, ClusterImage before, ClusterImage afte
                     replicas.add(new FormerDirectory.Replica(topic.id(), index, state.leaderEpoch()));
             }
         }
+        for (TrashedTopic topic : after.trash().oldestFirst()) {
+            List<PartitionImage> earlier =
+                    before.trash().topic(topic.id()).orElseThrow().partitions();
+            for (int index = 0; index < earlier.size(); index++) {
+                PartitionImage state = topic.partitions().get(index);
+                if (earlier.get(index).isCandidate(nodeId) && state.isr().isEmpty())
+                    replicas.add(new FormerDirectory.Replica(topic.id(), index, state.leaderEpoch()));
+            }
+        }
         NodeImage node = before.node(nodeId).orElseThrow();
         return new FormerDirectory(node.directoryId(), nodeId, node.reportedIndex(), replicas);
     }
@@ -84,6 +97,34 @@ public record DirectoryChange(int nodeId, ClusterImage before, ClusterImage afte
                     .filter(state -> state.replicas().contains(nodeId))
                     .ifPresent(state -> batches.add(replica.topicId(), asCandidate(replica.partition(), state)));
         return batches.commands();
+    }
+
+    private List<Command> readmitInTrash(FormerDirectory former) {
+        Map<Uuid, List<PartitionImage>> changed = new TreeMap<>();
+        for (FormerDirectory.Replica replica : former.replicas()) {
+            PartitionImage state = waitingInTrash(replica).orElse(null);
+            if (state == null || !state.replicas().contains(nodeId)) continue;
+            Command.Election election = asCandidate(replica.partition(), state);
+            changed.computeIfAbsent(
+                            replica.topicId(),
+                            id -> new ArrayList<>(
+                                    after.trash().topic(id).orElseThrow().partitions()))
+                    .set(
+                            replica.partition(),
+                            new PartitionImage(
+                                    state.replicas(),
+                                    state.adding(),
+                                    state.removing(),
+                                    election.isr(),
+                                    PartitionImage.NO_LEADER,
+                                    state.leaderEpoch(),
+                                    state.partitionEpoch(),
+                                    state.uncleanEpoch(),
+                                    election.elr()));
+        }
+        List<Command> commands = new ArrayList<>();
+        changed.forEach((id, partitions) -> commands.addAll(TrashCommand.ofPartitions(id, partitions)));
+        return commands;
     }
 
     /// As after an unclean start: an only replica is in sync, and any other is compared with its peers.
@@ -99,6 +140,17 @@ public record DirectoryChange(int nodeId, ClusterImage before, ClusterImage afte
                 state.partitionEpoch() + 1,
                 false,
                 isOnly ? Elr.NONE : Elr.of(state.elr().eligible(), lastKnown));
+    }
+
+    private boolean isAwaited(FormerDirectory.Replica replica) {
+        return waiting(replica).isPresent() || waitingInTrash(replica).isPresent();
+    }
+
+    private Optional<PartitionImage> waitingInTrash(FormerDirectory.Replica replica) {
+        return after.trash()
+                .topic(replica.topicId())
+                .map(topic -> topic.partitions().get(replica.partition()))
+                .filter(state -> state.leaderEpoch() == replica.leaderEpoch());
     }
 
     /// The replica's partition, if it has had no leader since.

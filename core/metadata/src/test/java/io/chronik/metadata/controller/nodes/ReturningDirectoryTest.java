@@ -75,14 +75,32 @@ class ReturningDirectoryTest {
     @Test
     void anEmptyDirectoryLeavesTheIsrsOfTheTrash() {
         create("deleted", List.of(3, 2), List.of(3, 2));
-        Uuid topicId = image.topic("deleted").orElseThrow().id();
-        image = image.apply(new TrashCommand.TrashTopic(topicId, 1_000));
+        Uuid topicId = trash("deleted");
 
         start(EMPTY, -1);
 
-        PartitionImage trashed =
-                image.trash().topic(topicId).orElseThrow().partitions().getFirst();
-        assertThat(trashed.candidates()).containsExactly(2);
+        assertThat(trashed(topicId).candidates()).containsExactly(2);
+    }
+
+    @Test
+    void aTrashedPartitionGetsItsLastReplicaBack() {
+        create("one", List.of(3), List.of(3));
+        create("last", List.of(3, 2), List.of(3));
+        create("later", List.of(3), List.of(3));
+        Uuid one = trash("one");
+        Uuid last = trash("last");
+        start(EMPTY, -1);
+        Uuid later = trash("later");
+        start(new Uuid(9, 10), -1);
+        assertThat(List.of(one, last, later))
+                .allMatch(id -> trashed(id).candidates().isEmpty());
+
+        start(VOLUME, 500);
+
+        assertThat(trashed(one).isr()).containsExactly(3);
+        assertThat(trashed(later).isr()).containsExactly(3);
+        assertThat(trashed(last).elr()).isEqualTo(new Elr(List.of(), List.of(3)));
+        assertThat(image.formerDirectories()).isEmpty();
     }
 
     @Test
@@ -121,6 +139,16 @@ class ReturningDirectoryTest {
     private void create(String name, List<Integer> replicas, List<Integer> isr) {
         image = image.apply(new Command.CreateTopic(
                 name, new Uuid(5, name.hashCode()), List.of(PartitionImage.fresh(replicas, isr)), new TreeMap<>()));
+    }
+
+    private Uuid trash(String name) {
+        Uuid topicId = image.topic(name).orElseThrow().id();
+        image = image.apply(new TrashCommand.TrashTopic(topicId, 1_000));
+        return topicId;
+    }
+
+    private PartitionImage trashed(Uuid topicId) {
+        return image.trash().topic(topicId).orElseThrow().partitions().getFirst();
     }
 
     private void start(Uuid directory, long previousIndex) {
