@@ -12,7 +12,8 @@ import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Verifies a partition that has no open log. It changes no file and keeps none open, so the partition can be opened,
-/// renamed or deleted at any time, which then looks like damage. Used by one thread; its methods block.
+/// renamed or deleted at any time, which then looks like damage. So it logs none. Used by one thread; its methods
+/// block.
 public final class ClosedLogCheck {
     private final LogState log;
     private final long committedEndOffset;
@@ -31,7 +32,8 @@ public final class ClosedLogCheck {
                         0,
                         new NoBackground(),
                         services.indexes(),
-                        services.pacer())
+                        services.pacer(),
+                        false)
                 .view();
         closeFiles();
     }

@@ -26,18 +26,19 @@ final class LogOpener {
             Consumer<PartitionLog> onClosed)
             throws IOException {
         PartitionDirectory directory = new PartitionDirectory(services.disk(), services.partitions(), id);
-        return open(directory, services, settings, highWatermark, nowMs, onClosed);
+        return open(directory, new DamagedRanges(id, true), services, settings, highWatermark, nowMs, onClosed);
     }
 
     static SegmentedLog open(
             PartitionDirectory directory,
+            DamagedRanges damage,
             LogServices services,
             LogSettings settings,
             long highWatermark,
             long nowMs,
             Consumer<PartitionLog> onClosed)
             throws IOException {
-        DamagedRanges damage = new DamagedRanges(directory.id());
+
         IndexFiles indexFiles = new IndexFiles(services.disk(), directory);
         SegmentIndexes indexes = new SegmentIndexes(
                 services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());

@@ -12,6 +12,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.Tails;
+import io.chronik.log.segment.DamagedRanges;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.sync.CommitJournal;
 import java.io.IOException;
@@ -44,7 +45,8 @@ public final class SingleLog {
                 nowMs,
                 background,
                 new IndexCache(options.indexCacheBytes()),
-                DiskPacer.none());
+                DiskPacer.none(),
+                true);
     }
 
     static SegmentedLog open(
@@ -56,7 +58,8 @@ public final class SingleLog {
             long nowMs,
             BackgroundExecutor background,
             IndexCache indexes,
-            DiskPacer pacer) {
+            DiskPacer pacer,
+            boolean logsDamage) {
         AtomicReference<Throwable> failure = new AtomicReference<>();
         try {
             LogServices services = new LogServices(
@@ -76,7 +79,7 @@ public final class SingleLog {
                     failure,
                     cause -> failure.compareAndSet(null, cause));
             PartitionDirectory own = new PartitionDirectory(disk, services.partitions(), directory, id);
-            return LogOpener.open(own, services, settings, 0, nowMs, closed -> {});
+            return LogOpener.open(own, new DamagedRanges(id, logsDamage), services, settings, 0, nowMs, closed -> {});
         } catch (IOException e) {
             throw LogFailure.of("opening the log in " + directory, e);
         }

@@ -3,7 +3,12 @@ package io.chronik.cli.scrub;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.chronik.log.ClosedLogCheck;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.segment.DamagedRanges;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.protocol.scrub.ScrubRequest;
 import io.chronik.protocol.scrub.ScrubStatus;
@@ -18,10 +23,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.slf4j.LoggerFactory;
 
 @Tag("slow")
 class TrashScrubTest {
@@ -79,6 +86,35 @@ class TrashScrubTest {
                     assertThat(segment(node, id)).exists().hasBinaryContent(intact);
                 assertThat(status(client).damage()).isEmpty();
             });
+        }
+    }
+
+    @Test
+    void aReplicaThatIsPurgedWhileItIsReadIsNotLoggedAsDamaged() throws Exception {
+        Logger logger = (Logger) LoggerFactory.getLogger(DamagedRanges.class);
+        ListAppender<ILoggingEvent> logged = new ListAppender<>();
+        try (TestCluster cluster = new TestCluster(directory, 1);
+                var producer = cluster.producer(Map.of())) {
+            cluster.createTopic(new NewTopic("drafts", 1, (short) 1));
+            producer.send(new ProducerRecord<>("drafts", "value")).get();
+            var node = cluster.context(1).cluster();
+            Uuid id = node.metadata().image().topic("drafts").orElseThrow().id();
+            cluster.admin().deleteTopics(List.of("drafts")).all().get();
+            eventually(() -> assertThat(node.replicas().all().isEmpty()
+                            && node.replicas().settled().isDone())
+                    .isTrue());
+            ClosedLogCheck check = node.replicas().closed().check(new TopicIdPartition(id, 0, "drafts"));
+            logged.start();
+            logger.addAppender(logged);
+
+            Files.delete(segment(1, id));
+            var _ = check.verify(0, 1 << 20);
+
+            assertThat(check.damage()).isNotEmpty();
+            assertThat(logged.list)
+                    .noneMatch(event -> String.valueOf(event.getKeyValuePairs()).contains("drafts"));
+        } finally {
+            logger.detachAppender(logged);
         }
     }
 

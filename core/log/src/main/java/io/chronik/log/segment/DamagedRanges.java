@@ -17,6 +17,7 @@ public final class DamagedRanges {
     private static final Logger LOG = LoggerFactory.getLogger(DamagedRanges.class);
 
     private final TopicIdPartition id;
+    private final boolean isLogged;
     private volatile List<DamagedRange> ranges = List.of();
 
     /// The ranges for which the last repair found no intact copy.
@@ -36,8 +37,10 @@ public final class DamagedRanges {
     /// becomes unseen later is missing only from the indexes.
     private @Nullable List<DamagedRange> missed;
 
-    public DamagedRanges(TopicIdPartition id) {
+    /// @param isLogged false if the files may be deleted or renamed meanwhile, which looks like damage
+    public DamagedRanges(TopicIdPartition id, boolean isLogged) {
         this.id = id;
+        this.isLogged = isLogged;
     }
 
     /// Sorted by offset.
@@ -63,7 +66,7 @@ public final class DamagedRanges {
         DamagedRange merged = touched.stream().reduce(range, DamagedRange::union);
         if (ranges.contains(merged)) return;
         replace(touched::contains, List.of(merged));
-        if (!touched.contains(merged.withUnseen(false))) log(merged);
+        if (isLogged && !touched.contains(merged.withUnseen(false))) log(merged);
         wakeRepairer();
     }
 

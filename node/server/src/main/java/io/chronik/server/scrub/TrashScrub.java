@@ -18,10 +18,13 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The part of a [ScrubPass] that reads this node's replicas of deleted topics. Their logs are closed on all nodes,
 /// so damage is reported, and repaired when the topic is restored. The pass's thread reads; any may use the findings.
 final class TrashScrub {
+    private static final Logger LOG = LoggerFactory.getLogger(TrashScrub.class);
     private static final int MAX_FINDINGS = 100;
 
     private record Reading(TopicIdPartition id, long deletedMs, ClosedLogCheck check) {}
@@ -83,8 +86,13 @@ final class TrashScrub {
         // A full disk may have made the topic give up its uploaded segments meanwhile.
         long startOffset = registry.closed().check(done.id).startOffset();
         for (DamagedRange range : damage) {
-            if (range.toOffset() > startOffset && findings.size() < MAX_FINDINGS)
-                findings.add(new Finding(done.id, range));
+            if (range.toOffset() <= startOffset || findings.size() >= MAX_FINDINGS) continue;
+            findings.add(new Finding(done.id, range));
+            LOG.atError()
+                    .addKeyValue("partition", done.id)
+                    .addKeyValue("fromOffset", range.fromOffset())
+                    .addKeyValue("toOffset", range.toOffset())
+                    .log("log is damaged in the trash: it is repaired when its topic is restored");
         }
     }
 
