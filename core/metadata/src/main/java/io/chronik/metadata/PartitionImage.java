@@ -6,7 +6,7 @@ import java.util.List;
 /// The assignment and leadership of a partition.
 ///
 /// @param replicas in order of preference. During a reassignment: the target replicas, followed by `removing`
-/// @param adding the target replicas that the partition did not have before
+/// @param adding the replicas that the partition did not have before. One that an earlier target had is also removing
 /// @param isr a subset of `replicas`, which is empty if all its members have crashed or lost their data
 /// @param leaderEpoch increases with every election
 /// @param partitionEpoch increases with every change of this record

@@ -25,6 +25,7 @@ import io.chronik.metadata.controller.partitions.LogEnd;
 import io.chronik.metadata.controller.partitions.LogEnds;
 import io.chronik.metadata.controller.partitions.LostReplicas;
 import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
+import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.memory.MemoryLimits;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -329,7 +330,7 @@ class ControllerPropertiesTest {
                             + state.elr().eligible().size()
                             + state.elr().lastKnown().size());
             assertThat(replicas).containsAll(state.adding()).containsAll(state.removing());
-            assertThat(Collections.disjoint(state.adding(), state.removing())).isTrue();
+            assertThat(Reassignments.target(state)).isNotEmpty();
             if (state.hasLeader()) {
                 assertThat(state.isr()).contains(state.leader());
                 assertThat(image.node(state.leader()).orElseThrow().fenced()).isFalse();

@@ -332,6 +332,14 @@ class AimedMutantsTest {
                         "aTrashedPartitionGetsItsLastReplicaBack"),
                 aimed(
                         mutant(
+                                "a new target drops a needed replica",
+                                "AlterReassignments",
+                                "standIns(state, target);",
+                                "List.of();"),
+                        "metadata.controller.partitions.MovingReplicasTest",
+                        "aNewTargetKeepsAnAddedReplicaThatTheIsrNeeds"),
+                aimed(
+                        mutant(
                                 "a hand-over shrinks any ISR",
                                 "PartitionElections",
                                 "suffice(others, topic, before)",

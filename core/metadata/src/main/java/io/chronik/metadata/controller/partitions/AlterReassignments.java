@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
@@ -129,15 +130,15 @@ public final class AlterReassignments {
 
     /// The partition's state while it is reassigned to `target`, or its final state if that is possible
     /// immediately. Empty if nothing changes. Replicas that were being added and are not in `target` are dropped at
-    /// once.
+    /// once, unless the ISR needs them.
     ///
     /// @throws InvalidReplicaAssignmentException if no replica could lead it meanwhile
     private static Optional<PartitionImage> moved(PartitionImage state, List<Integer> target, IntPredicate mayLead) {
         List<Integer> original = Reassignments.original(state);
-        List<Integer> removing = Reassignments.without(original, target);
-        List<Integer> adding = Reassignments.without(target, original);
-        List<Integer> replicas = new ArrayList<>(target);
-        replicas.addAll(removing);
+        List<Integer> kept = standIns(state, target);
+        List<Integer> removing = concat(Reassignments.without(original, target), kept);
+        List<Integer> adding = concat(Reassignments.without(target, original), kept);
+        List<Integer> replicas = concat(target, removing);
         if (replicas.equals(state.replicas()) && adding.equals(state.adding()) && removing.equals(state.removing())) {
             return Optional.empty();
         }
@@ -157,6 +158,22 @@ public final class AlterReassignments {
         return Optional.of(Reassignments.next(onTheWay, mayLead)
                 .map(done -> atOnce(done, onTheWay))
                 .orElse(onTheWay));
+    }
+
+    /// The added replicas outside `target` that make up for original ones outside the ISR. Records may have been
+    /// committed on them, so they stay until the end, as both adding and removing.
+    private static List<Integer> standIns(PartitionImage state, List<Integer> target) {
+        List<Integer> unwanted = Reassignments.without(state.adding(), target);
+        int missing = Reassignments.original(state).size()
+                - Reassignments.without(state.isr(), unwanted).size();
+        return unwanted.stream()
+                .filter(state.isr()::contains)
+                .limit(Math.max(0, missing))
+                .toList();
+    }
+
+    private static List<Integer> concat(List<Integer> first, List<Integer> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /// Two steps in one command take one partition epoch.

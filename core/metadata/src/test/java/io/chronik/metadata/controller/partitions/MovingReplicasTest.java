@@ -130,6 +130,27 @@ class MovingReplicasTest {
         }
     }
 
+    @Test
+    void aNewTargetKeepsAnAddedReplicaThatTheIsrNeeds() {
+        ClusterImage image = image(null, null, null, null, null);
+        List<Integer> target = List.of(3, 1, 5);
+
+        PartitionImage weak = AlterReassignments.begin(image, addingNode2(List.of(2, 3)), target)
+                .orElseThrow();
+        PartitionImage full = AlterReassignments.begin(image, addingNode2(List.of(2, 5, 3, 4)), target)
+                .orElseThrow();
+
+        assertThat(weak.isr()).containsExactlyInAnyOrder(2, 3);
+        assertThat(Reassignments.target(weak)).isEqualTo(target);
+        assertThat(Reassignments.original(weak)).containsExactlyInAnyOrder(3, 4, 5);
+        assertThat(AlterReassignments.begin(image, weak, target)).isEmpty();
+        assertThat(full.replicas()).containsExactly(3, 1, 5, 4);
+    }
+
+    private static PartitionImage addingNode2(List<Integer> isr) {
+        return new PartitionImage(List.of(2, 5, 3, 4), List.of(2), List.of(4), isr, 3, 1, 1, PartitionImage.NEVER);
+    }
+
     /// What was being added is in sync.
     private static ClusterImage joined(ClusterImage image) {
         ClusterImage next = image;

@@ -91,13 +91,13 @@ class ReassignmentTest {
     void whatWasAddedAndLeadsAlreadyGivesWayToAnotherTarget() {
         // Given
         ClusterImage moving = image(new PartitionImage(
-                List.of(3, 4, 1, 2), List.of(3, 4), List.of(1, 2), List.of(3, 1), 3, 5, 9, PartitionImage.NEVER));
+                List.of(3, 4, 1, 2), List.of(3, 4), List.of(1, 2), List.of(3, 1, 2), 3, 5, 9, PartitionImage.NEVER));
 
         // When
         PartitionImage after = alter(moving, List.of(4, 5));
 
         // Then
-        assertThat(after.isr()).containsExactly(1);
+        assertThat(after.isr()).containsExactly(1, 2);
         assertThat(after.leader()).isEqualTo(1);
         assertThat(after.leaderEpoch()).isEqualTo(6);
     }
