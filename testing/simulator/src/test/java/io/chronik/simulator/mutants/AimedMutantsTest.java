@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -366,8 +367,8 @@ class AimedMutantsTest {
                         mutant(
                                 "a directory outlives a leader",
                                 "DirectoryChange",
-                                "state.leaderEpoch() == replica.leaderEpoch()",
-                                "!state.hasLeader()"),
+                                ".in(after)\n                .filter(state -> state.leaderEpoch() == replica.leaderEpoch())",
+                                ".in(after).filter(state -> !state.hasLeader())"),
                         directory,
                         "aDirectoryThatHasMissedALeaderDoesNotLead"),
                 aimed(
@@ -451,6 +452,20 @@ class AimedMutantsTest {
                         torn,
                         "aRecordThatNeedsTheOtherHalfLeavesTheLastPageFree"),
                 aimed(JournalMutants.START_OVERWRITES_FIRST_PAGE, torn, "theResetOfAStartBringsNoTruncatedRecordBack"));
+    }
+
+    static List<Mutant> mutants() {
+        return Stream.of(
+                        repairs(),
+                        logStarts(),
+                        elections(),
+                        membership(),
+                        metadata(),
+                        overlappedCommits(),
+                        tornWrites())
+                .flatMap(List::stream)
+                .map(aimed -> (Mutant) aimed.get()[0])
+                .toList();
     }
 
     private static Arguments aimed(Mutant mutant, String testClass, String method) {

@@ -19,6 +19,7 @@ class MutantSourcesTest {
                         TierMutants.ALL,
                         LinkMutants.ALL,
                         AbsenceMutantsTest.mutants(),
+                        AimedMutantsTest.mutants(),
                         BalancingMutantsTest.mutants(),
                         ClockMutantsTest.mutants(),
                         ElectionMutantsTest.mutants(),
