@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.harness.Deadline;
+import io.chronik.harness.DefaultDeadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Cli;
@@ -54,6 +55,7 @@ public final class RollingUpgradeCommand {
     }
 
     public static void main(String[] args) throws Exception {
+        DefaultDeadline.apply();
         RollingUpgradeCommand upgrade = new RollingUpgradeCommand(Path.of(args[0]));
         try (ClusterProcess cluster = upgrade.cluster) {
             try {
