@@ -2,7 +2,7 @@ package io.chronik.it.years;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.harness.Deadline;
+import io.chronik.harness.DefaultDeadline;
 import io.chronik.it.cluster.Leaders;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
@@ -11,7 +11,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
-import org.awaitility.Awaitility;
 
 /// `testing/integration-tests/years.sh`: takes a [Site] through the steps of a [Calendar], while each [Workload] uses a
 /// feature and checks it.
@@ -37,7 +36,7 @@ public final class TwoYearsCommand {
 
     public static void main(String[] args) throws IOException {
         long startNs = System.nanoTime();
-        Awaitility.setDefaultTimeout(Deadline.get());
+        DefaultDeadline.apply();
         long seed = Long.getLong("it.seed", System.currentTimeMillis());
         Random random = new Random(seed);
         Path oldBuild = Path.of(args[0]);
