@@ -1,5 +1,6 @@
 package io.chronik.it.authorization;
 
+import io.chronik.harness.DefaultDeadline;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +12,7 @@ final class RecordKafkaCommand {
     private RecordKafkaCommand() {}
 
     public static void main(String[] args) throws IOException {
+        DefaultDeadline.apply();
         List<String> lines = new ArrayList<>();
         try (AuthorizationMatrix matrix = new AuthorizationMatrix(Integer.parseInt(args[0]))) {
             for (Sample sample : AuthorizationMatrix.samples()) {

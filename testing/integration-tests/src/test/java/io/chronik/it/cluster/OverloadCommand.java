@@ -1,5 +1,6 @@
 package io.chronik.it.cluster;
 
+import io.chronik.harness.DefaultDeadline;
 import io.chronik.it.cluster.load.SteadyLoad;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.wire.RawKafka;
@@ -26,6 +27,7 @@ final class OverloadCommand {
 
     /// Seconds, and the number of busy processes.
     public static void main(String[] arguments) throws IOException, InterruptedException {
+        DefaultDeadline.apply();
         boolean calm;
         ClusterProcess cluster = ClusterProcess.of(NODES, TempDirs.create("chronik-it-overload"));
         Runtime.getRuntime().addShutdownHook(new Thread(OverloadCommand::endChildren));

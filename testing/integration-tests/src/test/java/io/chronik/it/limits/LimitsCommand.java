@@ -3,6 +3,7 @@ package io.chronik.it.limits;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.DefaultDeadline;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.TempDirs;
@@ -37,6 +38,7 @@ public final class LimitsCommand {
 
     /// Each argument is a run on a new node: a flood, several joined by `+`, or `together`. Without any, all are run.
     public static void main(String[] arguments) throws Exception {
+        DefaultDeadline.apply();
         List<String> runs = arguments.length > 0
                 ? List.of(arguments)
                 : Stream.concat(Stream.of(Flood.values()).map(Flood::name), Stream.of("together"))

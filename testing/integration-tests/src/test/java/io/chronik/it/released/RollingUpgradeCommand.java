@@ -84,9 +84,8 @@ public final class RollingUpgradeCommand {
             hasNewerFeatures = before.path("metadataVersion").asInt() >= 7;
             if (hasNewerFeatures) useNewerFeatures("before");
             upgrade(load);
-            assertThat(check().findValuesAsText("release"))
-                    .hasSize(3)
-                    .noneMatch(before.findValuesAsText("release")::contains);
+            String version = Cli.run("--version").expectSuccess().out();
+            assertThat(check().findValuesAsText("release")).hasSize(3).allMatch(version::contains);
             administer();
             if (hasNewerFeatures) useNewerFeatures("upgraded");
             else rejectsNewerFeatures();

@@ -1,5 +1,6 @@
 package io.chronik.it.requests;
 
+import io.chronik.harness.DefaultDeadline;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +12,7 @@ final class RequestsCommand {
     private RequestsCommand() {}
 
     public static void main(String[] args) throws Exception {
+        DefaultDeadline.apply();
         boolean good;
         try (FuzzedNode trial = new FuzzedNode()) {
             Runtime.getRuntime().addShutdownHook(Thread.ofPlatform().unstarted(trial::close));

@@ -1,6 +1,7 @@
 package io.chronik.it.responses;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.harness.DefaultDeadline;
 import io.chronik.it.responses.ScenarioRun.Broker;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +26,7 @@ final class RecordCommand {
     private RecordCommand() {}
 
     public static void main(String[] args) throws Exception {
+        DefaultDeadline.apply();
         Broker kafka = new Broker(Integer.parseInt(args[0]), Integer.parseInt(args[1]));
         for (String name : args.length > 3 ? List.of(args).subList(3, args.length) : Script.NAMES) {
             Path file = Path.of(args[2], name + ".txt");
