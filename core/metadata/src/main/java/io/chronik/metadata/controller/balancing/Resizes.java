@@ -8,6 +8,7 @@ import io.chronik.metadata.Rebalance.Move;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.partitions.PreferredLeaderBalancer;
+import io.chronik.metadata.controller.partitions.Racks;
 import io.chronik.metadata.controller.partitions.ReplicaTargets;
 import io.chronik.metadata.controller.partitions.TopicResizer;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class Resizes {
     private final BalancerSettings settings;
     private final RunningMoves moves;
     private final ReplicaTargets targets;
+    private final Racks racks;
     private final int takerCount;
     private final List<Command> commands = new ArrayList<>();
     private boolean pending;
@@ -36,6 +38,7 @@ final class Resizes {
         this.settings = settings;
         this.moves = moves;
         this.targets = new ReplicaTargets(image);
+        this.racks = new Racks(image);
         this.takerCount = Obstacles.takers(image).size();
     }
 
@@ -76,11 +79,24 @@ final class Resizes {
             int addedCount = Math.max(0, factor - state.replicas().size());
             boolean started = (addedCount == 0 || factor <= takerCount)
                     && moves.hasRoom(settings)
-                    && moves.start(new Move(key, state.replicas(), resizer.resized(state, factor), sizeBytes), state);
+                    && start(new Move(key, state.replicas(), resizer.resized(state, factor), sizeBytes), state);
             if (started) continue;
             waitingMoves++;
             waitingBytes += addedCount * sizeBytes;
         }
+    }
+
+    /// A move waits if it would leave out a rack only because that rack's nodes are down, or its replica is not in
+    /// sync.
+    private boolean start(Move move, PartitionImage state) {
+        boolean grows = !move.added().isEmpty();
+        boolean awaitsRack = image.nodes().values().stream()
+                .filter(node -> !node.draining())
+                .filter(node -> grows
+                        ? !node.mayLead()
+                        : state.replicas().contains(node.id()) && !state.isr().contains(node.id()))
+                .anyMatch(node -> racks.wouldSpread(move.to(), node.id()));
+        return !awaitsRack && moves.start(move, state);
     }
 
     /// Whether a change goes on after this step.

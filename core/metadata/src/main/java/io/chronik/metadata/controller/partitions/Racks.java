@@ -22,6 +22,11 @@ public final class Racks {
         return (isShared(replicas, from, from) ? 1 : 0) - (isShared(replicas, to, from) ? 1 : 0);
     }
 
+    /// Whether `replicas` would be in more racks if `node` replaced one of them.
+    public boolean wouldSpread(List<Integer> replicas, int node) {
+        return !replicas.contains(node) && replicas.stream().anyMatch(replica -> gain(replicas, replica, node) > 0);
+    }
+
     /// Whether another of `replicas` is in the rack of `node`.
     boolean isShared(List<Integer> replicas, int node) {
         return isShared(replicas, node, node);

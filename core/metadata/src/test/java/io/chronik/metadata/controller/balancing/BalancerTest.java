@@ -377,6 +377,30 @@ class BalancerTest {
     }
 
     @Test
+    void anotherReplicationFactorWaitsForARackThatIsDown() {
+        // Given
+        TestCluster racks = new TestCluster(0);
+        racks.set(BalancerSettings.ENABLE, "false");
+        racks.join(1, "a");
+        racks.join(2, "a");
+        racks.join(3, "b");
+        racks.topic("grows", List.of(List.of(1)));
+        racks.topic("shrinks", List.of(List.of(1, 2, 3)));
+        racks.fence(3);
+
+        // When
+        racks.apply(racks.decisions().resize(List.of("grows", "shrinks"), 2, 0).commands());
+        racks.run(10);
+
+        // Then
+        assertThat(racks.replicaCounts()).containsExactly(2, 1, 1);
+        assertThat(Obstacles.ofCurrentWork(racks.image).orElseThrow()).contains("node 3 is not active");
+        racks.unfence(3);
+        racks.run(10);
+        assertThat(racks.replicaCounts()).containsExactly(2, 0, 2);
+    }
+
+    @Test
     void aChosenReplicationFactorEndsTheRegrowthAfterARecovery() {
         // Given
         Uuid orders = cluster.image.topic("orders").orElseThrow().id();
