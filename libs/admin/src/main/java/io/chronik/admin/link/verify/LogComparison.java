@@ -2,10 +2,10 @@ package io.chronik.admin.link.verify;
 
 import io.chronik.admin.link.verify.RecordDigest.Visibility;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
 /// Compares the records of one partition, offset by offset, up to the first difference.
@@ -14,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 /// retention explains it, or if compaction does: the record is aborted, is a tombstone, or has a successor with the
 /// same key.
 public final class LogComparison {
-    /// Bounds the memory. Further records that compaction may have removed are accepted without a successor.
+    /// Bounds the memory. A pass follows as many of the lowest keys as fit, and leaves the others to the next.
     private static final long MAX_UNEXPLAINED =
             Math.min(500_000, Runtime.getRuntime().maxMemory() / 2_048);
     /// How often the search for successors follows a growing log.
@@ -35,15 +35,30 @@ public final class LogComparison {
     private final ClusterReader mirror;
     private final TopicPartition partition;
     private final Removals removals;
+    private final long maxUnexplained;
     /// By key, the newest one-sided record for which no successor has been seen.
-    private final Map<Long, Unexplained> unexplained = new HashMap<>();
+    private final NavigableMap<Long, Unexplained> unexplained = new TreeMap<>();
 
     private long equal;
     private long deleted;
     private long compacted;
     private long sourceStart;
+    /// The keys that this pass follows, inclusive.
+    private long firstKey = Long.MIN_VALUE;
+
+    private long lastKey = Long.MAX_VALUE;
 
     public LogComparison(ClusterReader source, ClusterReader mirror, TopicPartition partition, Removals removals) {
+        this(source, mirror, partition, removals, MAX_UNEXPLAINED);
+    }
+
+    LogComparison(
+            ClusterReader source,
+            ClusterReader mirror,
+            TopicPartition partition,
+            Removals removals,
+            long maxUnexplained) {
+        this.maxUnexplained = maxUnexplained;
         this.source = source;
         this.mirror = mirror;
         this.partition = partition;
@@ -51,8 +66,18 @@ public final class LogComparison {
     }
 
     public Result compare(long from, long end) {
-        Optional<Mismatch> mismatch = firstMismatch(from, end).or(() -> withoutSuccessor(end));
-        return new Result(equal, deleted, compacted, mismatch);
+        Optional<Mismatch> mismatch = pass(from, end);
+        Result first = new Result(equal, deleted, compacted, mismatch);
+        while (mismatch.isEmpty() && lastKey < Long.MAX_VALUE) {
+            firstKey = lastKey + 1;
+            lastKey = Long.MAX_VALUE;
+            mismatch = pass(from, end);
+        }
+        return new Result(first.equal(), first.deleted(), first.compacted(), mismatch);
+    }
+
+    private Optional<Mismatch> pass(long from, long end) {
+        return firstMismatch(from, end).or(() -> withoutSuccessor(end));
     }
 
     private Optional<Mismatch> firstMismatch(long from, long end) {
@@ -109,8 +134,10 @@ public final class LogComparison {
         explainPredecessor(record);
         boolean needsSuccessor =
                 record.visibility() == Visibility.VISIBLE && !record.isTombstone() && record.key() != RecordDigest.NULL;
-        if (needsSuccessor && unexplained.size() < MAX_UNEXPLAINED)
-            unexplained.put(record.key(), new Unexplained(record.offset(), isAtSource));
+        if (!needsSuccessor || record.key() < firstKey || record.key() > lastKey) return Optional.empty();
+        unexplained.put(record.key(), new Unexplained(record.offset(), isAtSource));
+        if (unexplained.size() > maxUnexplained)
+            lastKey = unexplained.pollLastEntry().getKey() - 1;
         return Optional.empty();
     }
 

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
 class LinkVerifierTest {
@@ -73,6 +74,27 @@ class LinkVerifierTest {
 
         source.append(8, 8, 3);
         assertThat(verify().ok()).as("a successor that is not copied yet").isTrue();
+    }
+
+    @Test
+    void aDeletedKeyIsFoundAmongMoreKeysThanFitInMemory() {
+        for (long deletedKey = 0; deletedKey <= 7; deletedKey++) {
+            // Given a source that has compacted the first value of each key, and erased one key or none
+            MemoryCluster there = new MemoryCluster().append(1, 2, 3, 4, 5, 6, 7, 1, 2, 3, 4, 5, 6, 7);
+            MemoryCluster here = new MemoryCluster().append(1, 2, 3, 4, 5, 6, 7);
+            long erasedOffset = 6 + deletedKey;
+            there.log.keySet().removeIf(offset -> offset < 7 || offset == erasedOffset);
+
+            // When
+            var result = new LogComparison(
+                            there, here, new TopicPartition(TOPIC, 0), new LogComparison.Removals(true, false), 2)
+                    .compare(0, 7);
+
+            // Then
+            assertThat(result.compacted()).isEqualTo(7);
+            assertThat(result.mismatch().map(LogComparison.Mismatch::offset).orElse(-1L))
+                    .isEqualTo(deletedKey - 1);
+        }
     }
 
     @Test
