@@ -14,11 +14,15 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +49,7 @@ final class LinkFetcher implements MirrorTask.Listener {
     private final Thread thread;
     private final FetcherEvents events = new FetcherEvents(this::wakeup);
     private final LinkTasks tasks;
+    private final MirrorComparisons comparisons;
     private final LinkThrottle throttle = new LinkThrottle(FetcherEvents.nowMs());
     private final ProblemLog problems;
     private final AtomicBoolean changed = new AtomicBoolean();
@@ -62,6 +67,7 @@ final class LinkFetcher implements MirrorTask.Listener {
         this.peers = peers;
         this.budget = budget;
         this.tasks = new LinkTasks(link, cluster.nodeId(), cluster.replicas(), events, this);
+        this.comparisons = new MirrorComparisons(cluster, link);
         this.problems = new ProblemLog(link);
         this.thread = Thread.ofPlatform().daemon().name("chronik-link-" + link).unstarted(this::run);
     }
@@ -220,6 +226,16 @@ final class LinkFetcher implements MirrorTask.Listener {
     public void onNeedsOffsets(MirrorTask task, SourceLeader leader) {
         SourceSession current = session;
         if (current != null) current.listOffsets(task, leader);
+    }
+
+    @Override
+    public CompletableFuture<Optional<MirrorFailure>> compare(TopicPartition partition, BooleanSupplier isWanted) {
+        return comparisons.start(partition, isWanted);
+    }
+
+    @Override
+    public OptionalLong deleteRetentionMs(String topic) {
+        return new LocalProgress(cluster).deleteRetentionMs(topic);
     }
 
     /// One failed partition stops its topic, so the topic's other failures are not reported. Afterwards the task

@@ -80,12 +80,17 @@ final class LocalProgress {
     }
 
     private PartitionProgress of(MirrorTask task) {
-        OptionalLong retentionMs = deleteRetentionMs.computeIfAbsent(task.name().topic(), topic -> {
+        return task.status()
+                .progress(cluster.nodeId(), deleteRetentionMs(task.name().topic()));
+    }
+
+    /// Empty unless the topic is compacted.
+    OptionalLong deleteRetentionMs(String name) {
+        return deleteRetentionMs.computeIfAbsent(name, topic -> {
             var compaction = TopicSettings.logSettings(
                             image, topic, cluster.node().config())
                     .compaction();
             return compaction.enabled() ? OptionalLong.of(compaction.deleteRetentionMs()) : OptionalLong.empty();
         });
-        return task.status().progress(cluster.nodeId(), retentionMs);
     }
 }

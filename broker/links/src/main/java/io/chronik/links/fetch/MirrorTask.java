@@ -8,9 +8,15 @@ import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.mirror.SourceFetch;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.ReplicaMirror;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// Drives the [PartitionMirror] of one partition in one local leader epoch. Owned by the link's thread, it hands each
@@ -24,10 +30,18 @@ final class MirrorTask {
     /// An idle partition's mirror is given an unchanged response only this often.
     private static final long IDLE_DELIVERY_MS = 5_000;
 
+    private static final long COMPARISON_RETRY_MS = 5_000;
+
     interface Listener {
         void onNeedsOffsets(MirrorTask task, SourceLeader leader);
 
         void onFailed(MirrorTask task, MirrorFailure failure);
+
+        /// See [MirrorComparisons#start].
+        CompletableFuture<Optional<MirrorFailure>> compare(TopicPartition partition, BooleanSupplier isWanted);
+
+        /// Empty unless the topic is compacted.
+        OptionalLong deleteRetentionMs(String topic);
     }
 
     /// The mirror was told at `timeMs` that the source has exactly these offsets.
@@ -40,12 +54,14 @@ final class MirrorTask {
     private final FetcherEvents events;
     private final Listener listener;
     private final TaskStatus status;
+    private final TombstoneWatch tombstones = new TombstoneWatch();
     private int failureCount;
     private PartitionMirror mirror;
     private @Nullable SourceLeader leader;
     private boolean active;
     private boolean failed;
-    private long ticket;
+    private boolean isComparing;
+    private final AtomicLong ticket = new AtomicLong();
     private long fetchOffset = -1;
     private long readyAtMs;
     private @Nullable Idle lastIdle;
@@ -100,11 +116,12 @@ final class MirrorTask {
     }
 
     long ticket() {
-        return ticket;
+        return ticket.get();
     }
 
+    /// Any thread.
     boolean holds(long earlierTicket) {
-        return ticket == earlierTicket;
+        return ticket() == earlierTicket;
     }
 
     /// The offset to fetch now, or -1.
@@ -114,7 +131,7 @@ final class MirrorTask {
 
     /// When a partition that has no fetch offset is likely to have one.
     long readyInMs(long nowMs) {
-        return isRunning() ? readyAtMs - nowMs : Long.MAX_VALUE;
+        return isRunning() && !isComparing ? readyAtMs - nowMs : Long.MAX_VALUE;
     }
 
     boolean isRunning() {
@@ -166,6 +183,10 @@ final class MirrorTask {
     void onFetched(SourceFetch fetched, long sentMs, FetchBudget.Lease lease) {
         failureCount = 0;
         status.onSourceEnd(fetched.highWatermark(), sentMs);
+        if (needsComparison(fetched)) {
+            compare();
+            return;
+        }
         if (isUnchanged(fetched, sentMs)) return;
         lease.retain();
         tell(each -> {
@@ -175,6 +196,35 @@ final class MirrorTask {
             lease.release();
             return step;
         });
+    }
+
+    private boolean needsComparison(SourceFetch fetched) {
+        long endOffset = partition.view().log().endOffset();
+        return tombstones.needsComparison(
+                endOffset > 0 && fetched.hasGapFrom(endOffset),
+                () -> status.mayMissTombstones(listener.deleteRetentionMs(name().topic())));
+    }
+
+    private void compare() {
+        cancel();
+        isComparing = true;
+        long mine = ticket();
+        status.onProblem(
+                "it is being compared with the source, because it has lagged for over half of delete.retention.ms");
+        var _ = listener.compare(name(), () -> holds(mine))
+                .whenComplete((difference, failure) -> events.execute(() -> {
+                    if (!holds(mine)) return;
+                    if (failure != null) {
+                        status.onProblem("it cannot be compared with the source: "
+                                + Errors.maybeUnwrapException(failure).getMessage());
+                        later(COMPARISON_RETRY_MS, PartitionMirror::onInterrupted);
+                    } else if (difference.isPresent()) {
+                        onStep(new MirrorStep.Stopped(difference.get()));
+                    } else {
+                        tombstones.onEqual();
+                        tell(PartitionMirror::onInterrupted);
+                    }
+                }));
     }
 
     /// Whether the mirror was told recently that it has everything. Thousands of idle partitions then cost little.
@@ -216,14 +266,15 @@ final class MirrorTask {
     // ---- Steps ----
 
     private void cancel() {
-        ticket++;
+        ticket.incrementAndGet();
+        isComparing = false;
         fetchOffset = -1;
     }
 
     private void later(long delayMs, Function<PartitionMirror, MirrorStep> event) {
         cancel();
         lastIdle = null;
-        long mine = ticket;
+        long mine = ticket();
         readyAtMs = FetcherEvents.nowMs() + delayMs;
         events.after(delayMs, () -> {
             if (holds(mine)) tell(event);
@@ -232,7 +283,7 @@ final class MirrorTask {
 
     private void tell(Function<PartitionMirror, MirrorStep> event) {
         cancel();
-        long mine = ticket;
+        long mine = ticket();
         PartitionMirror current = mirror;
         partition.lane().execute(() -> {
             MirrorStep step = event.apply(current);

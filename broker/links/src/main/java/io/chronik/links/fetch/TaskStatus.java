@@ -105,6 +105,16 @@ final class TaskStatus {
         hasUncountedBytes = false;
     }
 
+    /// Whether the source may have had an offset that is missing here for over half of `deleteRetentionMs`. It trusts
+    /// no
+    /// timestamp, so a backlog from before this task counts as old.
+    boolean mayMissTombstones(OptionalLong deleteRetentionMs) {
+        long endOffset = partition.view().highWatermark();
+        LagClock.Reading reading = lag.read(endOffset, FetcherEvents.nowMs());
+        if (deleteRetentionMs.isEmpty() || endOffset >= reading.sourceEndOffset()) return false;
+        return !(reading.measured() || startedEmpty) || reading.behindMs() > deleteRetentionMs.getAsLong() / 2;
+    }
+
     /// `deleteRetentionMs` is empty unless the topic is compacted.
     synchronized PartitionProgress progress(int nodeId, OptionalLong deleteRetentionMs) {
         long nowMs = FetcherEvents.nowMs();

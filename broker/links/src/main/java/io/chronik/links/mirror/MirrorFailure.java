@@ -67,6 +67,15 @@ public record MirrorFailure(Cause cause, long fromOffset, long toOffset, String 
                         + " before it was copied. Raise delete.retention.ms at the source." + REMEDY);
     }
 
+    public static MirrorFailure tombstoneExpired(long offset, String reason) {
+        return new MirrorFailure(
+                Cause.EXPIRED,
+                offset,
+                offset + 1,
+                "The source's compaction has removed a tombstone before it was copied, so the mirror differs at offset "
+                        + offset + ": " + reason + ". Raise delete.retention.ms at the source." + REMEDY);
+    }
+
     static MirrorFailure oldFormat(int magic, long offset) {
         return new MirrorFailure(
                 Cause.OLD_FORMAT,

@@ -1,5 +1,7 @@
 package io.chronik.links.mirror;
 
+import io.chronik.log.batch.BatchHeader;
+import java.nio.ByteBuffer;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// The source's successful response for one partition. `records` may end inside a batch. Their buffer is changed in
@@ -8,4 +10,18 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 /// `exhaustive` means that the whole response had no records and was not throttled, so that no limit can be the
 /// reason why this partition has none.
 public record SourceFetch(
-        long fetchOffset, MemoryRecords records, long highWatermark, long logStartOffset, boolean exhaustive) {}
+        long fetchOffset, MemoryRecords records, long highWatermark, long logStartOffset, boolean exhaustive) {
+
+    /// Whether an offset from `offset` to the end of these batches has no record, as after a compaction.
+    public boolean hasGapFrom(long offset) {
+        ByteBuffer batches = SourceBatches.from(SourceBatches.complete(records.buffer()), offset);
+        long expected = offset;
+        for (int at = 0; at < batches.limit(); at = SourceBatches.after(batches, at)) {
+            long endOffset = BatchHeader.lastOffset(batches, at) + 1;
+            long fromOffset = Math.min(expected, BatchHeader.baseOffset(batches, at));
+            if (BatchHeader.recordCount(batches, at) < endOffset - fromOffset) return true;
+            expected = endOffset;
+        }
+        return false;
+    }
+}

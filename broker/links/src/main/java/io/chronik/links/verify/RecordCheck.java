@@ -1,8 +1,10 @@
 package io.chronik.links.verify;
 
 import io.chronik.admin.link.verify.ClusterReader;
+import io.chronik.admin.link.verify.ClusterReader.Topic;
 import io.chronik.admin.link.verify.DirectReader;
 import io.chronik.admin.link.verify.LogComparison;
+import io.chronik.admin.link.verify.LogComparison.Mismatch;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
 import io.chronik.links.mirror.MirrorFailure;
@@ -16,12 +18,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.requests.FetchResponse;
 
-/// Compares every record of mirrors with their source, for a promotion. A later attempt continues where an
+/// Compares every record of mirrors with their source. A later attempt at a promotion continues where an
 /// earlier one has left each partition. One thread uses it.
 public final class RecordCheck {
     private final InternalClient client;
@@ -38,37 +42,48 @@ public final class RecordCheck {
     public Map<Mirror, String> differences(SourceConfig config, List<Mirror> mirrors, Runnable beforeFetch) {
         Map<Mirror, String> differences = new HashMap<>();
         if (mirrors.isEmpty()) return differences;
+        return withReaders(config, beforeFetch, (source, here) -> {
+            for (Mirror mirror : mirrors)
+                difference(mirror, new Sides(source, here, mirror.topic()))
+                        .ifPresent(text -> differences.put(mirror, text));
+            return differences;
+        });
+    }
+
+    /// Like [#differences], for all records of one partition. A difference must show twice, because a key can be
+    /// erased on both sides while they are read.
+    public Optional<Mismatch> difference(SourceConfig config, TopicPartition partition, Runnable beforeFetch) {
+        return withReaders(config, beforeFetch, (source, here) -> {
+            Optional<Mismatch> earlier = Optional.empty();
+            while (true) {
+                Optional<Mismatch> found = new Sides(source, here, partition.topic()).compare(partition.partition(), 0);
+                if (found.isEmpty() || found.equals(earlier)) return found;
+                earlier = found;
+            }
+        });
+    }
+
+    private <T> T withReaders(
+            SourceConfig config, Runnable beforeFetch, BiFunction<ClusterReader, ClusterReader, T> use) {
         Map<String, Object> properties = client.clientProperties(Impersonation.OF_NODE);
         try (SourceSession source = new SourceSession(config, beforeFetch);
                 Admin admin = Admin.create(properties);
                 NodeClient nodes = new NodeClient(properties)) {
-            ClusterReader here =
-                    new DirectReader(admin, (node, request) -> nodes.send(node, request, FetchResponse.class));
-            for (Mirror mirror : mirrors)
-                difference(mirror, source.reader(), here).ifPresent(text -> differences.put(mirror, text));
+            return use.apply(
+                    source.reader(),
+                    new DirectReader(admin, (node, request) -> nodes.send(node, request, FetchResponse.class)));
         } catch (Failure | SourceFailure | KafkaException failure) {
             throw new Failure(SourceErrors.describe(failure, config));
         }
-        return differences;
     }
 
-    private Optional<String> difference(Mirror mirror, ClusterReader source, ClusterReader here) {
-        ClusterReader.Topic copy = topic(here, mirror);
-        ClusterReader.Topic original = topic(source, mirror);
-        var removals = new LogComparison.Removals(
-                original.compacts() || original.settings().isEmpty() || copy.compacts(), false);
-        for (int index = 0;
-                index < Math.min(original.partitions().size(), copy.partitions().size());
-                index++) {
+    private Optional<String> difference(Mirror mirror, Sides sides) {
+        for (int index = 0; index < sides.partitionCount(); index++) {
             var id = new TopicIdPartition(mirror.topicId(), index, mirror.topic());
-            ClusterReader.LogOffsets there = original.partitions().get(index);
-            long end = Math.min(there.stable(), copy.partitions().get(index).stable());
-            var mismatch = new LogComparison(source, here, id.topicPartition(), removals)
-                    .compare(Math.max(there.start(), comparedEnds.getOrDefault(id, 0L)), end)
-                    .mismatch();
+            Optional<Mismatch> mismatch = sides.compare(index, comparedEnds.getOrDefault(id, 0L));
             if (mismatch.isPresent())
                 return mismatch.map(first -> MirrorFailure.differs(id.partition(), first.offset(), first.reason()));
-            comparedEnds.put(id, end);
+            comparedEnds.put(id, sides.endOffset(index));
         }
         return Optional.empty();
     }
@@ -78,9 +93,34 @@ public final class RecordCheck {
         return comparedEnds.getOrDefault(new TopicIdPartition(mirror.topicId(), partition, mirror.topic()), 0L);
     }
 
-    private static ClusterReader.Topic topic(ClusterReader side, Mirror mirror) {
-        ClusterReader.Topic topic = side.topics(List.of(mirror.topic())).get(mirror.topic());
-        if (topic == null) throw new Failure("the topic " + mirror.topic() + " is gone");
-        return topic;
+    /// A topic at the source and here, with the offsets that they had when this was created.
+    private record Sides(ClusterReader source, ClusterReader here, String name, Topic copy, Topic original) {
+        Sides(ClusterReader source, ClusterReader here, String name) {
+            this(source, here, name, topic(here, name), topic(source, name));
+        }
+
+        int partitionCount() {
+            return Math.min(original.partitions().size(), copy.partitions().size());
+        }
+
+        long endOffset(int index) {
+            return Math.min(
+                    original.partitions().get(index).stable(),
+                    copy.partitions().get(index).stable());
+        }
+
+        Optional<Mismatch> compare(int index, long fromOffset) {
+            boolean compacts = original.compacts() || original.settings().isEmpty() || copy.compacts();
+            return new LogComparison(
+                            source, here, new TopicPartition(name, index), new LogComparison.Removals(compacts, false))
+                    .compare(Math.max(original.partitions().get(index).start(), fromOffset), endOffset(index))
+                    .mismatch();
+        }
+
+        private static Topic topic(ClusterReader side, String name) {
+            Topic topic = side.topics(List.of(name)).get(name);
+            if (topic == null) throw new Failure("the topic " + name + " is gone");
+            return topic;
+        }
     }
 }

@@ -53,6 +53,11 @@ final class LocalCluster implements AutoCloseable {
         return nodes().getFirst().context().image();
     }
 
+    void restart() {
+        nodes.stop();
+        nodes.start();
+    }
+
     void stop(Node node) {
         nodes.stop(node.context().cluster().nodeId());
     }

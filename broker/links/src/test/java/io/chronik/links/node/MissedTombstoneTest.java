@@ -1,0 +1,103 @@
+package io.chronik.links.node;
+
+import static io.chronik.protocol.AdminResults.await;
+import static io.chronik.server.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.link.LinkSpec;
+import io.chronik.admin.link.LinkState;
+import io.chronik.admin.link.LinkStatus;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// A link that copies nothing for longer than its source's `delete.retention.ms`.
+@Tag("slow")
+class MissedTombstoneTest {
+    private static final List<String> TOPICS = List.of("erased", "overwritten");
+    private static final Map<String, String> COMPACTED = Map.of(
+            "cleanup.policy",
+            "compact",
+            "delete.retention.ms",
+            "100",
+            "segment.ms",
+            "10",
+            "min.cleanable.dirty.ratio",
+            "0");
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void onlyAMirrorThatWouldKeepADeletedKeyStops(boolean restarts, @TempDir Path root) {
+        try (LocalCluster source = new LocalCluster(root.resolve("source"), 1, "log.cleaner.backoff.ms=20");
+                LocalCluster target = new LocalCluster(root.resolve("target"), 1)) {
+            // Given
+            for (String topic : TOPICS) {
+                source.createTopic(topic, 1, COMPACTED);
+                write(source, topic, "old");
+            }
+            target.links.create("link", LinkSpec.of(source.address(), Map.of()));
+            for (String topic : TOPICS)
+                eventually(() -> assertThat(values(target, topic)).containsExactly("old"));
+            target.links.pause("link", List.of());
+            target.links.status("link");
+            for (String topic : TOPICS) write(source, topic, null);
+            write(source, "overwritten", "new");
+            eventually(() -> {
+                for (String topic : TOPICS) source.produce(topic, 1);
+                assertThat(values(source, "erased")).isEmpty();
+                assertThat(values(source, "overwritten")).containsExactly("new");
+            });
+            if (restarts) target.restart();
+
+            // When
+            eventually(() -> target.links.resume("link", List.of()));
+
+            // Then
+            eventually(() -> assertThat(status(target, "erased").state()).isEqualTo(LinkState.FAILED));
+            assertThat(status(target, "erased").toString()).contains("removed a tombstone", "at offset 0");
+            assertThat(target.endOffset("erased")).isOne();
+            eventually(() -> assertThat(values(target, "overwritten")).endsWith("new"));
+            write(source, "overwritten", "newest");
+            eventually(() -> assertThat(values(target, "overwritten")).endsWith("newest"));
+            assertThat(status(target, "overwritten").state()).isEqualTo(LinkState.MIRRORING);
+        }
+    }
+
+    private static LinkStatus.Topic status(LocalCluster target, String topic) {
+        return target.links.status("link").topics().get(TOPICS.indexOf(topic));
+    }
+
+    private static void write(LocalCluster cluster, String topic, @Nullable String value) {
+        try (var producer = cluster.producer(Map.of("enable.idempotence", false))) {
+            await(producer.send(new ProducerRecord<>(topic, 0, "customer", value)));
+        }
+    }
+
+    private static List<String> values(LocalCluster cluster, String topic) {
+        long endOffset = cluster.endOffset(topic);
+        TopicPartition partition = new TopicPartition(topic, 0);
+        List<String> values = new ArrayList<>();
+        Map<String, Object> properties = cluster.properties();
+        properties.put("fetch.max.wait.ms", 10);
+        try (var consumer = new KafkaConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            while (consumer.position(partition) < endOffset) {
+                for (var record : consumer.poll(Duration.ofMillis(100)))
+                    if (record.key().equals("customer")) values.add(String.valueOf(record.value()));
+            }
+        }
+        return values;
+    }
+}
