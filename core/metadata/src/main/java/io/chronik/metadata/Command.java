@@ -30,6 +30,7 @@ public sealed interface Command
                 Command.DrainNode,
                 Command.FenceNode,
                 Command.Noop,
+                Command.RaftEpoch,
                 Command.RecordNodeIndexes,
                 Command.RemoveFormerDirectory,
                 Command.RemoveNode,
@@ -45,6 +46,11 @@ public sealed interface Command
                 TrashCommand {
     /// Changes nothing, but takes an index in the log.
     record Noop() implements Command {}
+
+    /// Only in snapshots, where it changes nothing: the offsets and timestamps of the batches that were committed in
+    /// one
+    /// epoch of the replaced log. The bounds are inclusive.
+    record RaftEpoch(int epoch, long firstOffset, long lastOffset, long earliestMs, long latestMs) implements Command {}
 
     /// Creates a topic with its first partitions (partition i is `partitions.get(i)`) and its configs.
     record CreateTopic(String name, Uuid id, List<PartitionImage> partitions, SortedMap<String, String> configs)

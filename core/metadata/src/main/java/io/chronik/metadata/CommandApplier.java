@@ -15,7 +15,7 @@ final class CommandApplier {
 
     static ClusterImage to(ClusterImage image, Command command) {
         return switch (command) {
-            case Command.Noop() -> image;
+            case Command.Noop _, Command.RaftEpoch _ -> image;
             case Command.CreateTopic create -> createTopic(image, create);
             case Command.AddPartitions add -> addPartitions(image, add);
             case Command.DeleteTopic(Uuid id) ->

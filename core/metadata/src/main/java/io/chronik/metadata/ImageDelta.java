@@ -99,7 +99,7 @@ public record ImageDelta(
             switch (command) {
                 case BalancingCommand _, RecoveryCommand _ -> {}
                 case Command.Noop _, Command.AllocateProducerIds _, Command.SetFeature _, Command.AwaitGroups _ -> {}
-                case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _ -> {}
+                case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _, Command.RaftEpoch _ -> {}
                 case SecurityCommand _ -> security = true;
                 case TierCommand.SetRemoteLog set -> {
                     if (image.topic(set.topicId()).isPresent()) partition(set.topicId(), set.partition());

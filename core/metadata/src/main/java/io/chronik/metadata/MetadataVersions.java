@@ -45,8 +45,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// remember, and the topics that await their groups.
     public static final short FAULT_TOLERANCE = 8;
 
-    /// The former data directories of nodes, and certificates that nodes renew. An older node would present a
-    /// node's issuer as part of its chain.
+    /// The former data directories of nodes, Raft's epochs in snapshots, and certificates that nodes renew. An older
+    /// node would present a node's issuer as part of its chain.
     public static final short LONG_ABSENCES = 9;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -57,7 +57,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         if (Command.hasElr(command)) return FAULT_TOLERANCE;
         return switch (command) {
             case BalancingCommand _ -> OPERATIONS;
-            case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _ -> LONG_ABSENCES;
+            case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _, Command.RaftEpoch _ -> LONG_ABSENCES;
             case SecurityCommand _ -> SECURITY;
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;

@@ -36,7 +36,8 @@ final class SampleCommands {
                                 formerDirectory(1, 0),
                                 formerDirectory(1, 1),
                                 formerDirectory(2, 0),
-                                new Command.RemoveFormerDirectory(new Uuid(8, 2))))
+                                new Command.RemoveFormerDirectory(new Uuid(8, 2)),
+                                new Command.RaftEpoch(3, 10, 40, 1_000, 2_000)))
                 .<Command>flatMap(List::stream)
                 .toList();
     }

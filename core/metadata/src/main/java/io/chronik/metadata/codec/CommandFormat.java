@@ -28,6 +28,13 @@ final class CommandFormat {
         out.number("version", version(command));
         switch (command) {
             case Command.Noop() -> {}
+            case Command.RaftEpoch span -> {
+                out.number("epoch", span.epoch());
+                out.number("firstOffset", span.firstOffset());
+                out.number("lastOffset", span.lastOffset());
+                out.number("earliestMs", span.earliestMs());
+                out.number("latestMs", span.latestMs());
+            }
             case Command.CreateTopic create -> {
                 out.string("name", create.name());
                 out.uuid("topicId", create.id());
@@ -110,6 +117,13 @@ final class CommandFormat {
         }
         return switch (type) {
             case "Noop" -> new Command.Noop();
+            case "RaftEpoch" ->
+                new Command.RaftEpoch(
+                        in.int32("epoch"),
+                        in.number("firstOffset"),
+                        in.number("lastOffset"),
+                        in.number("earliestMs"),
+                        in.number("latestMs"));
             case "CreateTopic" ->
                 new Command.CreateTopic(
                         in.string("name"), in.uuid("topicId"), partitions(in, version), in.map("configs"));

@@ -1,6 +1,8 @@
 package io.chronik.quorum.directory;
 
+import io.chronik.base.Tags;
 import io.chronik.log.disk.Disk;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.quorum.NodeIdentity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 
 /// A batch of the metadata log that a node knows to be committed. Every later leader has it, unless a majority has
@@ -20,14 +23,23 @@ import org.apache.kafka.server.common.OffsetAndEpoch;
 /// @param offset the batch's first offset
 /// @param timestampMs tells two batches apart if a forgetful majority has used their epoch again
 public record CommitMark(long offset, int epoch, long timestampMs) {
-    public static final int SIZE_BYTES = 20;
+    private static final int SIZE_BYTES = 20;
 
     /// A log that has this batch ends here or later.
     public OffsetAndEpoch leastEnd() {
         return new OffsetAndEpoch(offset + 1, epoch);
     }
 
-    public byte[] bytes() {
+    /// Returns `message`, with this mark in a field that earlier releases ignore.
+    public <M extends Message> M addTo(M message) {
+        return TaggedFields.add(message, Tags.COMMIT_MARK, bytes());
+    }
+
+    public static Optional<CommitMark> in(Message message) {
+        return TaggedFields.find(message, Tags.COMMIT_MARK, SIZE_BYTES).map(CommitMark::of);
+    }
+
+    private byte[] bytes() {
         return ByteBuffer.allocate(SIZE_BYTES)
                 .putLong(offset)
                 .putInt(epoch)
@@ -35,7 +47,7 @@ public record CommitMark(long offset, int epoch, long timestampMs) {
                 .array();
     }
 
-    public static CommitMark of(ByteBuffer bytes) {
+    private static CommitMark of(ByteBuffer bytes) {
         return new CommitMark(bytes.getLong(), bytes.getInt(), bytes.getLong());
     }
 

@@ -6,6 +6,7 @@ import io.chronik.metadata.Command;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.RaftSettings;
 import io.chronik.quorum.address.NodeAddress;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -97,6 +98,22 @@ public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
         }
     }
 
+    /// The [Command.RaftEpoch]s that the newest snapshot begins with. Decodes nothing behind them.
+    public static List<Command> snapshotEpochs(RaftLog log) {
+        List<Command> epochs = new ArrayList<>();
+        Optional<RawSnapshotReader> snapshot = log.latestSnapshot();
+        if (snapshot.isEmpty()) return epochs;
+        try (RecordsIterator<RaftEntry> batches = batches(snapshot.get().records())) {
+            while (batches.hasNext()) {
+                for (RaftEntry entry : batches.next()) {
+                    if (!(entry.command() instanceof Command.RaftEpoch)) return epochs;
+                    epochs.add(entry.command());
+                }
+            }
+        }
+        return epochs;
+    }
+
     static void forEachCommand(RaftLog log, Consumer<Command> action) {
         long offset = log.startOffset();
         Optional<RawSnapshotReader> snapshot = log.latestSnapshot();
@@ -111,13 +128,7 @@ public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
     /// Returns the offset after the last batch.
     private static long forEachCommand(Records records, Consumer<Command> action) {
         long endOffset = Long.MAX_VALUE;
-        try (RecordsIterator<RaftEntry> batches = new RecordsIterator<>(
-                records,
-                new RaftEntry.Serde(),
-                BufferSupplier.create(),
-                KafkaRaftClient.MAX_BATCH_SIZE_BYTES,
-                true,
-                new LogContext("[raft recovery] "))) {
+        try (RecordsIterator<RaftEntry> batches = batches(records)) {
             while (batches.hasNext()) {
                 Batch<RaftEntry> batch = batches.next();
                 batch.forEach(entry -> action.accept(entry.command()));
@@ -125,5 +136,15 @@ public record RecoveredLog(long endOffset, List<NodeAddress> otherVoters) {
             }
         }
         return endOffset;
+    }
+
+    private static RecordsIterator<RaftEntry> batches(Records records) {
+        return new RecordsIterator<>(
+                records,
+                new RaftEntry.Serde(),
+                BufferSupplier.create(),
+                KafkaRaftClient.MAX_BATCH_SIZE_BYTES,
+                true,
+                new LogContext("[raft recovery] "));
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.quorum.host;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command.RaftEpoch;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.quorum.AppliedImage;
 import io.chronik.quorum.directory.RaftEntry;
@@ -24,6 +25,7 @@ final class ImageSnapshots {
 
     private final KafkaRaftClient<RaftEntry> client;
     private final ChronikRaftLog log;
+    private final CommittedEpochs epochs;
     private final Runnable keepDamaged;
     private final Scheduler background;
     private final SnapshotSchedule schedule;
@@ -37,12 +39,14 @@ final class ImageSnapshots {
     ImageSnapshots(
             KafkaRaftClient<RaftEntry> client,
             ChronikRaftLog log,
+            CommittedEpochs epochs,
             Scheduler background,
             SnapshotSchedule schedule,
             Runnable keepDamaged) {
         this.keepDamaged = keepDamaged;
         this.client = client;
         this.log = log;
+        this.epochs = epochs;
         this.background = background;
         this.schedule = schedule;
     }
@@ -72,7 +76,8 @@ final class ImageSnapshots {
         lastSnapshotIndex = image.appliedIndex();
         OffsetAndEpoch id = new OffsetAndEpoch(image.appliedIndex() + 1, lastEpoch);
         long timestamp = lastTimestamp;
-        var _ = background.scheduleOnce("write-metadata-snapshot", () -> write(id, timestamp, image));
+        List<RaftEpoch> history = epochs.trimFor(image);
+        var _ = background.scheduleOnce("write-metadata-snapshot", () -> write(id, timestamp, history, image));
     }
 
     /// Once every entry is applied, the image holds all that the files should. This runs on the Raft thread, so that
@@ -81,14 +86,14 @@ final class ImageSnapshots {
         OffsetAndEpoch id = new OffsetAndEpoch(image.appliedIndex() + 1, lastEpoch);
         if (id.offset() == 0 || id.offset() != log.endOffset().offset()) return;
         keepDamaged.run();
-        write(client.createSnapshot(id, lastTimestamp).orElseThrow(), image);
+        write(client.createSnapshot(id, lastTimestamp).orElseThrow(), epochs.trimFor(image), image);
         log.replaceWith(id);
         lastSnapshotIndex = image.appliedIndex();
     }
 
-    private void write(OffsetAndEpoch id, long timestamp, ClusterImage image) {
+    private void write(OffsetAndEpoch id, long timestamp, List<RaftEpoch> history, ClusterImage image) {
         try {
-            client.createSnapshot(id, timestamp).ifPresent(writer -> write(writer, image));
+            client.createSnapshot(id, timestamp).ifPresent(writer -> write(writer, history, image));
         } catch (RuntimeException e) {
             // The log still has everything, so only the next start is slower. The next snapshot will try again.
             LOG.atWarn()
@@ -100,9 +105,10 @@ final class ImageSnapshots {
         }
     }
 
-    private static void write(SnapshotWriter<RaftEntry> writer, ClusterImage image) {
+    private static void write(SnapshotWriter<RaftEntry> writer, List<RaftEpoch> history, ClusterImage image) {
         try (writer) {
             Gathered gathered = new Gathered(writer);
+            history.forEach(span -> gathered.add(RaftEntry.of(span)));
             ImageSnapshot.write(image, command -> gathered.add(RaftEntry.of(command)));
             gathered.flush();
             long sizeBytes = writer.freeze();

@@ -101,6 +101,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
     private final WaitForSpaceDisk disk;
     private final ChronikRaftLog log;
     private final RaftFiles files;
+    private final CommittedEpochs epochs = new CommittedEpochs();
+    private final HistoryGuard history;
     private final KafkaRaftClient<RaftEntry> client;
     private final Proposals proposals;
     private final ImageSnapshots snapshots;
@@ -146,6 +148,10 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         this.disk = new WaitForSpaceDisk(new FileDisk(), directory.ballast()::release);
         this.log = RaftLogs.open(disk, directory, settings.sizes());
         this.recoveredIndex = log.endOffset().offset() - 1;
+        this.files = new RaftFiles(disk, directory, identity, log, guard::wakeup);
+        this.history = new HistoryGuard(transport, files::mark);
+        // A new leader serves its snapshot before it has loaded it.
+        this.epochs.onSnapshot(RecoveredLog.snapshotEpochs(log));
         this.metrics = new Metrics(time);
         this.client = ChronikRaftClients.create(
                 new ChronikRaftClients.Self(
@@ -156,13 +162,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                         bootstrap(settings)),
                 new RaftEntry.Serde(),
                 new ChronikRaftClients.Parts(
-                        transport,
-                        guard,
-                        log,
-                        new GrowingBatchBuffers(),
-                        time,
-                        new LaneExpiration(timers),
-                        new Random()),
+                        history, guard, log, new GrowingBatchBuffers(), time, new LaneExpiration(timers), new Random()),
                 settings.times().fetchWait(),
                 new Quorum(settings),
                 new LogContext("[raft " + identity.nodeId() + "] "));
@@ -170,10 +170,10 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         this.snapshots = new ImageSnapshots(
                 client,
                 log,
+                epochs,
                 background,
                 SnapshotSchedule.of(identity.nodeId(), settings.sizes().snapshotEntries()),
                 () -> directory.damaged().keep(directory.log()));
-        this.files = new RaftFiles(disk, directory, identity, log, guard::wakeup);
         this.client.initialize(Map.of(), files, metrics, ignored -> {});
         this.thread = new Thread(this::run, "chronik-raft");
     }
@@ -241,6 +241,9 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         }
         if (!floor.admits(request))
             return CompletableFuture.completedStage(RaftUtil.errorResponse(ApiKeys.VOTE, Errors.BROKER_NOT_AVAILABLE));
+        Optional<ApiMessage> rejection = HistoryGuard.rejection(request, identity.internalClusterId(), epochs);
+        if (rejection.isPresent() && client.leaderAndEpoch().isLeader(identity.nodeId()))
+            return CompletableFuture.completedStage(rejection.get());
         return client.handle(new RaftRequest.Inbound(
                         ListenerName.normalised(fromListener),
                         correlationIds.incrementAndGet(),
@@ -364,6 +367,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 checkListenerName();
                 guard.run(client::poll);
                 if (listenerFailure != null) throw listenerFailure;
+                history.check();
                 publishPosition();
                 rememberVote();
                 snapshots.afterPoll(image);
@@ -477,8 +481,9 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 while (reader.hasNext()) {
                     Batch<RaftEntry> batch = reader.next();
                     apply(batch);
-                    if (!isRoutine(batch))
-                        mark = new CommitMark(batch.baseOffset(), batch.epoch(), batch.appendTimestamp());
+                    CommitMark committed = new CommitMark(batch.baseOffset(), batch.epoch(), batch.appendTimestamp());
+                    epochs.onCommitted(committed, batch.lastOffset());
+                    if (!isRoutine(batch)) mark = committed;
                 }
                 floor.end();
                 if (mark != null) files.onCommitted(mark);
@@ -509,6 +514,7 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
                 while (reader.hasNext()) reader.next().forEach(entry -> commands.add(entry.command()));
                 image.load(reader.lastContainedLogOffset(), commands);
                 applied.advance(reader.lastContainedLogOffset());
+                epochs.onSnapshot(commands);
                 snapshots.onLoaded(reader);
             } catch (RuntimeException failure) {
                 throw fatal(failure);

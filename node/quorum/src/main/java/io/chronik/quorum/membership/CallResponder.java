@@ -31,7 +31,7 @@ public final class CallResponder {
             listener.accept(call);
         });
         if (hasOtherHistory) return TaggedFields.add(response, Tags.OTHER_HISTORY, new byte[0]);
-        mark.get().ifPresent(known -> TaggedFields.add(response, Tags.COMMIT_MARK, known.bytes()));
+        mark.get().ifPresent(known -> known.addTo(response));
         return response;
     }
 
@@ -55,12 +55,7 @@ public final class CallResponder {
         hasOtherHistory = has;
     }
 
-    static Optional<CommitMark> markIn(DescribeClusterResponseData response) {
-        return TaggedFields.find(response, Tags.COMMIT_MARK, CommitMark.SIZE_BYTES)
-                .map(CommitMark::of);
-    }
-
-    static boolean hasOtherHistory(DescribeClusterResponseData response) {
+    static boolean hasOtherHistory(Message response) {
         return TaggedFields.find(response, Tags.OTHER_HISTORY).isPresent();
     }
 }

@@ -32,7 +32,7 @@ public record HistoryCheck(NodeIdentity identity, PeerNetwork network, ElectionF
     public enum Verdict {
         /// No leader has responded.
         UNKNOWN,
-        /// The leader has the mark, or only a snapshot of that time.
+        /// The leader has the mark, or a snapshot that does not contradict it.
         SHARED,
         FORGOTTEN
     }
@@ -65,7 +65,7 @@ public record HistoryCheck(NodeIdentity identity, PeerNetwork network, ElectionF
     }
 
     private void raiseFloor(DescribeClusterResponseData response) {
-        CallResponder.markIn(response)
+        CommitMark.in(response)
                 .ifPresent(mark -> response.brokers().forEach(node -> floor.raise(node.brokerId(), mark.leastEnd())));
     }
 
@@ -88,7 +88,7 @@ public record HistoryCheck(NodeIdentity identity, PeerNetwork network, ElectionF
                 .setClusterId(identity.internalClusterId())
                 .setMaxBytes(FETCH_BYTES);
         return network.to(leader, Purpose.PROBE)
-                .send(new FetchRequest.SimpleBuilder(fetch), TIMEOUT_MS)
+                .send(new FetchRequest.SimpleBuilder(own.addTo(fetch)), TIMEOUT_MS)
                 .thenApply(response -> {
                     try {
                         return verdict(((FetchResponse) response.body()).data(), own);
@@ -99,6 +99,7 @@ public record HistoryCheck(NodeIdentity identity, PeerNetwork network, ElectionF
     }
 
     private static Verdict verdict(FetchResponseData response, CommitMark own) {
+        if (CallResponder.hasOtherHistory(response)) return Verdict.FORGOTTEN;
         Optional<FetchResponseData.PartitionData> fetched = response.responses().stream()
                 .map(FetchResponseData.FetchableTopicResponse::partitions)
                 .flatMap(List::stream)

@@ -8,6 +8,7 @@ import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.quorum.QuorumId;
 import io.chronik.quorum.address.AddressBook;
 import io.chronik.quorum.address.NodeAddress;
+import io.chronik.quorum.directory.CommitMark;
 import io.chronik.quorum.transport.ElectionFloor;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -125,7 +126,7 @@ public final class RollCall {
             return;
         }
         boolean isOwn = response.clusterId().equals(quorum.toString());
-        if (isOwn) CallResponder.markIn(response).ifPresent(mark -> floor.raise(callee.nodeId(), mark.leastEnd()));
+        if (isOwn) CommitMark.in(response).ifPresent(mark -> floor.raise(callee.nodeId(), mark.leastEnd()));
         if (isOwn && CallResponder.hasOtherHistory(response)) withOtherHistory.add(callee.nodeId());
         else withOtherHistory.remove(callee.nodeId());
         callee.resting = lane.after(PRESENT_MS, () -> call(callee));

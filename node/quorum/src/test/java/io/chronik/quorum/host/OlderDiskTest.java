@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.host.config.HostPort;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.quorum.NodeIdentity;
+import io.chronik.quorum.RaftSettings;
 import io.chronik.quorum.address.NodeAddress;
 import io.chronik.quorum.directory.MetadataDirectory;
 import io.chronik.quorum.directory.RecoveredLog;
 import io.chronik.quorum.directory.StaleDiskCheck;
+import io.chronik.quorum.directory.StoredMetadata;
 import io.chronik.quorum.host.RaftCluster.Member;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -126,6 +131,47 @@ class OlderDiskTest {
                     .extracting(NodeAddress::address)
                     .hasSize(2)
                     .doesNotContain(RaftCluster.address(voter.id));
+        }
+    }
+
+    @Test
+    void aNodeTakesNoSnapshotFromAMajorityThatHasForgottenWhatItCommitted() throws Exception {
+        try (RaftCluster cluster = RaftCluster.of(root, 3, new RaftSettings.Sizes(20, 16 << 20, 1))) {
+            // Given that only node 1 remembers a change, and the others have replaced their logs by snapshots
+            cluster.leader()
+                    .propose(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES))
+                    .join();
+            cluster.awaitEqualDigests();
+            cluster.stop(2);
+            cluster.stop(3);
+            cluster.stop(1);
+            copy(root.resolve("node-3"), root.resolve("backup"));
+            cluster.restart(1);
+            cluster.restart(3);
+            cluster.leader().set("forgotten", "1").join();
+            cluster.awaitEqualDigests();
+            cluster.stop(3);
+            Member knowing = cluster.member(1);
+            cluster.stop(1);
+            delete(root.resolve("node-3"));
+            copy(root.resolve("backup"), root.resolve("node-3"));
+            for (int id = 2; id <= 3; id++) cluster.restart(id);
+            for (int i = 0; i < 200; i++)
+                cluster.leader().set("key", "value-" + i).join();
+            do {
+                for (int id = 2; id <= 3; id++) cluster.stop(id);
+                for (int id = 2; id <= 3; id++) cluster.restart(id);
+            } while (cluster.leader().epoch() <= knowing.epoch() + 1);
+
+            // When
+            Member returned = cluster.restart(1);
+
+            // Then
+            assertThat(returned.takeFatal()).hasMessageContaining("the controller lacks metadata");
+            cluster.stop(1);
+            assertThat(StoredMetadata.read(returned.directory.log()).image().configOf(ClusterImage.ALL_NODES))
+                    .containsKey("forgotten")
+                    .doesNotContainKey("key");
         }
     }
 

@@ -253,6 +253,12 @@ final class RaftCluster implements AutoCloseable {
             host.start(this);
         }
 
+        /// Waits until the Raft thread has failed, which the test expects.
+        Throwable takeFatal() {
+            await().until(() -> fatal.get() != null);
+            return requireNonNull(fatal.getAndSet(null));
+        }
+
         boolean leads() {
             return told.nodeId() == id;
         }
