@@ -15,7 +15,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Shows that the tests notice when a tombstone or a marker goes too early or never, or a replica misses one unnoticed.
+/// Shows that the tests notice when a tombstone or a marker goes too early or never, and when a replica, a node or a
+/// producer that returns is misjudged.
 @Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 class AbsenceMutantsTest {
@@ -23,6 +24,8 @@ class AbsenceMutantsTest {
     private static final String ABSENT = "replication.AbsentReplicaTest#";
     private static final String REPAIR = "log.repair.DeletedKeysTest#";
     private static final String SCRUB = "server.scrub.KeyComparisonTest#";
+    private static final String EPOCHS = "quorum.host.CommittedEpochsTest#";
+    private static final String PRODUCERS = "log.producer.ReturningProducersTest#";
     private static final String ISR = "replication.ReplicaProgressTest#";
 
     static List<Mutant> mutants() {
@@ -157,7 +160,61 @@ class AbsenceMutantsTest {
                         ISR + "aReplicaFarBehindTheLeaderDoesNotJoinAtAHighWatermarkThatStandsStill"),
                 Arguments.of(
                         mutant("a catch-up counts for ever", "ReplicaProgress", "follower.forgetGoals();", ""),
-                        ISR + "aReplicaThatHasLeftDoesNotReturnOnTheStrengthOfAnEarlierCatchUp"));
+                        ISR + "aReplicaThatHasLeftDoesNotReturnOnTheStrengthOfAnEarlierCatchUp"),
+                Arguments.of(
+                        mutant(
+                                "a snapshot fits any history",
+                                "CommittedEpochs",
+                                "span.epoch() != mark.epoch()",
+                                "false"),
+                        EPOCHS + "aSnapshotContradictsOnlyTheMarksOfAnotherHistory"),
+                Arguments.of(
+                        mutant(
+                                "a reused epoch is the same history",
+                                "CommittedEpochs",
+                                "mark.timestampMs() < span.earliestMs()",
+                                "false"),
+                        EPOCHS + "aSnapshotContradictsOnlyTheMarksOfAnotherHistory"),
+                Arguments.of(
+                        mutant("a cap drops the epochs of an absent node", "CommittedEpochs", "< sharedOffset", ">= 0"),
+                        EPOCHS + "theEpochsThatAnAbsentNodeNeedsStayHoweverManyFollow"),
+                Arguments.of(
+                        mutant("a forgetful log is elected", "ElectionFloor", "return isComplete;", "return true;"),
+                        "quorum.transport.ElectionFloorTest#onlyALogThatCanHaveAllCommittedEntriesIsElected"),
+                Arguments.of(
+                        mutant("a second cluster starts again", "BootstrapMarker", "lines.size() > 1", "false"),
+                        "quorum.directory.BootstrapMarkerTest#aClaimLastsUntilTheOperatorDeletesTheFile"),
+                Arguments.of(
+                        mutant(
+                                "defaults count only the nodes that take replicas",
+                                "controller/Members",
+                                "image.nodes().size()",
+                                "(int) image.nodes().values().stream().filter(node -> node.takesReplicas()).count()"),
+                        "metadata.controller.topics.AbsentMembersTest#aDrainingNodeCountsUntilItIsRemoved"),
+                Arguments.of(
+                        mutant("a rack that is down is left out for good", "Resizes", "!awaitsRack && ", ""),
+                        "metadata.controller.balancing.BalancerTest#anotherReplicationFactorWaitsForARackThatIsDown"),
+                Arguments.of(
+                        mutant(
+                                "a rejection outlives its producer",
+                                "ProducerStates",
+                                "rejectedBatches.remove(entry.producerId());",
+                                ""),
+                        PRODUCERS + "aRejectionIsForgottenWithItsProducer"),
+                Arguments.of(
+                        mutant(
+                                "a producer of a deleted topic is never accepted",
+                                "ProducerStates",
+                                "rejectedBatches.hasAny(buffer, at) || ",
+                                ""),
+                        PRODUCERS + "aProducerOfADeletedTopicGoesOnWithItsRetry"),
+                Arguments.of(
+                        mutant(
+                                "a compacted log knows each last batch",
+                                "ProducerStates",
+                                "return skips && ",
+                                "return false && "),
+                        PRODUCERS + "anIdleProducerWhoseLastBatchesMayHaveBeenCompactedGoesOn"));
     }
 
     @ParameterizedTest
