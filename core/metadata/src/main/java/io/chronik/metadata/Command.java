@@ -48,8 +48,7 @@ public sealed interface Command
     record Noop() implements Command {}
 
     /// Only in snapshots, where it changes nothing: the offsets and timestamps of the batches that were committed in
-    /// one
-    /// epoch of the replaced log. The bounds are inclusive.
+    /// one epoch of the replaced log. The bounds are inclusive.
     record RaftEpoch(int epoch, long firstOffset, long lastOffset, long earliestMs, long latestMs) implements Command {}
 
     /// Creates a topic with its first partitions (partition i is `partitions.get(i)`) and its configs.

@@ -10,6 +10,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.Message;
 import org.apache.kafka.server.common.OffsetAndEpoch;
 
@@ -37,6 +38,16 @@ public record CommitMark(long offset, int epoch, long timestampMs) {
 
     public static Optional<CommitMark> in(Message message) {
         return TaggedFields.find(message, Tags.COMMIT_MARK, SIZE_BYTES).map(CommitMark::of);
+    }
+
+    /// Whether the leader has rejected a fetch with this mark, or would replace the log by a snapshot that ends before
+    /// it.
+    public boolean isForgottenIn(FetchResponseData response) {
+        return TaggedFields.find(response, Tags.OTHER_HISTORY).isPresent()
+                || response.responses().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .mapToLong(partition -> partition.snapshotId().endOffset())
+                        .anyMatch(endOffset -> endOffset > 0 && endOffset <= offset);
     }
 
     private byte[] bytes() {

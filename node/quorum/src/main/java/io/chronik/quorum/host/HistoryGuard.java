@@ -3,6 +3,7 @@ package io.chronik.quorum.host;
 import io.chronik.base.Tags;
 import io.chronik.net.peer.TaggedFields;
 import io.chronik.quorum.MetadataLog;
+import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.directory.CommitMark;
 import io.chronik.quorum.directory.UnusableDataDirectory;
 import io.chronik.quorum.transport.RaftTransport;
@@ -10,10 +11,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchRequestData;
+import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.raft.LeaderAndEpoch;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
 import org.apache.kafka.raft.RaftUtil;
@@ -30,10 +33,10 @@ final class HistoryGuard implements RaftTransport {
         this.mark = mark;
     }
 
-    /// The response of the leader of `clusterId`, if `request` is a fetch from another history.
-    static Optional<ApiMessage> rejection(ApiMessage request, String clusterId, CommittedEpochs epochs) {
-        if (!(request instanceof FetchRequestData fetch) || !clusterId.equals(fetch.clusterId()))
-            return Optional.empty();
+    /// The response of `self`, if `request` is a fetch from another history by a node that would follow it.
+    static Optional<ApiMessage> rejection(
+            ApiMessage request, NodeIdentity self, LeaderAndEpoch leader, CommittedEpochs epochs) {
+        if (!(request instanceof FetchRequestData fetch) || !follows(fetch, self, leader)) return Optional.empty();
         return CommitMark.in(fetch)
                 .filter(epochs::contradicts)
                 .map(_ -> TaggedFields.add(
@@ -42,7 +45,16 @@ final class HistoryGuard implements RaftTransport {
                         new byte[0]));
     }
 
-    /// Throws once a leader has rejected this node.
+    /// A restarted leader still names itself for its old epoch, and must not stop nodes that only look for the leader.
+    private static boolean follows(FetchRequestData fetch, NodeIdentity self, LeaderAndEpoch leader) {
+        return leader.isLeader(self.nodeId())
+                && self.internalClusterId().equals(fetch.clusterId())
+                && fetch.topics().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(partition -> partition.currentLeaderEpoch() == leader.epoch());
+    }
+
+    /// Throws once a leader has turned out to lack the mark. Call it after each poll, before a snapshot can arrive.
     void check() {
         if (isRejected)
             throw new UnusableDataDirectory(
@@ -53,10 +65,11 @@ final class HistoryGuard implements RaftTransport {
 
     @Override
     public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
-        if (!(request.data() instanceof FetchRequestData fetch)) return transport.send(request);
-        mark.get().ifPresent(own -> own.addTo(fetch));
+        CommitMark own = mark.get().orElse(null);
+        if (own == null || !(request.data() instanceof FetchRequestData fetch)) return transport.send(request);
+        own.addTo(fetch);
         return transport.send(request).thenApply(response -> {
-            if (TaggedFields.find(response.data(), Tags.OTHER_HISTORY).isPresent()) isRejected = true;
+            if (response.data() instanceof FetchResponseData fetched && own.isForgottenIn(fetched)) isRejected = true;
             return response;
         });
     }

@@ -241,9 +241,8 @@ public final class RaftHost implements MetadataLog, AutoCloseable {
         }
         if (!floor.admits(request))
             return CompletableFuture.completedStage(RaftUtil.errorResponse(ApiKeys.VOTE, Errors.BROKER_NOT_AVAILABLE));
-        Optional<ApiMessage> rejection = HistoryGuard.rejection(request, identity.internalClusterId(), epochs);
-        if (rejection.isPresent() && client.leaderAndEpoch().isLeader(identity.nodeId()))
-            return CompletableFuture.completedStage(rejection.get());
+        Optional<ApiMessage> rejection = HistoryGuard.rejection(request, identity, client.leaderAndEpoch(), epochs);
+        if (rejection.isPresent()) return CompletableFuture.completedStage(rejection.get());
         return client.handle(new RaftRequest.Inbound(
                         ListenerName.normalised(fromListener),
                         correlationIds.incrementAndGet(),

@@ -55,7 +55,7 @@ public final class CallResponder {
         hasOtherHistory = has;
     }
 
-    static boolean hasOtherHistory(Message response) {
+    static boolean hasOtherHistory(DescribeClusterResponseData response) {
         return TaggedFields.find(response, Tags.OTHER_HISTORY).isPresent();
     }
 }

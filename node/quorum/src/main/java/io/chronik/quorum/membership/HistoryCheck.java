@@ -99,7 +99,7 @@ public record HistoryCheck(NodeIdentity identity, PeerNetwork network, ElectionF
     }
 
     private static Verdict verdict(FetchResponseData response, CommitMark own) {
-        if (CallResponder.hasOtherHistory(response)) return Verdict.FORGOTTEN;
+        if (own.isForgottenIn(response)) return Verdict.FORGOTTEN;
         Optional<FetchResponseData.PartitionData> fetched = response.responses().stream()
                 .map(FetchResponseData.FetchableTopicResponse::partitions)
                 .flatMap(List::stream)

@@ -26,6 +26,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A voter whose disk is set back to an earlier state.
 @Execution(ExecutionMode.CONCURRENT)
@@ -134,10 +136,11 @@ class OlderDiskTest {
         }
     }
 
-    @Test
-    void aNodeTakesNoSnapshotFromAMajorityThatHasForgottenWhatItCommitted() throws Exception {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 200})
+    void aNodeTakesNoSnapshotFromAMajorityThatHasForgottenWhatItCommitted(int forgottenCount) throws Exception {
         try (RaftCluster cluster = RaftCluster.of(root, 3, new RaftSettings.Sizes(20, 16 << 20, 1))) {
-            // Given that only node 1 remembers a change, and the others have replaced their logs by snapshots
+            // Given that only node 1 remembers some changes, and the others have replaced their logs by snapshots
             cluster.leader()
                     .propose(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES))
                     .join();
@@ -148,7 +151,8 @@ class OlderDiskTest {
             copy(root.resolve("node-3"), root.resolve("backup"));
             cluster.restart(1);
             cluster.restart(3);
-            cluster.leader().set("forgotten", "1").join();
+            for (int i = 0; i < forgottenCount; i++)
+                cluster.leader().set("forgotten", "value-" + i).join();
             cluster.awaitEqualDigests();
             cluster.stop(3);
             Member knowing = cluster.member(1);
@@ -156,12 +160,11 @@ class OlderDiskTest {
             delete(root.resolve("node-3"));
             copy(root.resolve("backup"), root.resolve("node-3"));
             for (int id = 2; id <= 3; id++) cluster.restart(id);
-            for (int i = 0; i < 200; i++)
+            while (cluster.leader().epoch() <= knowing.epoch() + 1) restartTheMajority(cluster);
+            for (int i = 0; i < 100; i++)
                 cluster.leader().set("key", "value-" + i).join();
-            do {
-                for (int id = 2; id <= 3; id++) cluster.stop(id);
-                for (int id = 2; id <= 3; id++) cluster.restart(id);
-            } while (cluster.leader().epoch() <= knowing.epoch() + 1);
+            cluster.awaitEqualDigests();
+            restartTheMajority(cluster);
 
             // When
             Member returned = cluster.restart(1);
@@ -173,6 +176,11 @@ class OlderDiskTest {
                     .containsKey("forgotten")
                     .doesNotContainKey("key");
         }
+    }
+
+    private static void restartTheMajority(RaftCluster cluster) {
+        for (int id = 2; id <= 3; id++) cluster.stop(id);
+        for (int id = 2; id <= 3; id++) cluster.restart(id);
     }
 
     /// A follower that has stopped, with the disk it had some entries before.
