@@ -270,8 +270,9 @@ class BackupCopyTest extends CopyingNode {
         assertThat(remote().compacted()).isTrue();
     }
 
-    @Test
-    void aKeyWhoseTombstoneWasNeverCopiedDoesNotStayInTheCopy() throws IOException {
+    @ParameterizedTest
+    @ValueSource(longs = {DELETE_RETENTION_MS, Long.MAX_VALUE})
+    void aKeyWhoseTombstoneWasNeverCopiedDoesNotStayInTheCopy(long laterRetentionMs) throws IOException {
         // Given
         startCompacted(1 << 20);
         put("gone", "old");
@@ -283,6 +284,7 @@ class BackupCopyTest extends CopyingNode {
         time.advance(PURGED_AFTER_MS);
         overwrite(2 * PER_SEGMENT);
         compact();
+        configure(log.withCompaction(new CompactionSettings(true, 0, Long.MAX_VALUE, 0, laterRetentionMs)));
 
         // When
         mayWrite = true;
