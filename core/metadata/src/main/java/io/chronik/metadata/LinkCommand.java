@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
@@ -68,6 +69,10 @@ public sealed interface LinkCommand extends Command {
             return commands;
         }
     }
+
+    /// A mirror partition copies gaps below `endOffset`, which may have held tombstones, and must then be compared with
+    /// its source. 0 means that no comparison is due.
+    record SetMirrorGaps(Uuid topicId, int partition, long endOffset) implements LinkCommand {}
 
     /// Records all quota values that a link has set for `entity`.
     record TrackLinkQuotas(String link, ClientQuotaEntity entity, SortedMap<String, Double> values)

@@ -17,6 +17,7 @@ final class LinkCommandApplier {
             case LinkCommand.RemoveLink(String name) -> having(image, name).withoutLink(name);
             case LinkCommand.SetMirror(Mirror mirror) ->
                 having(image, mirror.link()).with(mirror);
+            case LinkCommand.SetMirrorGaps set -> image.withGapsEnd(set.topicId(), set.partition(), set.endOffset());
             case LinkCommand.SetLinkProblems set -> sync(image, set.link(), sync -> sync.withProblems(set.problems()));
             case LinkCommand.TrackLinkAcls add ->
                 sync(image, add.link(), sync -> sync.withAcls(sync.acls().plusAll(add.acls())));

@@ -13,6 +13,10 @@ final class LinkSnapshot {
     static void write(LinksImage image, Consumer<Command> out) {
         new TreeMap<>(image.links()).values().forEach(link -> out.accept(new LinkCommand.SetLink(link)));
         new TreeMap<>(image.mirrors()).values().forEach(mirror -> out.accept(new LinkCommand.SetMirror(mirror)));
+        new TreeMap<>(image.gapsEnds())
+                .forEach((topicId, ends) -> new TreeMap<>(ends)
+                        .forEach((partition, end) ->
+                                out.accept(new LinkCommand.SetMirrorGaps(topicId, partition, end))));
         new TreeMap<>(image.syncs()).forEach((link, sync) -> write(link, sync, out));
     }
 

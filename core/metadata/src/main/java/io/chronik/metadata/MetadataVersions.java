@@ -45,8 +45,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// remember, and the topics that await their groups.
     public static final short FAULT_TOLERANCE = 8;
 
-    /// The former data directories of nodes, Raft's epochs in snapshots, and certificates that nodes renew. An older
-    /// node would present a node's issuer as part of its chain.
+    /// The former data directories of nodes, Raft's epochs in snapshots, the gaps of mirrors, and certificates that
+    /// nodes renew. An older node would present a node's issuer as part of its chain.
     public static final short LONG_ABSENCES = 9;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -61,6 +61,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
             case SecurityCommand _ -> SECURITY;
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;
+            case LinkCommand.SetMirrorGaps _ -> LONG_ABSENCES;
             case LinkCommand.TrackLinkOffsets _, Command.AwaitGroups _ -> FAULT_TOLERANCE;
             case LinkCommand.SetMirror set when set.mirror().state().hasComparison() -> FAULT_TOLERANCE;
             case LinkCommand _, TrashCommand _ -> OPERATIONS;

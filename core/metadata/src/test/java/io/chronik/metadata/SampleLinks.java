@@ -46,6 +46,7 @@ public final class SampleLinks {
         return List.of(
                 new LinkCommand.SetLink(link),
                 new LinkCommand.SetMirror(mirror),
+                new LinkCommand.SetMirrorGaps(SampleCommands.ORDERS, 1, 500),
                 new LinkCommand.SetLinkProblems("old", List.of(new LinkSync.Problem("audit", "It exists here."))),
                 new LinkCommand.TrackLinkAcls("old", List.of(readerAcl("alice"), readerAcl("bob"))),
                 new LinkCommand.UntrackLinkAcls("old", List.of(readerAcl("bob"))),

@@ -19,6 +19,10 @@ public sealed interface LinkChange {
 
     record Fail(Uuid topicId, String cause) implements LinkChange {}
 
+    record NoteGaps(Uuid topicId, int partition, long endOffset) implements LinkChange {}
+
+    record ClearGaps(Uuid topicId, int partition, long endOffset) implements LinkChange {}
+
     record BeginPromotion(List<Uuid> topicIds, boolean force, Optional<Boolean> skipVerify) implements LinkChange {}
 
     /// Ends the following of the source, if all of the link's topics are promoted.

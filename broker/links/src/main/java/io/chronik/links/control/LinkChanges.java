@@ -12,11 +12,9 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.extension.ControllerDecision;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -33,11 +31,6 @@ public final class LinkChanges {
 
     private LinkChanges() {}
 
-    /// Stops mirroring a topic, from any node.
-    public static CompletableFuture<Boolean> fail(MetadataService metadata, Uuid topicId, String cause) {
-        return DECISION.submit(metadata, new LinkChange.Fail(topicId, cause));
-    }
-
     /// Pure. A rejection is an `ApiException`.
     public static List<Command> decide(LinkChange change, ClusterImage image, MemoryLimits memory) {
         return switch (change) {
@@ -53,6 +46,10 @@ public final class LinkChanges {
             case LinkChange.Pause(String name, List<String> topics) -> pause(image, unpromoted(image, name), topics);
             case LinkChange.Resume(String name, List<String> topics) -> resume(image, unpromoted(image, name), topics);
             case LinkChange.Fail(Uuid topicId, String cause) -> MirrorTransitions.fail(image, topicId, cause);
+            case LinkChange.NoteGaps gaps ->
+                MirrorTransitions.noteGaps(image, gaps.topicId(), gaps.partition(), gaps.endOffset());
+            case LinkChange.ClearGaps gaps ->
+                MirrorTransitions.clearGaps(image, gaps.topicId(), gaps.partition(), gaps.endOffset());
             case LinkChange.BeginPromotion(List<Uuid> topicIds, boolean force, var skipVerify) ->
                 topicIds.stream()
                         .flatMap(topicId ->

@@ -2,6 +2,7 @@ package io.chronik.links.fetch;
 
 import io.chronik.host.lane.Interruptible;
 import io.chronik.links.mirror.MirrorFailure;
+import io.chronik.links.mirror.SourceFetch;
 import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.source.InvalidSourceConfig;
 import io.chronik.links.source.SourceConfig;
@@ -14,15 +15,11 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.jspecify.annotations.Nullable;
@@ -43,13 +40,13 @@ final class LinkFetcher implements MirrorTask.Listener {
 
     private final String link;
     private final ClusterContext cluster;
-    private final FailureReporter reporter;
+    private final MirrorReporter reporter;
     private final LinkPeers peers;
     private final FetchBudget budget;
     private final Thread thread;
     private final FetcherEvents events = new FetcherEvents(this::wakeup);
     private final LinkTasks tasks;
-    private final MirrorComparisons comparisons;
+    private final GapComparisons gaps;
     private final LinkThrottle throttle = new LinkThrottle(FetcherEvents.nowMs());
     private final ProblemLog problems;
     private final AtomicBoolean changed = new AtomicBoolean();
@@ -60,14 +57,14 @@ final class LinkFetcher implements MirrorTask.Listener {
     private volatile long demand = LinkThrottle.UNBOUNDED;
     private volatile boolean stopping;
 
-    LinkFetcher(String link, ClusterContext cluster, FailureReporter reporter, LinkPeers peers, FetchBudget budget) {
+    LinkFetcher(String link, ClusterContext cluster, MirrorReporter reporter, LinkPeers peers, FetchBudget budget) {
         this.link = link;
         this.cluster = cluster;
         this.reporter = reporter;
         this.peers = peers;
         this.budget = budget;
         this.tasks = new LinkTasks(link, cluster.nodeId(), cluster.replicas(), events, this);
-        this.comparisons = new MirrorComparisons(cluster, link);
+        this.gaps = new GapComparisons(link, cluster, reporter, events);
         this.problems = new ProblemLog(link);
         this.thread = Thread.ofPlatform().daemon().name("chronik-link-" + link).unstarted(this::run);
     }
@@ -212,6 +209,7 @@ final class LinkFetcher implements MirrorTask.Listener {
         SourceSession current = session;
         if (current != null) current.refreshStale(nowMs);
         problems.check(tasks.all(), nowMs);
+        gaps.startNext(tasks.all(), nowMs);
         demand = throttle.endPeriod(nowMs);
         if (tasks.all().isEmpty()) return;
         for (int peer : throttle.peers()) {
@@ -229,13 +227,8 @@ final class LinkFetcher implements MirrorTask.Listener {
     }
 
     @Override
-    public CompletableFuture<Optional<MirrorFailure>> compare(TopicPartition partition, BooleanSupplier isWanted) {
-        return comparisons.start(partition, isWanted);
-    }
-
-    @Override
-    public OptionalLong deleteRetentionMs(String topic) {
-        return new LocalProgress(cluster).deleteRetentionMs(topic);
+    public boolean mayCopy(MirrorTask task, SourceFetch fetched) {
+        return gaps.mayCopy(task, fetched);
     }
 
     /// One failed partition stops its topic, so the topic's other failures are not reported. Afterwards the task
@@ -256,7 +249,7 @@ final class LinkFetcher implements MirrorTask.Listener {
                 .addKeyValue("partition", task.name())
                 .addKeyValue("reason", failure.message())
                 .log("a partition cannot be mirrored any further; stopping its topic");
-        var _ = reporter.report(task.topicId(), "Partition " + task.name().partition() + ": " + failure.message())
+        var _ = reporter.fail(task.topicId(), "Partition " + task.name().partition() + ": " + failure.message())
                 .whenComplete((_, _) -> events.execute(() -> {
                     reporting.remove(task.topicId());
                     restart.run();

@@ -29,7 +29,7 @@ import org.apache.kafka.common.Uuid;
 /// and gathers the progress of mirror partitions from their leaders. Thread-safe.
 public final class MirrorFetchers implements AutoCloseable {
     private final ClusterContext cluster;
-    private final FailureReporter reporter;
+    private final MirrorReporter reporter;
     private final LinkPeers peers;
     private final Map<String, LinkFetcher> fetchers = new ConcurrentSkipListMap<>();
     private final FetchBudget budget = new FetchBudget(fetchers::size);
@@ -38,7 +38,7 @@ public final class MirrorFetchers implements AutoCloseable {
     private record Id(Uuid topicId, int partition) {}
 
     /// Starts fetching.
-    public MirrorFetchers(ClusterContext cluster, FailureReporter reporter) {
+    public MirrorFetchers(ClusterContext cluster, MirrorReporter reporter) {
         this.cluster = cluster;
         this.reporter = reporter;
         this.peers = new LinkPeers(cluster.peers());

@@ -7,16 +7,12 @@ import io.chronik.links.mirror.MirrorStep;
 import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.mirror.SourceFetch;
 import io.chronik.partitions.holds.Holds;
+import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReplicaMirror;
-import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
 /// Drives the [PartitionMirror] of one partition in one local leader epoch. Owned by the link's thread, it hands each
@@ -30,18 +26,15 @@ final class MirrorTask {
     /// An idle partition's mirror is given an unchanged response only this often.
     private static final long IDLE_DELIVERY_MS = 5_000;
 
-    private static final long COMPARISON_RETRY_MS = 5_000;
+    private static final long REFETCH_MS = 200;
 
     interface Listener {
         void onNeedsOffsets(MirrorTask task, SourceLeader leader);
 
         void onFailed(MirrorTask task, MirrorFailure failure);
 
-        /// See [MirrorComparisons#start].
-        CompletableFuture<Optional<MirrorFailure>> compare(TopicPartition partition, BooleanSupplier isWanted);
-
-        /// Empty unless the topic is compacted.
-        OptionalLong deleteRetentionMs(String topic);
+        /// If not, the same records are fetched again.
+        boolean mayCopy(MirrorTask task, SourceFetch fetched);
     }
 
     /// The mirror was told at `timeMs` that the source has exactly these offsets.
@@ -54,14 +47,13 @@ final class MirrorTask {
     private final FetcherEvents events;
     private final Listener listener;
     private final TaskStatus status;
-    private final TombstoneWatch tombstones = new TombstoneWatch();
+    private final FirstCopy firstCopy;
     private int failureCount;
     private PartitionMirror mirror;
     private @Nullable SourceLeader leader;
     private boolean active;
     private boolean failed;
-    private boolean isComparing;
-    private final AtomicLong ticket = new AtomicLong();
+    private long ticket;
     private long fetchOffset = -1;
     private long readyAtMs;
     private @Nullable Idle lastIdle;
@@ -82,11 +74,24 @@ final class MirrorTask {
         this.events = events;
         this.listener = listener;
         this.mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId, retention::onSourceStart);
+        this.firstCopy = new FirstCopy(partition.view().log().endOffset() == 0, FetcherEvents.nowMs());
         this.status = new TaskStatus(partition, mirror, totals);
     }
 
     boolean isFor(ReplicaMirror replica, int epoch) {
         return partition.equals(replica) && leaderEpoch == epoch;
+    }
+
+    TopicIdPartition id() {
+        return partition.id();
+    }
+
+    PartitionView view() {
+        return partition.view();
+    }
+
+    FirstCopy firstCopy() {
+        return firstCopy;
     }
 
     Uuid topicId() {
@@ -116,12 +121,11 @@ final class MirrorTask {
     }
 
     long ticket() {
-        return ticket.get();
+        return ticket;
     }
 
-    /// Any thread.
     boolean holds(long earlierTicket) {
-        return ticket() == earlierTicket;
+        return ticket == earlierTicket;
     }
 
     /// The offset to fetch now, or -1.
@@ -131,7 +135,7 @@ final class MirrorTask {
 
     /// When a partition that has no fetch offset is likely to have one.
     long readyInMs(long nowMs) {
-        return isRunning() && !isComparing ? readyAtMs - nowMs : Long.MAX_VALUE;
+        return isRunning() ? readyAtMs - nowMs : Long.MAX_VALUE;
     }
 
     boolean isRunning() {
@@ -148,6 +152,7 @@ final class MirrorTask {
             restart();
         } else {
             cancel();
+            firstCopy.end();
             partition.lane().execute(status::onStopped);
         }
     }
@@ -183,11 +188,11 @@ final class MirrorTask {
     void onFetched(SourceFetch fetched, long sentMs, FetchBudget.Lease lease) {
         failureCount = 0;
         status.onSourceEnd(fetched.highWatermark(), sentMs);
-        if (needsComparison(fetched)) {
-            compare();
+        if (isUnchanged(fetched, sentMs)) return;
+        if (!listener.mayCopy(this, fetched)) {
+            later(REFETCH_MS, PartitionMirror::next);
             return;
         }
-        if (isUnchanged(fetched, sentMs)) return;
         lease.retain();
         tell(each -> {
             long endOffset = Math.max(partition.view().log().endOffset(), fetched.fetchOffset());
@@ -196,35 +201,6 @@ final class MirrorTask {
             lease.release();
             return step;
         });
-    }
-
-    private boolean needsComparison(SourceFetch fetched) {
-        long endOffset = partition.view().log().endOffset();
-        return tombstones.needsComparison(
-                endOffset > 0 && fetched.hasGapFrom(endOffset),
-                () -> status.mayMissTombstones(listener.deleteRetentionMs(name().topic())));
-    }
-
-    private void compare() {
-        cancel();
-        isComparing = true;
-        long mine = ticket();
-        status.onProblem(
-                "it is being compared with the source, because it has lagged for over half of delete.retention.ms");
-        var _ = listener.compare(name(), () -> holds(mine))
-                .whenComplete((difference, failure) -> events.execute(() -> {
-                    if (!holds(mine)) return;
-                    if (failure != null) {
-                        status.onProblem("it cannot be compared with the source: "
-                                + Errors.maybeUnwrapException(failure).getMessage());
-                        later(COMPARISON_RETRY_MS, PartitionMirror::onInterrupted);
-                    } else if (difference.isPresent()) {
-                        onStep(new MirrorStep.Stopped(difference.get()));
-                    } else {
-                        tombstones.onEqual();
-                        tell(PartitionMirror::onInterrupted);
-                    }
-                }));
     }
 
     /// Whether the mirror was told recently that it has everything. Thousands of idle partitions then cost little.
@@ -259,6 +235,7 @@ final class MirrorTask {
 
     /// A request has failed.
     void retry(String cause) {
+        if (view().log().endOffset() > 0) firstCopy.end();
         status.onProblem(cause);
         later(FetcherEvents.BACKOFF.afterFailures(failureCount++), PartitionMirror::onInterrupted);
     }
@@ -266,15 +243,14 @@ final class MirrorTask {
     // ---- Steps ----
 
     private void cancel() {
-        ticket.incrementAndGet();
-        isComparing = false;
+        ticket++;
         fetchOffset = -1;
     }
 
     private void later(long delayMs, Function<PartitionMirror, MirrorStep> event) {
         cancel();
         lastIdle = null;
-        long mine = ticket();
+        long mine = ticket;
         readyAtMs = FetcherEvents.nowMs() + delayMs;
         events.after(delayMs, () -> {
             if (holds(mine)) tell(event);
@@ -283,7 +259,7 @@ final class MirrorTask {
 
     private void tell(Function<PartitionMirror, MirrorStep> event) {
         cancel();
-        long mine = ticket();
+        long mine = ticket;
         PartitionMirror current = mirror;
         partition.lane().execute(() -> {
             MirrorStep step = event.apply(current);
@@ -303,11 +279,14 @@ final class MirrorTask {
             }
             case MirrorStep.Wait(long delayMs) -> later(delayMs, PartitionMirror::next);
             case MirrorStep.Ended() -> later(ENDED_RETRY_MS, PartitionMirror::onInterrupted);
-            case MirrorStep.Stopped(MirrorFailure failure) -> {
-                failed = true;
-                status.onFailed(failure.message());
-                listener.onFailed(this, failure);
-            }
+            case MirrorStep.Stopped(MirrorFailure failure) -> fail(failure);
         }
+    }
+
+    void fail(MirrorFailure failure) {
+        cancel();
+        failed = true;
+        status.onFailed(failure.message());
+        listener.onFailed(this, failure);
     }
 }

@@ -54,6 +54,10 @@ final class TaskStatus {
         stopped = true;
     }
 
+    synchronized boolean isStopped() {
+        return stopped;
+    }
+
     synchronized void onFailed(String cause) {
         failure = cause;
     }
@@ -103,16 +107,6 @@ final class TaskStatus {
         totals.bytes().add(copiedBytes - countedBytes);
         countedBytes = copiedBytes;
         hasUncountedBytes = false;
-    }
-
-    /// Whether the source may have had an offset that is missing here for over half of `deleteRetentionMs`. It trusts
-    /// no
-    /// timestamp, so a backlog from before this task counts as old.
-    boolean mayMissTombstones(OptionalLong deleteRetentionMs) {
-        long endOffset = partition.view().highWatermark();
-        LagClock.Reading reading = lag.read(endOffset, FetcherEvents.nowMs());
-        if (deleteRetentionMs.isEmpty() || endOffset >= reading.sourceEndOffset()) return false;
-        return !(reading.measured() || startedEmpty) || reading.behindMs() > deleteRetentionMs.getAsLong() / 2;
     }
 
     /// `deleteRetentionMs` is empty unless the topic is compacted.

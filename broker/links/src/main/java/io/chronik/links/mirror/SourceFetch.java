@@ -12,16 +12,17 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 public record SourceFetch(
         long fetchOffset, MemoryRecords records, long highWatermark, long logStartOffset, boolean exhaustive) {
 
-    /// Whether an offset from `offset` to the end of these batches has no record, as after a compaction.
-    public boolean hasGapFrom(long offset) {
+    /// The end of the last batch that lacks a record from `offset` on, or follows a missing one; 0 if none does.
+    public long gapsEndFrom(long offset) {
         ByteBuffer batches = SourceBatches.from(SourceBatches.complete(records.buffer()), offset);
+        long gapsEnd = 0;
         long expected = offset;
         for (int at = 0; at < batches.limit(); at = SourceBatches.after(batches, at)) {
             long endOffset = BatchHeader.lastOffset(batches, at) + 1;
             long fromOffset = Math.min(expected, BatchHeader.baseOffset(batches, at));
-            if (BatchHeader.recordCount(batches, at) < endOffset - fromOffset) return true;
+            if (BatchHeader.recordCount(batches, at) < endOffset - fromOffset) gapsEnd = endOffset;
             expected = endOffset;
         }
-        return false;
+        return gapsEnd;
     }
 }

@@ -1,7 +1,7 @@
 package io.chronik.links.service;
 
 import io.chronik.api.extension.ExtensionService;
-import io.chronik.links.control.LinkChanges;
+import io.chronik.links.control.ControllerReports;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.fetch.MirrorFetchers;
 import io.chronik.links.progress.LinkFindings;
@@ -18,8 +18,7 @@ public final class NodeLinks implements AutoCloseable {
 
     public NodeLinks(ClusterContext cluster) {
         this.cluster = cluster;
-        this.fetchers =
-                new MirrorFetchers(cluster, (topicId, cause) -> LinkChanges.fail(cluster.metadata(), topicId, cause));
+        this.fetchers = new MirrorFetchers(cluster, new ControllerReports(cluster.metadata()));
         this.supervisors = new Supervisors(cluster, new MirrorProgressReader(fetchers));
     }
 

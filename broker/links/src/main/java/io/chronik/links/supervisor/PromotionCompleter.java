@@ -85,6 +85,8 @@ record PromotionCompleter(
 
     /// A mirror whose records differ has failed.
     private List<Problem> compareRecords(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
+        // A tombstone that was missed since an earlier attempt makes an earlier record differ.
+        records.forget(decisions.cluster().metadata().image().links().gapsEnds().keySet());
         List<Mirror> compared = mirrors.stream()
                 .filter(mirror -> mirror.state() instanceof MirrorState.Promoting state && !state.skipsRecords())
                 .toList();

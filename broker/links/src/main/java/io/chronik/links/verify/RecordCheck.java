@@ -18,11 +18,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiFunction;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.requests.FetchResponse;
 
 /// Compares every record of mirrors with their source. A later attempt at a promotion continues where an
@@ -86,6 +88,11 @@ public final class RecordCheck {
             comparedEnds.put(id, sides.endOffset(index));
         }
         return Optional.empty();
+    }
+
+    /// Makes the next attempt compare these topics from their start.
+    public void forget(Set<Uuid> topicIds) {
+        comparedEnds.keySet().removeIf(id -> topicIds.contains(id.topicId()));
     }
 
     /// The records below this offset are equal.

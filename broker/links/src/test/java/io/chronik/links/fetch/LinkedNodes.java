@@ -6,6 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.links.control.ControllerReports;
+import io.chronik.links.control.LinkChanges;
 import io.chronik.links.progress.LinkMetrics;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -24,7 +26,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
@@ -104,11 +105,10 @@ final class LinkedNodes implements AutoCloseable {
 
         @Override
         public void install(ClusterContext cluster) {
-            Lazy<MirrorFetchers> lazy = new Lazy<>(() -> new MirrorFetchers(
-                    cluster,
-                    (topicId, cause) -> CompletableFuture.runAsync(
-                            () -> setState(topicId, new MirrorState.Failed(cause)), Thread::startVirtualThread)));
+            Lazy<MirrorFetchers> lazy =
+                    new Lazy<>(() -> new MirrorFetchers(cluster, new ControllerReports(cluster.metadata())));
             fetchers.put(cluster.nodeId(), lazy);
+            ControllerDecision.serve(cluster, Tags.DECIDE_LINK, () -> LinkChanges.DECISION);
             Extensions.servePeers(
                     cluster.apis(),
                     Tags.PEER_LINK_PROGRESS,

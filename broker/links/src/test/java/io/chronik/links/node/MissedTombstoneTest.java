@@ -12,15 +12,17 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// A link that copies nothing for longer than its source's `delete.retention.ms`.
 @Tag("slow")
@@ -36,9 +38,8 @@ class MissedTombstoneTest {
             "min.cleanable.dirty.ratio",
             "0");
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void onlyAMirrorThatWouldKeepADeletedKeyStops(boolean restarts, @TempDir Path root) {
+    @Test
+    void onlyAMirrorThatWouldKeepADeletedKeyStops(@TempDir Path root) {
         try (LocalCluster source = new LocalCluster(root.resolve("source"), 1, "log.cleaner.backoff.ms=20");
                 LocalCluster target = new LocalCluster(root.resolve("target"), 1)) {
             // Given
@@ -58,19 +59,30 @@ class MissedTombstoneTest {
                 assertThat(values(source, "erased")).isEmpty();
                 assertThat(values(source, "overwritten")).containsExactly("new");
             });
-            if (restarts) target.restart();
+            var raise = new AlterConfigOp(new ConfigEntry("delete.retention.ms", "86400000"), AlterConfigOp.OpType.SET);
+            await(source.admin
+                    .incrementalAlterConfigs(
+                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "erased"), List.of(raise)))
+                    .all());
 
             // When
-            eventually(() -> target.links.resume("link", List.of()));
+            target.links.resume("link", List.of());
 
             // Then
             eventually(() -> assertThat(status(target, "erased").state()).isEqualTo(LinkState.FAILED));
             assertThat(status(target, "erased").toString()).contains("removed a tombstone", "at offset 0");
-            assertThat(target.endOffset("erased")).isOne();
             eventually(() -> assertThat(values(target, "overwritten")).endsWith("new"));
-            write(source, "overwritten", "newest");
-            eventually(() -> assertThat(values(target, "overwritten")).endsWith("newest"));
+            eventually(() -> assertThat(target.image().links().gapsEnds())
+                    .as("comparisons that are due")
+                    .hasSize(1));
             assertThat(status(target, "overwritten").state()).isEqualTo(LinkState.MIRRORING);
+
+            // When it is resumed by a process that has not seen the gap
+            target.restart();
+            eventually(() -> target.links.resume("link", List.of()));
+
+            // Then
+            eventually(() -> assertThat(status(target, "erased").state()).isEqualTo(LinkState.FAILED));
         }
     }
 

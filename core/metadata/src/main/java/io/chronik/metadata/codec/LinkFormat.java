@@ -26,6 +26,11 @@ final class LinkFormat {
             case LinkCommand.SetLink(Link link) -> writeLink(out, link);
             case LinkCommand.RemoveLink(String name) -> out.string("name", name);
             case LinkCommand.SetMirror(Mirror mirror) -> writeMirror(out, mirror);
+            case LinkCommand.SetMirrorGaps set -> {
+                out.uuid("topicId", set.topicId());
+                out.number("partition", set.partition());
+                out.number("endOffset", set.endOffset());
+            }
             case LinkCommand.SetLinkProblems set -> {
                 out.string("link", set.link());
                 out.objects("problems", set.problems(), (one, problem) -> {
@@ -56,6 +61,8 @@ final class LinkFormat {
             case "SetLink" -> new LinkCommand.SetLink(readLink(in));
             case "RemoveLink" -> new LinkCommand.RemoveLink(in.string("name"));
             case "SetMirror" -> new LinkCommand.SetMirror(readMirror(in));
+            case "SetMirrorGaps" ->
+                new LinkCommand.SetMirrorGaps(in.uuid("topicId"), in.int32("partition"), in.number("endOffset"));
             case "SetLinkProblems" ->
                 new LinkCommand.SetLinkProblems(
                         in.string("link"),

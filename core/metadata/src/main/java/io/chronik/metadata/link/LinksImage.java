@@ -12,9 +12,14 @@ import org.pcollections.PMap;
 /// @param links by name
 /// @param mirrors by the id of the topic in this cluster
 /// @param syncs by the link's name; a link without an entry has [LinkSync#EMPTY]
-public record LinksImage(PMap<String, Link> links, PMap<Uuid, Mirror> mirrors, PMap<String, LinkSync> syncs) {
+/// @param gapsEnds by topic id and partition; see [#gapsEnd]
+public record LinksImage(
+        PMap<String, Link> links,
+        PMap<Uuid, Mirror> mirrors,
+        PMap<String, LinkSync> syncs,
+        PMap<Uuid, PMap<Integer, Long>> gapsEnds) {
     public static final LinksImage EMPTY =
-            new LinksImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+            new LinksImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
 
     public Optional<Link> link(String name) {
         return Optional.ofNullable(links.get(name));
@@ -46,25 +51,41 @@ public record LinksImage(PMap<String, Link> links, PMap<Uuid, Mirror> mirrors, P
         return syncs.getOrDefault(link, LinkSync.EMPTY);
     }
 
+    /// The offset at which a mirror partition must be compared with its source, because of gaps below it, or 0.
+    public long gapsEnd(Uuid topicId, int partition) {
+        return gapsEnds.getOrDefault(topicId, HashTreePMap.empty()).getOrDefault(partition, 0L);
+    }
+
+    public LinksImage withGapsEnd(Uuid topicId, int partition, long endOffset) {
+        PMap<Integer, Long> before = gapsEnds.getOrDefault(topicId, HashTreePMap.empty());
+        PMap<Integer, Long> ends = endOffset == 0 ? before.minus(partition) : before.plus(partition, endOffset);
+        return new LinksImage(
+                links, mirrors, syncs, ends.isEmpty() ? gapsEnds.minus(topicId) : gapsEnds.plus(topicId, ends));
+    }
+
     public LinksImage with(Link link) {
-        return new LinksImage(links.plus(link.name(), link), mirrors, syncs);
+        return new LinksImage(links.plus(link.name(), link), mirrors, syncs, gapsEnds);
     }
 
     public LinksImage with(Mirror mirror) {
-        return new LinksImage(links, mirrors.plus(mirror.topicId(), mirror), syncs);
+        return new LinksImage(links, mirrors.plus(mirror.topicId(), mirror), syncs, gapsEnds);
     }
 
     public LinksImage with(String link, LinkSync sync) {
-        return new LinksImage(links, mirrors, sync.equals(LinkSync.EMPTY) ? syncs.minus(link) : syncs.plus(link, sync));
+        return new LinksImage(
+                links, mirrors, sync.equals(LinkSync.EMPTY) ? syncs.minus(link) : syncs.plus(link, sync), gapsEnds);
     }
 
     public LinksImage withoutLink(String name) {
         List<Uuid> topicIds = mirrorsOf(name).stream().map(Mirror::topicId).toList();
-        return new LinksImage(links.minus(name), mirrors.minusAll(topicIds), syncs.minus(name));
+        return new LinksImage(
+                links.minus(name), mirrors.minusAll(topicIds), syncs.minus(name), gapsEnds.minusAll(topicIds));
     }
 
     /// A topic is deleted for good. A promoted one keeps its [Mirror].
     public LinksImage withoutTopic(Uuid topicId) {
-        return readOnlyMirror(topicId).isEmpty() ? this : new LinksImage(links, mirrors.minus(topicId), syncs);
+        return readOnlyMirror(topicId).isEmpty()
+                ? this
+                : new LinksImage(links, mirrors.minus(topicId), syncs, gapsEnds.minus(topicId));
     }
 }

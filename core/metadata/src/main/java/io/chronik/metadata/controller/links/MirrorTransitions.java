@@ -37,6 +37,21 @@ public final class MirrorTransitions {
         return move(image, topicId, state -> state instanceof Mirroring, new Failed(cause));
     }
 
+    /// Makes a comparison with the source due at `endOffset`, unless one is due later.
+    public static List<Command> noteGaps(ClusterImage image, Uuid topicId, int partition, long endOffset) {
+        return image.links().readOnlyMirror(topicId).isPresent()
+                        && endOffset > image.links().gapsEnd(topicId, partition)
+                ? List.of(new LinkCommand.SetMirrorGaps(topicId, partition, endOffset))
+                : List.of();
+    }
+
+    /// The comparison that was due at `endOffset` has passed. It says nothing about gaps that were noted since.
+    public static List<Command> clearGaps(ClusterImage image, Uuid topicId, int partition, long endOffset) {
+        return endOffset == image.links().gapsEnd(topicId, partition)
+                ? List.of(new LinkCommand.SetMirrorGaps(topicId, partition, 0))
+                : List.of();
+    }
+
     public static List<Command> pause(ClusterImage image, String link, Predicate<String> topics) {
         return move(image, link, topics, state -> state instanceof Mirroring, new Paused());
     }

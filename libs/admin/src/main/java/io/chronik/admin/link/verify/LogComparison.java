@@ -11,8 +11,8 @@ import org.apache.kafka.common.TopicPartition;
 /// Compares the records of one partition, offset by offset, up to the first difference.
 ///
 /// Each side deletes and compacts on its own schedule, so a record may be on one side only. That is accepted if
-/// retention explains it, or if compaction does: the record is aborted, is a tombstone, or has a successor with the
-/// same key.
+/// retention explains it, or if compaction does: the record is aborted, is a tombstone, or has a committed successor
+/// with the same key.
 public final class LogComparison {
     /// Bounds the memory. A pass follows as many of the lowest keys as fit, and leaves the others to the next.
     private static final long MAX_UNEXPLAINED =
@@ -142,7 +142,7 @@ public final class LogComparison {
     }
 
     private void explainPredecessor(RecordDigest record) {
-        if (!unexplained.isEmpty() && record.visibility() != Visibility.ABORTED) unexplained.remove(record.key());
+        if (!unexplained.isEmpty() && record.visibility() == Visibility.VISIBLE) unexplained.remove(record.key());
     }
 
     /// A successor may lie beyond the compared range, on either side.

@@ -72,6 +72,9 @@ class LinkVerifierTest {
         source.log.remove(2L);
         assertDifference("offset 2: the record is only here, and no later record has its key");
 
+        source.append(3).put(new RecordDigest(5, 1_000, 3, 7, 0, RecordDigest.Visibility.UNDECIDED));
+        assertDifference("offset 2: the record is only here");
+
         source.append(8, 8, 3);
         assertThat(verify().ok()).as("a successor that is not copied yet").isTrue();
     }
