@@ -56,6 +56,6 @@ final class LogOpener {
         LogRecovery.Recovered recovered = recovery.run(
                 services.closedLogs().take(directory.topicId(), directory.partition()),
                 settings.durability() == LogSettings.Durability.FSYNC ? highWatermark : 0);
-        return new SegmentedLog(new LogContext(services, files), settings, recovered, onClosed);
+        return new SegmentedLog(new LogContext(services, files), settings, recovered, onClosed, nowMs);
     }
 }

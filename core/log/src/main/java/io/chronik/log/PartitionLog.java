@@ -44,7 +44,7 @@ public interface PartitionLog extends AutoCloseable {
     /// (KIP-890). Without that, the first batch of a transaction is rejected with INVALID_TXN_STATE.
     ///
     /// `askedAt` is the log end offset at the time of the verification request. Returns false if a transaction of
-    /// the producer has ended here since then, in which case it must be verified again. `ownEpoch` means that no
+    /// the producer may have ended since then, in which case it must be verified again. `ownEpoch` means that no
     /// other transaction of the producer has this epoch (transaction version 2), so its sequence numbers start at
     /// 0.
     boolean admitTransaction(long producerId, short producerEpoch, boolean ownEpoch, long askedAt);

@@ -74,6 +74,7 @@ final class SegmentedLog implements PartitionLog {
     private final LogMirror mirror;
     private final LogTiering tiering;
     private final Consumer<PartitionLog> onClosed;
+    private final long openedMs;
     private final Supplier<LogState> latest;
     private volatile LogSettings settings;
     /// Whether the last batch may follow a gap, and whether [#confirmEnd] has succeeded since.
@@ -88,7 +89,13 @@ final class SegmentedLog implements PartitionLog {
     private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
 
-    SegmentedLog(LogContext context, LogSettings settings, Recovered recovered, Consumer<PartitionLog> onClosed) {
+    SegmentedLog(
+            LogContext context,
+            LogSettings settings,
+            Recovered recovered,
+            Consumer<PartitionLog> onClosed,
+            long nowMs) {
+        this.openedMs = nowMs;
         this.context = context;
         this.settings = settings;
         this.onClosed = onClosed;
@@ -479,7 +486,8 @@ final class SegmentedLog implements PartitionLog {
         context.damage().forgetFrom(extent.end());
         synced.onTruncated(extent.end());
         compaction.forgetFrom(extent.end());
-        producers.onTruncated(extent.end(), headers(), lastAppendMs);
+        // Producers expire from this time on, so it must not be before any of their appends.
+        producers.onTruncated(extent.end(), headers(), Math.max(openedMs, lastAppendMs));
         mirror.closeDeletedTransactions();
         repair.forgetMissedProducers();
         publish();

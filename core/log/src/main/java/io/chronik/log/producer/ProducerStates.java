@@ -15,7 +15,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +49,9 @@ public final class ProducerStates {
     private final RejectedBatches rejectedBatches = new RejectedBatches();
     private boolean admitsFormer;
     private long restoredEndOffset;
+    /// The offset of the last marker among the producers that have expired or been evicted.
+    private long forgottenMarkerOffset = -1;
+
     private long lastEndedMirrored = RecordBatch.NO_PRODUCER_ID;
     /// Null unless [#countIn] was called.
     private @Nullable ProducerMemory memory;
@@ -170,6 +172,7 @@ public final class ProducerStates {
     public boolean admit(long producerId, short epoch, boolean ownEpoch, long askedAt) {
         ProducerEntry entry = entries.get(producerId);
         if (entry != null && entry.transactions().endedAt() >= askedAt) return false;
+        if (forgottenMarkerOffset >= askedAt) return false;
         verified.add(producerId, epoch, ownEpoch);
         return true;
     }
@@ -413,27 +416,32 @@ public final class ProducerStates {
 
     private void forgetIdlest() {
         int some = Math.max(1, limit / 10);
-        List<Long> idlest = entries.values().stream()
+        List<ProducerEntry> idlest = entries.values().stream()
                 .filter(entry -> entry.open() == null)
                 .sorted(Comparator.comparingLong(ProducerEntry::updatedMs).thenComparingLong(ProducerEntry::producerId))
                 .limit(some)
-                .map(ProducerEntry::producerId)
                 .toList();
-        idlest.forEach(entries::remove);
+        idlest.forEach(this::remove);
         most = Math.max(limit, entries.size() + some);
     }
 
     public void expire(long olderThanMs) {
-        for (Iterator<ProducerEntry> all = entries.values().iterator(); all.hasNext(); ) {
-            ProducerEntry entry = all.next();
+        for (ProducerEntry entry : entries.values()) {
             if (entry.updatedMs() >= olderThanMs || entry.open() != null) continue;
-            all.remove();
+            remove(entry);
             rejectedBatches.remove(entry.producerId());
         }
         recount();
     }
 
+    private void remove(ProducerEntry entry) {
+        entries.remove(entry.producerId());
+        forgottenMarkerOffset =
+                Math.max(forgottenMarkerOffset, entry.transactions().endedAt());
+    }
+
     public void clear() {
+        forgottenMarkerOffset = -1;
         rejectedBatches.clear();
         entries.clear();
         earlier.clear();
@@ -463,6 +471,7 @@ public final class ProducerStates {
         ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), endOffset);
         unstable.clear();
         verified.clear();
+        forgottenMarkerOffset = Math.min(forgottenMarkerOffset, endOffset - 1);
         if (entries.isEmpty() && before.entries().isEmpty()) return;
         rebuild(before, log, endOffset, nowMs);
     }

@@ -8,8 +8,10 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
 import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.CompactionSettings;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -109,6 +111,38 @@ class ReturningProducersTest {
         // Then
         assertThat(send(9, 9, 10)).containsExactly(RETRY, ACCEPTED, ACCEPTED);
         assertThat(send(12, 12)).containsOnly(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER);
+    }
+
+    @Test
+    void aTruncationAfterARestartDoesNotMakeAnActiveProducerExpire() throws IOException {
+        // Given
+        send(0, 1);
+        TestLogs.sync(log);
+        log.close();
+        log = logs.open(LogSettings.defaults());
+
+        // When, just under a day after its last write
+        log.truncateTo(1);
+        nowMs += TWO_DAYS_MS / 2 - 1;
+        log.retention().deleteOldSegments(0, nowMs);
+
+        // Then
+        assertThat(log.appendAsLeader(batch(0), 1, Origin.CLIENT, nowMs))
+                .isEqualTo(new AppendResult.Duplicate(0, 0, -1));
+    }
+
+    @Test
+    void aVerificationFromBeforeAMarkerOpensNoTransactionAlthoughItsProducerIsForgotten() {
+        log.appendMarker(new EndMarker(9, (short) 1, 0, true), 1, 1, nowMs);
+
+        idle();
+
+        assertThat(log.admitTransaction(9, (short) 0, false, 0)).isFalse();
+        assertThat(log.admitTransaction(9, (short) 2, false, 1)).isTrue();
+        log.truncateTo(0);
+        assertThat(log.admitTransaction(9, (short) 2, false, 0))
+                .as("without the marker")
+                .isTrue();
     }
 
     /// Another producer writes, and then none does for longer than `producer.id.expiration.ms`.

@@ -214,7 +214,21 @@ class AbsenceMutantsTest {
                                 "ProducerStates",
                                 "return skips && ",
                                 "return false && "),
-                        PRODUCERS + "anIdleProducerWhoseLastBatchesMayHaveBeenCompactedGoesOn"));
+                        PRODUCERS + "anIdleProducerWhoseLastBatchesMayHaveBeenCompactedGoesOn"),
+                Arguments.of(
+                        mutant(
+                                "a truncation dates producers to 1970",
+                                "SegmentedLog",
+                                "Math.max(openedMs, lastAppendMs)",
+                                "lastAppendMs"),
+                        PRODUCERS + "aTruncationAfterARestartDoesNotMakeAnActiveProducerExpire"),
+                Arguments.of(
+                        mutant(
+                                "a marker is forgotten with its producer",
+                                "ProducerStates",
+                                "forgottenMarkerOffset >= askedAt",
+                                "false"),
+                        PRODUCERS + "aVerificationFromBeforeAMarkerOpensNoTransactionAlthoughItsProducerIsForgotten"));
     }
 
     @ParameterizedTest

@@ -216,7 +216,9 @@ final class TransactionOracle {
     private static void checkStableEnd(Replica replica, OfPartition partition, Seen seen, PartitionView view) {
         long end = view.lastStableOffset();
         LogView log = view.log();
-        long allowed = partition.transactions.stableEnd(log.startOffset(), view.highWatermark(), Set.of());
+        // After a restart, the high watermark can be below the marker of a transaction that is already compacted.
+        long from = Math.max(log.startOffset(), log.compactionLevel().dedupedEndOffset());
+        long allowed = partition.transactions.stableEnd(from, view.highWatermark(), Set.of());
         if (end > allowed && view.highWatermark() < seen.inheritedEnd) {
             Set<Long> endedHere = new HashSet<>();
             for (Batch batch : Oracle.read(log, view.highWatermark(), Math.min(seen.inheritedEnd, log.endOffset()))) {
@@ -224,7 +226,7 @@ final class TransactionOracle {
             }
             if (log.damaged()) return; // The markers that it knows cannot be read back now.
 
-            allowed = partition.transactions.stableEnd(log.startOffset(), view.highWatermark(), endedHere);
+            allowed = partition.transactions.stableEnd(from, view.highWatermark(), endedHere);
         }
         Oracle.check(
                 end <= allowed,
