@@ -465,6 +465,7 @@ final class SegmentedLog implements PartitionLog {
         compaction.forgetFrom(newEndOffset);
         try {
             if (newEndOffset < extent.start()) tiering.startSnapshot().delete();
+            producers.beforeTruncation(newEndOffset, headers());
             beforeTruncation();
             extent.onTruncated(segments.truncateTo(newEndOffset));
             afterTruncation();

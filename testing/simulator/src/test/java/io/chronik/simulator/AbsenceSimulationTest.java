@@ -36,6 +36,7 @@ class AbsenceSimulationTest {
         "2014, a truncation after a restart made producers expire and a retry was written twice",
         "1000628, the same gave a producer a sequence error",
         "1236, a late verification opened a transaction of a forgotten producer",
+        "3246, the truncated marker of an expired producer left its transaction closed",
         "1000711, the high watermark restarts below the marker of a compacted transaction"
     })
     void aSeedThatOnceFailedPasses(long seed, String cause) {

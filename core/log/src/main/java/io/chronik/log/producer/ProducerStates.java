@@ -465,14 +465,25 @@ public final class ProducerStates {
         return now;
     }
 
+    /// An empty state needs no rebuild, unless the truncation removes the marker of a forgotten producer, and so opens
+    /// its transaction again. This looks for one, since the producer may have expired before a restart.
+    public void beforeTruncation(long endOffset, HeaderReplay log) throws IOException {
+        if (!entries.isEmpty()) return;
+        log.run(endOffset, (buffer, at) -> {
+            if (BatchHeader.hasProducerId(buffer, at) && BatchHeader.isControl(buffer, at))
+                forgottenMarkerOffset = BatchHeader.baseOffset(buffer, at);
+        });
+    }
+
     /// Rebuilds the state after a truncation to `endOffset`, from the newest snapshot below it and the batches
     /// since.
     public void onTruncated(long endOffset, HeaderReplay log, long nowMs) throws IOException {
         ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), endOffset);
         unstable.clear();
         verified.clear();
+        boolean losesMarker = forgottenMarkerOffset >= endOffset;
         forgottenMarkerOffset = Math.min(forgottenMarkerOffset, endOffset - 1);
-        if (entries.isEmpty() && before.entries().isEmpty()) return;
+        if (entries.isEmpty() && before.entries().isEmpty() && !losesMarker) return;
         rebuild(before, log, endOffset, nowMs);
     }
 

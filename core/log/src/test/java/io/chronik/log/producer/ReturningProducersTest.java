@@ -145,6 +145,27 @@ class ReturningProducersTest {
                 .isTrue();
     }
 
+    @Test
+    void aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired() throws IOException {
+        // Given
+        log.admitTransaction(9, (short) 0, false, 0);
+        log.appendAsLeader(
+                Batches.transactional(9, 0, 0, Batches.record(nowMs, "key", "value")), 1, Origin.CLIENT, nowMs);
+        log.appendMarker(new EndMarker(9, (short) 0, 0, true), 1, 1, nowMs);
+        idle();
+        idle();
+        TestLogs.sync(log);
+        logs.stop(log);
+        log = logs.open(LogSettings.defaults());
+        assertThat(log.view().producers()).isEmpty();
+
+        // When
+        log.truncateTo(1);
+
+        // Then
+        assertThat(log.view().isInTransaction(9, (short) 0)).isTrue();
+    }
+
     /// Another producer writes, and then none does for longer than `producer.id.expiration.ms`.
     private void idle() {
         log.appendAsLeader(Batches.of(nowMs, "other"), 1, Origin.CLIENT, nowMs);

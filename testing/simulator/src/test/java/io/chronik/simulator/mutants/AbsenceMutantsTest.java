@@ -228,7 +228,14 @@ class AbsenceMutantsTest {
                                 "ProducerStates",
                                 "forgottenMarkerOffset >= askedAt",
                                 "false"),
-                        PRODUCERS + "aVerificationFromBeforeAMarkerOpensNoTransactionAlthoughItsProducerIsForgotten"));
+                        PRODUCERS + "aVerificationFromBeforeAMarkerOpensNoTransactionAlthoughItsProducerIsForgotten"),
+                Arguments.of(
+                        mutant(
+                                "a truncated marker still ends its transaction",
+                                "SegmentedLog",
+                                "producers.beforeTruncation(newEndOffset, headers());",
+                                ""),
+                        PRODUCERS + "aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired"));
     }
 
     @ParameterizedTest
