@@ -40,14 +40,14 @@ public record CommitMark(long offset, int epoch, long timestampMs) {
         return TaggedFields.find(message, Tags.COMMIT_MARK, SIZE_BYTES).map(CommitMark::of);
     }
 
-    /// Whether the leader has rejected a fetch with this mark, or would replace the log by a snapshot that ends before
-    /// it.
-    public boolean isForgottenIn(FetchResponseData response) {
+    /// Whether the leader has rejected a fetch with this mark, or offers a snapshot that ends before it. One that ends
+    /// just there is the normal response to a fetch of the marked batch itself.
+    public boolean isForgottenIn(FetchResponseData response, boolean fetchesMark) {
         return TaggedFields.find(response, Tags.OTHER_HISTORY).isPresent()
                 || response.responses().stream()
                         .flatMap(topic -> topic.partitions().stream())
                         .mapToLong(partition -> partition.snapshotId().endOffset())
-                        .anyMatch(endOffset -> endOffset > 0 && endOffset <= offset);
+                        .anyMatch(endOffset -> endOffset > 0 && endOffset < (fetchesMark ? offset : offset + 1));
     }
 
     private byte[] bytes() {

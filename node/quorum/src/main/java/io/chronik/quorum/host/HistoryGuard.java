@@ -69,7 +69,8 @@ final class HistoryGuard implements RaftTransport {
         if (own == null || !(request.data() instanceof FetchRequestData fetch)) return transport.send(request);
         own.addTo(fetch);
         return transport.send(request).thenApply(response -> {
-            if (response.data() instanceof FetchResponseData fetched && own.isForgottenIn(fetched)) isRejected = true;
+            if (response.data() instanceof FetchResponseData fetched && own.isForgottenIn(fetched, false))
+                isRejected = true;
             return response;
         });
     }

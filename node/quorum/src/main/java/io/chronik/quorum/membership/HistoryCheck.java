@@ -98,8 +98,8 @@ public record HistoryCheck(NodeIdentity identity, PeerNetwork network, ElectionF
                 });
     }
 
-    private static Verdict verdict(FetchResponseData response, CommitMark own) {
-        if (own.isForgottenIn(response)) return Verdict.FORGOTTEN;
+    static Verdict verdict(FetchResponseData response, CommitMark own) {
+        if (own.isForgottenIn(response, true)) return Verdict.FORGOTTEN;
         Optional<FetchResponseData.PartitionData> fetched = response.responses().stream()
                 .map(FetchResponseData.FetchableTopicResponse::partitions)
                 .flatMap(List::stream)
