@@ -61,7 +61,7 @@ final class GapComparisons {
         long gapsEnd = fetched.gapsEndFrom(endOffset);
         if (gapsEnd == 0 || gapsEnd <= notedEnd(id) || deleteRetentionMs(id).isEmpty()) return true;
         // One note covers the whole backlog.
-        long dueOffset = Math.max(gapsEnd, fetched.highWatermark());
+        long dueOffset = fetched.highWatermark();
         if (MetadataVersions.finalized(cluster.metadata().image()) < MetadataVersions.LONG_ABSENCES) {
             unstoredEnds.put(id, dueOffset);
             return true;
@@ -94,7 +94,7 @@ final class GapComparisons {
         TopicIdPartition id = task.id();
         long endOffset = notedEnd(id);
         boolean isStored = endOffset == storedEnd(id);
-        var _ = CompletableFuture.supplyAsync(() -> compare(task), Thread::startVirtualThread)
+        var _ = CompletableFuture.supplyAsync(() -> compare(task, endOffset), Thread::startVirtualThread)
                 .thenCompose(difference -> difference.isEmpty() && isStored
                         ? reporter.clearGaps(id, endOffset).thenApply(_ -> difference)
                         : CompletableFuture.completedStage(difference))
@@ -108,11 +108,11 @@ final class GapComparisons {
     }
 
     /// Blocks, on any thread.
-    private Optional<MirrorFailure> compare(MirrorTask task) {
+    private Optional<MirrorFailure> compare(MirrorTask task, long endOffset) {
         Link current = cluster.metadata().image().links().link(link).orElseThrow(CancellationException::new);
         SourceConfig config = new LinkCredentials(cluster).configOf(current.source());
         return new RecordCheck(cluster.client())
-                .difference(config, task.name(), () -> {
+                .difference(config, task.name(), endOffset, () -> {
                     if (task.status().isStopped()) throw new CancellationException("the mirror has stopped");
                 })
                 .map(first -> MirrorFailure.tombstoneExpired(first.offset(), first.reason()));

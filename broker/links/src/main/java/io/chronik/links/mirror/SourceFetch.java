@@ -23,6 +23,6 @@ public record SourceFetch(
             if (BatchHeader.recordCount(batches, at) < endOffset - fromOffset) gapsEnd = endOffset;
             expected = endOffset;
         }
-        return gapsEnd;
+        return Math.min(gapsEnd, highWatermark); // The headers are not verified yet.
     }
 }

@@ -53,12 +53,16 @@ public final class RecordCheck {
     }
 
     /// Like [#differences], for all records of one partition. A difference must show twice, because a key can be
-    /// erased on both sides while they are read.
-    public Optional<Mismatch> difference(SourceConfig config, TopicPartition partition, Runnable beforeFetch) {
+    /// erased on both sides while they are read. It fails unless both are stable up to `minEndOffset`.
+    public Optional<Mismatch> difference(
+            SourceConfig config, TopicPartition partition, long minEndOffset, Runnable beforeFetch) {
         return withReaders(config, beforeFetch, (source, here) -> {
             Optional<Mismatch> earlier = Optional.empty();
             while (true) {
-                Optional<Mismatch> found = new Sides(source, here, partition.topic()).compare(partition.partition(), 0);
+                Sides sides = new Sides(source, here, partition.topic());
+                if (sides.endOffset(partition.partition()) < minEndOffset)
+                    throw new Failure("the last stable offset is still below " + minEndOffset);
+                Optional<Mismatch> found = sides.compare(partition.partition(), 0);
                 if (found.isEmpty() || found.equals(earlier)) return found;
                 earlier = found;
             }
