@@ -34,6 +34,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-groups</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-transactions</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><scope>test</scope></dependency>

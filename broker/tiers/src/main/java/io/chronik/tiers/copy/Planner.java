@@ -115,7 +115,7 @@ final class Planner {
 
     private boolean mayMissTombstones() {
         long ageMs = now.nowMs() - Math.max(log.copiedMs(), now.progress().completeMs());
-        return RemoteLogs.mayMissTombstones(log, local, ageMs, topic);
+        return RemoteLogs.mayMissTombstones(log, local, log.endOffset(), ageMs, topic);
     }
 
     private Step ofServed() {

@@ -68,14 +68,15 @@ final class RemoteLogs {
 
     /// Whether compaction may have removed a tombstone or a transaction marker before it was copied. It does so no
     /// earlier than `delete.retention.ms` after it has removed the records before it, which changes the size of the
-    /// copied range. That setting may have been raised since, so a purge beyond the copy counts at any age. May
-    /// read the disk.
+    /// copied range. That setting may have changed since, so a purge beyond the copy or `safeOffset` counts at any
+    /// age. May read the disk.
     ///
     /// @param ageMs since the copy last had all stable records
-    static boolean mayMissTombstones(RemoteLog log, LogView local, long ageMs, TopicCopySettings topic) {
+    static boolean mayMissTombstones(
+            RemoteLog log, LogView local, long safeOffset, long ageMs, TopicCopySettings topic) {
         return log.compacted()
                 && (ageMs >= topic.log().compaction().deleteRetentionMs()
-                        || local.compactionLevel().purgedEndOffset() > log.endOffset())
+                        || local.compactionLevel().purgedEndOffset() > Math.min(safeOffset, log.endOffset()))
                 && bytesFrom(local, log.startOffset()) - bytesFrom(local, log.endOffset()) != log.sizeBytes();
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.metadata.tier.ObjectAddress;
@@ -276,7 +277,10 @@ final class Upload {
     private void requireTombstones(RemoteLog next) {
         if (!appends() && segmentCount == 1) return; // Its second read has found the same bytes.
         long ageMs = ports.clock().nowMs() - (appends() ? completeMs() : planned.nowMs());
-        if (RemoteLogs.mayMissTombstones(next, partition.view().log(), ageMs, planned.topic())) {
+        CompactionLevel before = local.compactionLevel();
+        // The copy has each tombstone below this offset, or none of the values that it deletes.
+        long safeOffset = Math.max(before.purgedEndOffset(), appends() ? fromOffset : before.dedupedEndOffset());
+        if (RemoteLogs.mayMissTombstones(next, partition.view().log(), safeOffset, ageMs, planned.topic())) {
             throw new Abandoned("The log was compacted during an upload that ended after delete.retention.ms.");
         }
     }

@@ -296,6 +296,31 @@ class BackupCopyTest extends CopyingNode {
     }
 
     @Test
+    void aKeyWhoseTombstoneIsPurgedDuringAnUploadDoesNotStayInTheCopy() {
+        // Given
+        startCompacted(1 << 20);
+        put("gone", "old");
+        time.advance(DUE_MS);
+        for (int i = 0; i < 2 * PER_SEGMENT; i++) put("key " + i, "new");
+        put("gone", null);
+        for (int i = 0; i < 2 * PER_SEGMENT; i++) put("later " + i, "new");
+        store.hold(_ -> true);
+        time.advance(DUE_MS);
+
+        // When
+        configure(log.withCompaction(new CompactionSettings(true, 0, Long.MAX_VALUE, 0, 1)));
+        compact();
+        time.advance(TICK_MS);
+        compact();
+        store.release();
+        time.advance(DUE_MS);
+
+        // Then
+        assertThat(remote().endOffset()).isEqualTo(local().endOffset());
+        assertThat(copied(remote())).allMatch(record -> record.endsWith("=new"));
+    }
+
+    @Test
     void aCompactedLogThatWasIdleIsAppendedTo() {
         startCompacted(1 << 20);
         overwrite(3 * PER_SEGMENT);

@@ -235,7 +235,14 @@ class AbsenceMutantsTest {
                                 "SegmentedLog",
                                 "producers.beforeTruncation(newEndOffset, headers());",
                                 ""),
-                        PRODUCERS + "aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired"));
+                        PRODUCERS + "aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired"),
+                Arguments.of(
+                        mutant(
+                                "a backup overlooks a purge",
+                                "copy/RemoteLogs",
+                                "Math.min(safeOffset, log.endOffset())",
+                                "Long.MAX_VALUE"),
+                        "tiers.copy.BackupCopyTest#aKeyWhoseTombstoneIsPurgedDuringAnUploadDoesNotStayInTheCopy"));
     }
 
     @ParameterizedTest
