@@ -17,7 +17,16 @@ public record ProducerEntry(
     private static final int BATCHES_KEPT = 10;
 
     /// An appended batch. Its sequence and offset ranges are inclusive.
-    public record Batch(int firstSequence, int lastSequence, long baseOffset, long lastOffset, long timestampMs) {}
+    public record Batch(int firstSequence, int lastSequence, long baseOffset, long lastOffset, long timestampMs) {
+        /// This batch with an empty range of offsets, because an operator has given up its records.
+        Batch skipped() {
+            return new Batch(firstSequence, lastSequence, lastOffset + 1, lastOffset, timestampMs);
+        }
+
+        boolean isSkipped() {
+            return baseOffset > lastOffset;
+        }
+    }
 
     /// An open transaction: its first offset, and its start time by the log's clock.
     record Open(long firstOffset, long sinceMs) {}
@@ -74,13 +83,17 @@ public record ProducerEntry(
         return Optional.of(new ProducerEntry(producerId, epoch, updatedMs, older, known));
     }
 
-    /// This entry without its last batches, as far as they are `lost`.
+    /// This entry without its last batches, as far as they are `lost`. Other lost ones are marked as skipped.
     ProducerEntry without(Predicate<Batch> lost) {
         return new ProducerEntry(
                 producerId,
                 epoch,
                 updatedMs,
-                batches.reversed().stream().dropWhile(lost).toList().reversed(),
+                batches.reversed().stream()
+                        .dropWhile(lost)
+                        .map(batch -> lost.test(batch) ? batch.skipped() : batch)
+                        .toList()
+                        .reversed(),
                 transactions);
     }
 
@@ -92,6 +105,12 @@ public record ProducerEntry(
     /// Whether a batch of a transaction that has ended began with `sequence`.
     boolean hasEndedBatchAt(int sequence) {
         return batches.stream().anyMatch(batch -> batch.firstSequence == sequence && hasEnded(batch));
+    }
+
+    /// Whether the batch that began with `sequence` is skipped, and its producer may still await it.
+    boolean hasSkippedBatchAt(int sequence) {
+        return batches.stream()
+                .anyMatch(batch -> batch.firstSequence == sequence && batch.isSkipped() && !hasEnded(batch));
     }
 
     boolean isInTransaction(short ofEpoch) {

@@ -24,7 +24,7 @@ import java.util.Optional;
 ///       | coordinatorEpoch int32 | endedAt int64 | openFromOffset int64 | openSinceMs int64)*
 ///
 /// Version 1 predates transactions and lacks the last line. -1 means none. In [#FILE], `lastEpoch int32 | owner utf8`
-/// follow, which older releases neither write nor read.
+/// follow, which older releases neither write nor read. A skipped batch has a base offset above its last offset.
 public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
     public static final String FILE = "producers.snapshot";
     private static final short VERSION = 2;

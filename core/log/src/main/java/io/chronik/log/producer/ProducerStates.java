@@ -80,6 +80,8 @@ public final class ProducerStates {
         }
         boolean sameEpoch = entry != null && epoch == entry.epoch();
         int expected = entry != null && sameEpoch ? BatchHeader.sequenceAfter(entry.lastSequence(), 1) : 0;
+        if (entry != null && sameEpoch && awaitsSkipped(entry, buffer, at))
+            return retryLater(buffer, at, "an unacknowledged batch was damaged and skipped; it has to time out");
         if (entry != null && sameEpoch && firstSequence != expected) {
             Optional<AppendResult> duplicate =
                     duplicate(entry, buffer, at, settings.message().stampsAppendTime());
@@ -105,6 +107,16 @@ public final class ProducerStates {
                 ? checkFirst(buffer, at, () -> true)
                 : rejected(
                         Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, buffer, at, "the partition expects sequence " + expected);
+    }
+
+    /// Whether the batch at `at` is a skipped one, or follows its retry.
+    private boolean awaitsSkipped(ProducerEntry entry, ByteBuffer buffer, int at) {
+        int sequence = BatchHeader.baseSequence(buffer, at);
+        if (sequence != BatchHeader.sequenceAfter(entry.lastSequence(), 1) && entry.hasSkippedBatchAt(sequence))
+            return true;
+        return rejectedBatches.isBehindFirst(buffer, at)
+                && entry.hasSkippedBatchAt(
+                        rejectedBatches.firstSequence(buffer, at).orElseThrow());
     }
 
     /// Checks a batch whose predecessor the log does not know. It may have any sequence number, because the producer
@@ -529,8 +541,8 @@ public final class ProducerStates {
         }
     }
 
-    /// Lets producers write their last batches again if those are `lost`. An earlier one stays a duplicate, because
-    /// a producer whose retry fails sends its later batches a second time.
+    /// Lets producers write their last batches again if those are `lost`. An earlier one gets a retriable error until
+    /// it times out, because after any other error a producer sends its later batches a second time.
     public void forget(Predicate<Batch> lost) {
         for (ProducerEntry entry : all()) keep(entry.without(lost));
     }

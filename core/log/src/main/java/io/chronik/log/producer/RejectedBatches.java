@@ -4,6 +4,7 @@ import io.chronik.log.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /// Remembers, per producer, the batches that were rejected while later ones may be in flight. Those must neither be
@@ -59,6 +60,12 @@ final class RejectedBatches {
     boolean isBehindFirst(ByteBuffer buffer, int at) {
         Round rejected = of(buffer, at);
         return rejected != null && BatchHeader.precedes(rejected.first, BatchHeader.baseSequence(buffer, at));
+    }
+
+    /// The first sequence number of the last round of the producer of the batch at `at`.
+    OptionalInt firstSequence(ByteBuffer buffer, int at) {
+        Round rejected = of(buffer, at);
+        return rejected == null ? OptionalInt.empty() : OptionalInt.of(rejected.first);
     }
 
     /// Whether the batch at `at` was in flight behind the one that was rejected last. Its own retry is not.

@@ -41,6 +41,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -887,15 +888,30 @@ class SegmentRepairTest {
     }
 
     @Test
-    void aSkippedBatchIsNotWrittenAgainBehindItsSuccessor() throws IOException {
+    void aSkippedBatchWithASuccessorIsNeitherAcknowledgedNorWrittenAgain() throws IOException {
+        // Given
         Replica own = new Replica(PLAIN);
         for (int sequence = 0; sequence < 3; sequence++) own.append(Batches.idempotent(7, 0, sequence, "v"));
         TestLogs.sync(own.log);
 
+        // When
         skipTheUncommittedSecondBatch(own);
+        assertThat(retry(own, 1)).isInstanceOf(AppendResult.Rejected.class);
+        own.checkpoint();
+        own.restart();
 
-        assertThat(own.log.appendAsLeader(Batches.idempotent(7, 0, 1, "v"), 5, PartitionLog.Origin.CLIENT, NOW_MS))
-                .isInstanceOf(AppendResult.Duplicate.class);
+        // Then: librdkafka would take the success of a later batch for that of the skipped one.
+        for (int sequence : List.of(1, 2, 3, 1, 2, 3, 2))
+            assertThat(retry(own, sequence))
+                    .isInstanceOfSatisfying(
+                            AppendResult.Rejected.class,
+                            rejected -> assertThat(rejected.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS));
+        assertThat(retry(own, 2)).as("once it has timed out").isInstanceOf(AppendResult.Duplicate.class);
+        assertThat(retry(own, 3)).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    private static AppendResult retry(Replica own, int sequence) {
+        return own.log.appendAsLeader(Batches.idempotent(7, 0, sequence, "v"), 5, PartitionLog.Origin.CLIENT, NOW_MS);
     }
 
     private static void skipTheUncommittedSecondBatch(Replica own) throws IOException {

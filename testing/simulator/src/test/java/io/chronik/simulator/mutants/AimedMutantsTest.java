@@ -208,7 +208,11 @@ class AimedMutantsTest {
                 aimed(
                         mutant("a skipped abort is committed", "SkippedRange", "? !mayBeNext", "? true"),
                         REPAIR,
-                        "aSkippedAbortIsNotCommittedWithTheNextTransactionOfItsEpoch"));
+                        "aSkippedAbortIsNotCommittedWithTheNextTransactionOfItsEpoch"),
+                aimed(
+                        mutant("a skipped batch is acknowledged", "ProducerEntry", "? batch.skipped()", "? batch"),
+                        REPAIR,
+                        "aSkippedBatchWithASuccessorIsNeitherAcknowledgedNorWrittenAgain"));
     }
 
     static List<Arguments> logStarts() {
