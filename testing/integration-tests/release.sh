@@ -17,7 +17,7 @@ if [ ! -d "$release" ]; then
   trap 'rm -rf "$source"' EXIT
   git archive "$commit" | tar -x -C "$source"
   JAVA_HOME=$(./chronik --java-home) MAVEN_OPTS=-XX:TieredStopAtLevel=1 "$(./chronik --maven)" -B -q -f "$source/pom.xml" \
-    -P 'product,!format' -DskipTests -pl :chronik-cli -am package >&2
+    -P 'product,!format,!tests' -DskipTests -pl :chronik-cli -am package >&2
   mv "$(find "$source" -type d -path '*/cli/target/chronik-*/chronik-*' -prune)" "$release"
 fi
 echo "$release/bin/chronik"

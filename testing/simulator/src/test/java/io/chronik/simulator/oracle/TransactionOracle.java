@@ -213,11 +213,13 @@ final class TransactionOracle {
         if (chance.percent(5)) checkReading(replica, partition, view.log(), anyOffset(view.log(), end), end);
     }
 
-    private static void checkStableEnd(Replica replica, OfPartition partition, Seen seen, PartitionView view) {
+    private void checkStableEnd(Replica replica, OfPartition partition, Seen seen, PartitionView view) {
         long end = view.lastStableOffset();
         LogView log = view.log();
         // After a restart, the high watermark can be below the marker of a transaction that is already compacted.
-        long from = Math.max(log.startOffset(), log.compactionLevel().dedupedEndOffset());
+        long compacted = cluster.oracle().compactedOffset(replica.partitionIndex());
+        long from = Math.max(
+                log.startOffset(), Math.min(compacted, log.compactionLevel().dedupedEndOffset()));
         long allowed = partition.transactions.stableEnd(from, view.highWatermark(), Set.of());
         if (end > allowed && view.highWatermark() < seen.inheritedEnd) {
             Set<Long> endedHere = new HashSet<>();
