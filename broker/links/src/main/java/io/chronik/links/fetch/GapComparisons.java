@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Finds keys whose tombstones the source has removed before they were copied (`docs/design/links.md`). A gap in a
-/// compacted partition is noted in the metadata before it is copied, and the partition is compared with its source
+/// partition is noted in the metadata before it is copied, and the partition is compared with its source
 /// afterwards. Owned by the link's thread; one comparison at a time runs on a virtual thread.
 final class GapComparisons {
     private static final Logger LOG = LoggerFactory.getLogger(GapComparisons.class);
@@ -58,23 +58,35 @@ final class GapComparisons {
         if (first.isSafe()) first.onResponse(deleteRetentionMs(id).orElse(0), FetcherEvents.nowMs());
         if (first.isSafe()) return true;
 
-        long gapsEnd = fetched.gapsEndFrom(endOffset);
-        if (gapsEnd == 0 || gapsEnd <= notedEnd(id) || deleteRetentionMs(id).isEmpty()) return true;
+        long gapsEnd = fetched.gapsEndFrom(Math.max(endOffset, fetched.logStartOffset()));
+        if (gapsEnd == 0 || gapsEnd <= notedEnd(id)) return true;
         // One note covers the whole backlog.
         long dueOffset = fetched.highWatermark();
-        if (MetadataVersions.finalized(cluster.metadata().image()) < MetadataVersions.LONG_ABSENCES) {
+        if (!canStore()) {
             unstoredEnds.put(id, dueOffset);
             return true;
         }
-        if (noting.add(id)) {
-            var _ = reporter.noteGaps(id, dueOffset).whenComplete((_, _) -> events.execute(() -> noting.remove(id)));
-        }
+        store(id, dueOffset);
         return false;
+    }
+
+    private boolean canStore() {
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.LONG_ABSENCES;
+    }
+
+    private void store(TopicIdPartition id, long dueOffset) {
+        if (!noting.add(id)) return;
+        var _ = reporter.noteGaps(id, dueOffset).whenComplete((_, _) -> events.execute(() -> noting.remove(id)));
     }
 
     /// Starts the comparison of a partition that has copied all its noted gaps, unless one is running.
     void startNext(Collection<MirrorTask> tasks, long nowMs) {
         if (isComparing) return;
+        if (!unstoredEnds.isEmpty() && canStore()) {
+            for (MirrorTask task : tasks)
+                if (task.isRunning() && notedEnd(task.id()) > storedEnd(task.id()))
+                    store(task.id(), notedEnd(task.id()));
+        }
         tasks.stream()
                 .filter(task -> isDue(task, nowMs))
                 .min(Comparator.comparingLong(task -> retryAtMs.getOrDefault(task.id(), Long.MIN_VALUE)))

@@ -52,7 +52,7 @@ public final class RecordCheck {
         });
     }
 
-    /// Like [#differences], for all records of one partition. A difference must show twice, because a key can be
+    /// Like [#differences], for a partition with gaps. A difference must show twice, because a key can be
     /// erased on both sides while they are read. It fails unless both are stable up to `minEndOffset`.
     public Optional<Mismatch> difference(
             SourceConfig config, TopicPartition partition, long minEndOffset, Runnable beforeFetch) {
@@ -62,7 +62,7 @@ public final class RecordCheck {
                 Sides sides = new Sides(source, here, partition.topic());
                 if (sides.endOffset(partition.partition()) < minEndOffset)
                     throw new Failure("the last stable offset is still below " + minEndOffset);
-                Optional<Mismatch> found = sides.compare(partition.partition(), 0);
+                Optional<Mismatch> found = sides.compare(partition.partition(), 0, true);
                 if (found.isEmpty() || found.equals(earlier)) return found;
                 earlier = found;
             }
@@ -86,7 +86,7 @@ public final class RecordCheck {
     private Optional<String> difference(Mirror mirror, Sides sides) {
         for (int index = 0; index < sides.partitionCount(); index++) {
             var id = new TopicIdPartition(mirror.topicId(), index, mirror.topic());
-            Optional<Mismatch> mismatch = sides.compare(index, comparedEnds.getOrDefault(id, 0L));
+            Optional<Mismatch> mismatch = sides.compare(index, comparedEnds.getOrDefault(id, 0L), sides.compacts());
             if (mismatch.isPresent())
                 return mismatch.map(first -> MirrorFailure.differs(id.partition(), first.offset(), first.reason()));
             comparedEnds.put(id, sides.endOffset(index));
@@ -120,8 +120,11 @@ public final class RecordCheck {
                     copy.partitions().get(index).stable());
         }
 
-        Optional<Mismatch> compare(int index, long fromOffset) {
-            boolean compacts = original.compacts() || original.settings().isEmpty() || copy.compacts();
+        boolean compacts() {
+            return original.compacts() || original.settings().isEmpty() || copy.compacts();
+        }
+
+        Optional<Mismatch> compare(int index, long fromOffset, boolean compacts) {
             return new LogComparison(
                             source, here, new TopicPartition(name, index), new LogComparison.Removals(compacts, false))
                     .compare(Math.max(original.partitions().get(index).start(), fromOffset), endOffset(index))

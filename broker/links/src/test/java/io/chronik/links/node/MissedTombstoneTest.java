@@ -21,8 +21,9 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A link that copies nothing for longer than its source's `delete.retention.ms`.
 @Tag("slow")
@@ -38,13 +39,15 @@ class MissedTombstoneTest {
             "min.cleanable.dirty.ratio",
             "0");
 
-    @Test
-    void onlyAMirrorThatWouldKeepADeletedKeyStops(@TempDir Path root) {
+    @ParameterizedTest
+    @ValueSource(strings = {"compact", "delete"})
+    void onlyAMirrorThatWouldKeepADeletedKeyStops(String firstPolicy, @TempDir Path root) {
         try (LocalCluster source = new LocalCluster(root.resolve("source"), 1, "log.cleaner.backoff.ms=20");
                 LocalCluster target = new LocalCluster(root.resolve("target"), 1)) {
             // Given
             for (String topic : TOPICS) {
                 source.createTopic(topic, 1, COMPACTED);
+                configure(source, topic, "cleanup.policy", firstPolicy);
                 write(source, topic, "old");
             }
             target.links.create("link", LinkSpec.of(source.address(), Map.of()));
@@ -52,18 +55,18 @@ class MissedTombstoneTest {
                 eventually(() -> assertThat(values(target, topic)).containsExactly("old"));
             target.links.pause("link", List.of());
             target.links.status("link");
-            for (String topic : TOPICS) write(source, topic, null);
+            for (String topic : TOPICS) {
+                configure(source, topic, "cleanup.policy", "compact");
+                write(source, topic, null);
+            }
             write(source, "overwritten", "new");
             eventually(() -> {
                 for (String topic : TOPICS) source.produce(topic, 1);
                 assertThat(values(source, "erased")).isEmpty();
                 assertThat(values(source, "overwritten")).containsExactly("new");
             });
-            var raise = new AlterConfigOp(new ConfigEntry("delete.retention.ms", "86400000"), AlterConfigOp.OpType.SET);
-            await(source.admin
-                    .incrementalAlterConfigs(
-                            Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "erased"), List.of(raise)))
-                    .all());
+            configure(source, "erased", "delete.retention.ms", "86400000");
+            configure(source, "overwritten", "cleanup.policy", "delete");
 
             // When
             target.links.resume("link", List.of());
@@ -84,6 +87,13 @@ class MissedTombstoneTest {
             // Then
             eventually(() -> assertThat(status(target, "erased").state()).isEqualTo(LinkState.FAILED));
         }
+    }
+
+    private static void configure(LocalCluster cluster, String topic, String name, String value) {
+        var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+        await(cluster.admin
+                .incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, topic), List.of(change)))
+                .all());
     }
 
     private static LinkStatus.Topic status(LocalCluster target, String topic) {
