@@ -4,11 +4,13 @@ import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.StoredPartition;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -57,6 +59,11 @@ public final class ClosedPartitions {
     /// Whether the partition is known to have had committed records.
     public boolean hadRecords(Uuid topicId, int partition) {
         return highWatermarks.of(topicId, partition) > 0;
+    }
+
+    /// Drops the high watermarks of all partitions that are not `needed`.
+    public void retainHighWatermarks(Predicate<StoredPartition> needed) {
+        highWatermarks.retain(needed);
     }
 
     /// Recovers the partition in memory, for a scrub.

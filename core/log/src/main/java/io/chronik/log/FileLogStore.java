@@ -227,6 +227,7 @@ public final class FileLogStore implements LogStore {
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {
         recoveries.acquireUninterruptibly();
         try {
+            highWatermarks.beforeOpening(id.topicId(), id.partition());
             PartitionLog log = LogOpener.open(id, services, settings, writtenHighWatermark(id), nowMs, open::remove);
             open.add(log);
             return log;

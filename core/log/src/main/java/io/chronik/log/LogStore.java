@@ -46,7 +46,7 @@ public interface LogStore extends AutoCloseable {
     /// Durably removes the checkpointed high watermark, because the partition's log is being replaced.
     void forgetHighWatermark(TopicIdPartition id);
 
-    /// Removes the high watermark of a partition that is permanently deleted.
+    /// Removes the high watermark of a deleted log. That is durable before the partition is opened again.
     void dropHighWatermark(TopicIdPartition id);
 
     /// Whether the partition has a directory.

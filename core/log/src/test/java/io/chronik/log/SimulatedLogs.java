@@ -135,6 +135,7 @@ public final class SimulatedLogs {
 
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {
         try {
+            highWatermarks.beforeOpening(id.topicId(), id.partition());
             return LogOpener.open(id, services, settings, writtenHighWatermark(id), nowMs, _ -> {});
         } catch (IOException e) {
             throw LogFailure.of("opening " + id, e);

@@ -463,9 +463,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         PartitionMaintenance.onLane(
                 partition, "could not delete the files of a removed replica; the next start quarantines them", () -> {
                     partition.delete();
-                    // Updating the checkpoint now costs an fsync, and is needed only if the replica can come back.
-                    if (latest.topic(partition.id().topicId()).isEmpty()) store.dropHighWatermark(partition.id());
-                    else store.forgetHighWatermark(partition.id());
+                    store.dropHighWatermark(partition.id());
                 });
         return endClosing(partition);
     }
@@ -596,6 +594,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
     /// Quarantines the partitions on this disk that the metadata neither assigns to this node nor has in the trash.
     private void quarantineStrays(ClusterImage image) {
+        store.closed().retainHighWatermarks(stored -> trashed.isNeeded(stored, image));
         for (StoredPartition stored : store.stored()) {
             if (trashed.isNeeded(stored, image)) continue;
             LOG.atWarn()

@@ -4,14 +4,18 @@ import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.StoredPartition;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 
 /// The high watermark checkpoint of a data directory: one file for all partitions, rewritten periodically. It is a
@@ -28,8 +32,8 @@ public final class HighWatermarks {
     private final CheckpointFile file;
     private final Map<String, Long> known = new HashMap<>();
     private boolean changed;
-    /// A removal is not durable yet.
-    private boolean forgetting;
+    /// The partitions whose removal is not durable yet.
+    private final Set<String> dropped = new HashSet<>();
 
     private HighWatermarks(CheckpointFile file) {
         this.file = file;
@@ -61,17 +65,30 @@ public final class HighWatermarks {
     /// Removes a partition and rewrites the file immediately. Call it when the partition's log is replaced, because
     /// the old value would be too high for the new log.
     public synchronized void forget(Uuid topicId, int partition) throws IOException {
-        forgetting |= known.remove(PartitionDirectory.name(topicId, partition)) != null;
-        if (!forgetting) return;
-        changed = true;
-        write();
-        file.disk().syncDirectory(Objects.requireNonNull(file.path().getParent()));
-        forgetting = false;
+        drop(topicId, partition);
+        beforeOpening(topicId, partition);
     }
 
-    /// Removes a partition that is permanently deleted. The file can wait for the next [#write()].
+    /// Removes a partition whose log is deleted. The file can wait for the next [#write()] or [#beforeOpening].
     public synchronized void drop(Uuid topicId, int partition) {
-        if (known.remove(PartitionDirectory.name(topicId, partition)) != null) changed = true;
+        drop(PartitionDirectory.name(topicId, partition));
+    }
+
+    private void drop(String name) {
+        if (known.remove(name) == null) return;
+        dropped.add(name);
+        changed = true;
+    }
+
+    /// Drops all partitions but those that are `needed`.
+    public synchronized void retain(Predicate<StoredPartition> needed) {
+        for (String name : List.copyOf(known.keySet()))
+            if (PartitionDirectory.identify(name).filter(needed).isEmpty()) drop(name);
+    }
+
+    /// Makes sure that no crash gives a new log the value of a dropped one.
+    public synchronized void beforeOpening(Uuid topicId, int partition) throws IOException {
+        if (dropped.contains(PartitionDirectory.name(topicId, partition))) write();
     }
 
     /// A partition's topic has a new id. The file can wait for the next [#write()].
@@ -89,6 +106,9 @@ public final class HighWatermarks {
         lines.add(VERSION);
         known.forEach((name, highWatermark) -> lines.add(name + " " + highWatermark));
         file.write(lines, Sync.BEFORE_RENAME);
+        if (!dropped.isEmpty())
+            file.disk().syncDirectory(Objects.requireNonNull(file.path().getParent()));
+        dropped.clear();
         changed = false;
     }
 }

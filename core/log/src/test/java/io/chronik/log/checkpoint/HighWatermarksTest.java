@@ -13,7 +13,10 @@ import io.chronik.log.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -128,6 +131,27 @@ class HighWatermarksTest {
         assertThat(anew.view().damaged()).isFalse();
         assertThat(anew.view().endOffset()).isZero();
         stop(store, anew);
+    }
+
+    @Test
+    void droppedPartitionsLeaveTheFileTogetherBeforeOneOfThemReturns() throws IOException {
+        // Given
+        FileLogStore store = open();
+        Uuid topicId = TestLogs.ID.topicId();
+        for (int i = 0; i < 10; i++) store.noteHighWatermark(new TopicIdPartition(topicId, i, "orders"), 10);
+        store.writeHighWatermarks();
+
+        // When
+        store.dropHighWatermark(TestLogs.ID);
+        store.closed().retainHighWatermarks(stored -> stored.partition() < 5);
+        HighWatermarks before = HighWatermarks.open(new FileDisk(), dataDir);
+        PartitionLog log = log(store);
+        HighWatermarks after = HighWatermarks.open(new FileDisk(), dataDir);
+        stop(store, log);
+
+        // Then
+        assertThat(List.of(3, 4, 5)).map(i -> before.of(topicId, i)).containsOnly(10L);
+        assertThat(List.of(3, 4, 5)).map(i -> after.of(topicId, i)).containsExactly(0L, 10L, 0L);
     }
 
     @Test
