@@ -13,6 +13,7 @@ import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentInfo;
 import io.chronik.log.sync.DurableMark;
 import java.io.IOException;
@@ -165,10 +166,18 @@ public record LogState(
         return BatchCursor.open(expected(index), files.damage());
     }
 
+    /// A cursor that reads only `bytes` from the batch with `offset`.
+    BatchCursor cursorNear(int index, long offset, int bytes) throws IOException {
+        return BatchCursor.open(
+                expected(index, files.indexes().near(segments.get(index), offset, bytes)), files.damage());
+    }
+
     BatchCursor.Expected expected(int index) throws IOException {
-        Segment segment = segments.get(index);
-        return new BatchCursor.Expected(
-                segment, endPosition(index), nextOffset(index), files.indexes().of(segment), epochs);
+        return expected(index, files.indexes().of(segments.get(index)));
+    }
+
+    private BatchCursor.Expected expected(int index, SegmentIndex entries) {
+        return new BatchCursor.Expected(segments.get(index), endPosition(index), nextOffset(index), entries, epochs);
     }
 
     @Override
@@ -255,7 +264,7 @@ public record LogState(
         Segment segment = segments.get(index);
         try {
             // Finding the exact position would read the file out of turn.
-            long from = files.indexes().of(segment).offsets().floorPosition(Math.max(offset, segment.baseOffset()));
+            long from = files.indexes().floorPosition(segment, offset);
             files.pacer().load(files.disk(), segment.file().path(), from, from + bytes, endPosition(index));
         } catch (IOException | LogDamaged | LogFailure _) {
             // The read reports it.
@@ -384,7 +393,10 @@ public record LogState(
         try {
             for (Segment segment : segments.subList(Math.min(indexOf(fromOffset), segments.size()), segments.size())) {
                 if (!segment.hasAborted()) continue;
-                if (!files.indexes().of(segment).aborted().collect(fromOffset, toOffset, found)) break;
+                if (!files.indexes()
+                        .near(segment, segment.baseOffset(), 0)
+                        .aborted()
+                        .collect(fromOffset, toOffset, found)) break;
             }
             if (damaged()) requireMarkersFrom(fromOffset);
             if (files.damage().rewriteCount() != rewriteCount) throw new IOException("the log was repaired meanwhile");

@@ -37,7 +37,7 @@ final class SliceFinder {
         if (state.nextOffset(index) <= fromOffset) return Optional.empty();
         long recent = recent(fromOffset);
         if (isOnlyFromMemory(fromOffset, recent)) return locate(fromOffset, limitOffset, maxBytes, atLeastOne);
-        try (BatchCursor cursor = state.cursor(index)) {
+        try (BatchCursor cursor = state.cursorNear(index, fromOffset, maxBytes)) {
             if (copy != null) cursor.copyInto(copy);
             if (recent < 0) cursor.seek(fromOffset);
             else cursor.startAt(RecentBatches.positionOf(recent), segment.baseOffset() + (recent >>> 32));
@@ -98,7 +98,7 @@ final class SliceFinder {
             if (start >= end) return Optional.empty();
             int limit =
                     limitOffset >= state.nextOffset(index) ? end : position(reader, limitOffset, recent(limitOffset));
-            int sliceEnd = sliceEnd(reader, start, limit, maxBytes, atLeastOne);
+            int sliceEnd = sliceEnd(reader, fromOffset, start, limit, maxBytes, atLeastOne);
             if (sliceEnd <= start) return Optional.of(new FileSlice.Empty(fromOffset));
             long baseOffset = recent >= 0 ? segment.baseOffset() + (recent >>> 32) : reader.baseOffsetAt(start);
             keepOpen = true;
@@ -130,7 +130,7 @@ final class SliceFinder {
     int position(long offset) throws IOException {
         long recent = recent(offset);
         if (recent >= 0) return RecentBatches.positionOf(recent);
-        try (BatchCursor cursor = state.cursor(index)) {
+        try (BatchCursor cursor = state.cursorNear(index, offset, 0)) {
             cursor.seek(offset);
             cursor.expect(0);
             return cursor.nextFrom(offset) ? cursor.position() : end;
@@ -140,7 +140,7 @@ final class SliceFinder {
     /// The same with an open reader. `recent` is from [#recent].
     private int position(SegmentReader reader, long offset, long recent) throws IOException {
         if (recent >= 0) return RecentBatches.positionOf(recent);
-        return reader.find(offset, state.files().indexes().of(segment).offsets().floorPosition(offset));
+        return reader.find(offset, state.files().indexes().floorPosition(segment, offset));
     }
 
     private long recent(long offset) {
@@ -148,20 +148,21 @@ final class SliceFinder {
         return RecentBatches.find(segment.file().recent(), offset - segment.baseOffset());
     }
 
-    private int sliceEnd(SegmentReader reader, int start, int limit, int maxBytes, boolean atLeastOne)
+    private int sliceEnd(SegmentReader reader, long offset, int start, int limit, int maxBytes, boolean atLeastOne)
             throws IOException {
         if (limit - start <= maxBytes) return limit;
         int wanted = start + maxBytes;
-        int sliceEnd = reader.lastBoundary(Math.max(start, floor(wanted)), wanted);
+        int sliceEnd = reader.lastBoundary(Math.max(start, floor(wanted, offset, maxBytes)), wanted);
         if (sliceEnd > start || !atLeastOne) return sliceEnd;
         return start + reader.sizeAt(start);
     }
 
-    private int floor(int position) throws IOException {
+    /// `position` is `bytes` after the batch with `offset`.
+    private int floor(int position, long offset, int bytes) throws IOException {
         int recent =
                 state.isLast(index) ? RecentBatches.floorPosition(segment.file().recent(), position) : -1;
         return recent >= 0
                 ? recent
-                : state.files().indexes().of(segment).offsets().floorOfPosition(position);
+                : state.files().indexes().near(segment, offset, bytes).offsets().floorOfPosition(position);
     }
 }

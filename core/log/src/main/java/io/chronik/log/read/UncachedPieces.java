@@ -20,7 +20,8 @@ record UncachedPieces(Disk disk, Path file, List<Long> positions) {
         Path file = segment.file().path();
         List<Long> positions = new ArrayList<>();
         try {
-            OffsetIndex offsets = state.files().indexes().of(segment).offsets();
+            OffsetIndex offsets =
+                    state.files().indexes().near(segment, fromOffset, maxBytes).offsets();
             long from = offsets.floorPosition(Math.max(fromOffset, segment.baseOffset()));
             long to = limitOffset < state.nextOffset(index)
                     ? offsets.floorPosition(limitOffset)

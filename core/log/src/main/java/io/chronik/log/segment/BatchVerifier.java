@@ -8,7 +8,7 @@ import java.io.IOException;
 /// batch must also agree with its neighbours, the offset index and the leader epochs. Not thread-safe.
 final class BatchVerifier {
     /// A longer run of consistent headers is not a misplaced block.
-    private static final int RUN_BYTES = 64 << 10;
+    static final int RUN_BYTES = 64 << 10;
 
     private final BatchScanner scanner;
     private final OffsetIndex index;

@@ -95,13 +95,25 @@ public record IndexFiles(Disk disk, PartitionDirectory directory) {
                 AbortedIndex.read(aborted.get(), seal.abortedEntries())));
     }
 
-    private Optional<ByteBuffer> read(Path path, int sizeBytes, int crc) throws IOException {
+    /// The bytes of `count` entries of the offset index, unverified.
+    Optional<ByteBuffer> readOffsets(long baseOffset, int first, int count) {
+        return readPart(
+                path(baseOffset, PartitionDirectory.INDEX_SUFFIX),
+                first * OffsetIndex.ENTRY_BYTES,
+                count * OffsetIndex.ENTRY_BYTES);
+    }
+
+    private Optional<ByteBuffer> read(Path path, int sizeBytes, int crc) {
+        return readPart(path, 0, sizeBytes)
+                .filter(bytes -> sizeBytes == 0 || BatchHeader.checksum(bytes, 0, sizeBytes) == crc);
+    }
+
+    private Optional<ByteBuffer> readPart(Path path, int position, int sizeBytes) {
         if (sizeBytes == 0) return Optional.of(ByteBuffer.allocate(0));
         try (DiskFile file = disk.open(path, false)) {
             ByteBuffer bytes = ByteBuffer.allocate(sizeBytes);
-            if (file.size() < sizeBytes || file.read(bytes, 0) < sizeBytes) return Optional.empty();
-            bytes.flip();
-            return BatchHeader.checksum(bytes, 0, sizeBytes) == crc ? Optional.of(bytes) : Optional.empty();
+            if (file.size() - position < sizeBytes || file.read(bytes, position) < sizeBytes) return Optional.empty();
+            return Optional.of(bytes.flip());
         } catch (IOException missingOrUnreadable) {
             return Optional.empty();
         }

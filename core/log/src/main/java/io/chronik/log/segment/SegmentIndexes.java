@@ -35,30 +35,51 @@ public final class SegmentIndexes {
     /// Empty if the index would have to be read from the disk.
     public Optional<SegmentIndex> inMemory(Segment segment) {
         SegmentIndex growing = segment.index();
-        return growing != null ? Optional.of(growing) : cache.find(segment);
+        return growing != null ? Optional.of(growing) : cache.indexes().find(segment);
     }
 
     public SegmentIndex of(Segment segment) throws IOException {
         Optional<SegmentIndex> present = inMemory(segment);
         if (present.isPresent()) return present.get();
         SegmentIndex loaded = load(segment);
-        cache.put(segment, loaded);
+        cache.indexes().put(segment, loaded);
         return loaded;
     }
 
+    /// An index for reading `bytes` from the batch with `offset`. It has all offset entries of that range, and all
+    /// aborted transactions, but may lack anything else.
+    public SegmentIndex near(Segment segment, long offset, long bytes) throws IOException {
+        Optional<SegmentIndex> found = inMemory(segment)
+                .or(() -> cache.outlines()
+                        .find(segment)
+                        .filter(outline ->
+                                outline.describes(segment) && damage.of(segment).isEmpty())
+                        .flatMap(outline -> outline.load(files, offset, bytes)));
+        return found.isPresent() ? found.get() : of(segment);
+    }
+
+    /// See [OffsetIndex#floorPosition].
+    public int floorPosition(Segment segment, long offset) throws IOException {
+        return near(segment, offset, 0).offsets().floorPosition(offset);
+    }
+
     public void onSealed(Segment segment, SegmentIndex complete) {
-        cache.put(segment, complete);
+        cache.indexes().put(segment, complete);
     }
 
     public void onRemoved(Segment segment) {
-        cache.remove(segment);
+        cache.indexes().remove(segment);
+        cache.outlines().remove(segment);
     }
 
     private SegmentIndex load(Segment segment) throws IOException {
         Seal seal = segment.indexSeal();
         if (seal != null) {
             Optional<SegmentIndex> stored = files.read(segment.baseOffset(), seal);
-            if (stored.isPresent()) return stored.get();
+            if (stored.isPresent()) {
+                cache.outlines().put(segment, new IndexOutline(segment.baseOffset(), stored.get(), seal));
+                return stored.get();
+            }
         }
         SegmentIndex rebuilt = rebuild(segment);
         if (segment.isOutdated()) return rebuilt; // Its file names may belong to its replacement.

@@ -52,6 +52,23 @@ class IndexFilesTest {
     }
 
     @Test
+    void anOutlineLoadsEveryEntryThatARangeIsVerifiedWith() throws IOException {
+        SegmentIndex.Seal seal = grow(6_000);
+        files.write(0, index, seal);
+        IndexOutline outline = new IndexOutline(0, index, seal);
+
+        for (int offset = 0; offset <= 6_000; offset++) {
+            OffsetIndex part =
+                    outline.load(files, offset, 100_000).orElseThrow().offsets();
+
+            int end = 100 * offset + 100_000 + BatchVerifier.RUN_BYTES;
+            assertThat(part.floorPosition(offset)).isEqualTo(index.offsets().floorPosition(offset));
+            assertThat(part.floorOfPosition(end)).isEqualTo(index.offsets().floorOfPosition(end));
+            assertThat(part.count()).isLessThan(3_000);
+        }
+    }
+
+    @Test
     void anEntryIsWrittenOnce() throws IOException {
         files.write(0, index, grow(2));
         disk.corrupt(file, 0, 1);
