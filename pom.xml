@@ -174,6 +174,7 @@
       <!-- The patterns of ListTransactions, as Kafka reads them; comes with its coordinators at run time anyway. -->
       <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
       <!-- In the constructor of Kafka's group metrics; comes with its modules at run time anyway. -->
+      <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.22.0</version></dependency>
       <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></dependency>
       <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>4.0.2</version></dependency>
 

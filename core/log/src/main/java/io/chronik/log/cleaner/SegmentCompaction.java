@@ -27,14 +27,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// The background part of a compaction. The first pass reads the dirty segments and collects the newest offset of
-/// each key, and also the keys of expired tombstones before them. The second pass copies all source segments, without
+/// each key, and also the keys of expired tombstones before them. The second pass copies the source segments, without
 /// superseded records, into fewer and smaller files (`<base>.log.cleaned`) and fsyncs them.
 ///
 /// Each batch passes the [CompactionCheck] before it is written. A violation ends the compaction without a result.
 ///
 /// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
 /// affects the log. Memory is bounded: if there are too many keys, the first pass stops early, the batches from
-/// there on are copied as they are, and the next compaction continues with them.
+/// there on stay as they are, and the next compaction continues with them.
 public final class SegmentCompaction implements Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
     private static final int LOAD_BYTES = 1 << 20;
@@ -88,8 +88,14 @@ public final class SegmentCompaction implements Compaction {
         this.cleanEndOffset = sources.getLast().nextOffset();
     }
 
+    /// The segments that it replaces: after it has run, only those with mapped keys.
     public List<Segment> sources() {
-        return sources;
+        return sources.stream().filter(source -> !isLeftOut(source)).toList();
+    }
+
+    private boolean isLeftOut(Segment source) {
+        return source.baseOffset() >= cleanEndOffset
+                && cleanEndOffset < sources.getLast().nextOffset();
     }
 
     /// The swap that replaces the sources. Empty if the compaction failed or has not run, or if the log no longer has
@@ -97,8 +103,9 @@ public final class SegmentCompaction implements Compaction {
     public Optional<CompactionSwap> result(CleanerState now) {
         CleanerState next = after;
         if (next == null || !now.equals(before)) return Optional.empty();
-        List<Long> bases = sources.stream().map(Segment::baseOffset).toList();
-        return Optional.of(new CompactionSwap(bases, outputs, sources.getLast().nextOffset(), next));
+        List<Long> bases = sources().stream().map(Segment::baseOffset).toList();
+        return Optional.of(
+                new CompactionSwap(bases, outputs, sources().getLast().nextOffset(), next));
     }
 
     /// The invariant that has ended this compaction.
@@ -255,10 +262,11 @@ public final class SegmentCompaction implements Compaction {
     private List<List<Segment>> groups() {
         List<List<Segment>> groups = new ArrayList<>();
         int first = 0;
-        while (first < sources.size()) {
+        int count = sources().size();
+        while (first < count) {
             int end = first + 1;
             long size = sources.get(first).sizeBytes();
-            while (end < sources.size() && fits(first, end, size))
+            while (end < count && fits(first, end, size))
                 size += sources.get(end++).sizeBytes();
             groups.add(sources.subList(first, end));
             first = end;

@@ -27,11 +27,15 @@ public record LogStoreOptions(
         int journalHalfBytes,
         int compactionKeys,
         TailOptions tails) {
+    /// What a key takes in a full key map.
+    private static final int KEY_BYTES = 30;
+
     public static LogStoreOptions defaults() {
+        long heapBytes = Runtime.getRuntime().maxMemory();
         long day = 24L * 60 * 60 * 1000;
         return new LogStoreOptions(
                 OpenFilesLimit.ofThisProcess(),
-                Math.min(32L << 20, Runtime.getRuntime().maxMemory() / 32),
+                heapBytes / 24,
                 day,
                 10_000,
                 4,
@@ -40,7 +44,7 @@ public record LogStoreOptions(
                 day,
                 5_000,
                 32 << 20,
-                1 << 20,
+                Math.clamp(heapBytes / 6 / KEY_BYTES, 1, 1 << 28),
                 TailOptions.of(-1, true));
     }
 

@@ -24,10 +24,12 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
@@ -254,6 +256,22 @@ class CompactionTest {
         for (long nowMs = 2000; compact(nowMs) >= 0; nowMs += 2 * DAY_MS)
             assertThat(table(log.view())).isEqualTo(expected);
         assertThat(log.view().cleanEndOffset()).isGreaterThan(201);
+    }
+
+    @Test
+    void segmentsBeyondTheMappedKeysAreNotWrittenAgain() throws IOException {
+        log = logs.with(TestLogs.compacting(20)).open(SETTINGS);
+        for (int i = 0; i < 2_000; i++) put("key" + i, "value");
+        TestLogs.sync(log);
+        Set<Path> written = new HashSet<>();
+        disk.faults((_, path) -> {
+            if (path.toString().endsWith(".log.cleaned")) written.add(path);
+        });
+
+        compact(2000);
+
+        assertThat(written).hasSizeBetween(1, 2);
+        assertThat(table(log.view())).isEqualTo(expected);
     }
 
     @Test

@@ -16,6 +16,21 @@ class KeyOffsetsTest {
     }
 
     @Test
+    void aKeyIsTheSameInAnyPiecesAndDiffersFromItsPrefixesAlsoBeyondTheLimit() {
+        KeyOffsets small = new KeyOffsets(8);
+        for (int length = 0; length < KEYS; length++) {
+            small.add(ByteBuffer.allocate(length));
+            small.put(length);
+        }
+
+        for (int length = 0; length < KEYS; length++) {
+            small.add(ByteBuffer.allocate(length / 3));
+            small.add(ByteBuffer.allocate(length - length / 3));
+            assertThat(small.offsetIn(small.find())).isEqualTo(length);
+        }
+    }
+
+    @Test
     void eachKeyKeepsItsNewestOffsetWhileTheMapGrows() {
         for (int key = 0; key < KEYS; key++) at(key).put(key);
         for (int key = 0; key < KEYS; key += 2) at(key).put(KEYS + key);
