@@ -31,6 +31,15 @@ class AbsenceSimulationTest {
         assertThat(results).anyMatch(AbsenceSimulation.Result::wasVolumeAwaited);
     }
 
+    @Test
+    void capsThatEveryRunExceedsChangeNoResult() {
+        LongStream.range(FIRST, FIRST + SEEDS / 3)
+                .parallel()
+                .map(seed -> Caps.FIRST_SMALL_SEED + seed)
+                .forEach(seed ->
+                        assertThatCode(() -> AbsenceSimulation.run(seed)).doesNotThrowAnyException());
+    }
+
     @ParameterizedTest(name = "{1}")
     @CsvSource({
         "2014, a truncation after a restart made producers expire and a retry was written twice",

@@ -46,6 +46,7 @@ public final class Cluster {
     private final EventDigest digest = new EventDigest();
     private final Oracle oracle;
     private final Faults faults;
+    private final Caps caps;
     private final BadMachine badMachine;
     private final SimulatedNetwork network;
     private final SimulatedTopics topics;
@@ -96,6 +97,7 @@ public final class Cluster {
         boolean tiered = kind == Kind.TIERED || kind == Kind.COMBINED;
         this.ages = kind == Kind.AGING;
         SeededRandom chance = new SeededRandom(seed, "cluster");
+        this.caps = Caps.of(seed);
         this.badMachine = new BadMachine(this, seed);
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"), ages ? AGING_FAULT_RARITY : 1);
@@ -264,6 +266,10 @@ public final class Cluster {
 
     public BadMachine badMachine() {
         return badMachine;
+    }
+
+    Caps caps() {
+        return caps;
     }
 
     public Faults faults() {

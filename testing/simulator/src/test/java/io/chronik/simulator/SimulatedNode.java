@@ -427,8 +427,8 @@ public final class SimulatedNode {
 
         private LogStoreOptions options() {
             return new LogStoreOptions(
-                    100,
-                    1 << 20,
+                    cluster.caps().openFiles(),
+                    cluster.caps().indexCacheBytes(),
                     LOG_DEFAULTS.producerIdExpirationMs(),
                     1_000,
                     1,
@@ -437,7 +437,7 @@ public final class SimulatedNode {
                     1_000_000,
                     500,
                     cluster.faults().journal() ? 256 << 10 : 0,
-                    LOG_DEFAULTS.compactionKeys(),
+                    cluster.caps().compactionKeys(),
                     tails());
         }
 
