@@ -11,7 +11,7 @@ public enum MemoryKind {
     GROUPS("groups", "groups, their members and offsets", 10, "Delete groups or offsets"),
     TRANSACTIONS("transactions", "transactional ids", 3, "Lower transactional.id.expiration.ms"),
     SCHEMAS("schemas", "schemas and subjects", 10, "Delete subjects permanently"),
-    PRODUCERS("producers", "idempotent producers", 5, "Reuse producers (idle ones are dropped after 5 minutes)"),
+    PRODUCERS("producers", "idempotent producers", 15, "Reuse producers (idle ones are dropped after 5 minutes)"),
     QUEUES("queues", "share partitions and share sessions", 10, "Run fewer share consumers, or delay fewer records"),
     CLIENTS("clients", "the list of clients and their metrics", 2, "Subscribe to fewer client metrics"),
     FETCH_SESSIONS("fetch.sessions", "fetch sessions", 3, "Run fewer consumers"),

@@ -9,7 +9,7 @@ import org.apache.kafka.common.protocol.Errors;
 /// a replica is estimated to cost. Owned by the log's lane.
 final class ProducerMemory {
     /// The size of an entry with all its batches, rounded up from what `testing/integration-tests/limits.sh` measures.
-    static final long ENTRY_BYTES = 650;
+    static final long ENTRY_BYTES = 140;
 
     /// A log with fewer producers may use the reserve, so that a flood on one topic leaves the others usable.
     private static final int FEW_PRODUCERS = 8;
@@ -32,6 +32,14 @@ final class ProducerMemory {
         String message =
                 pool.reject("A new producer of a partition", ENTRY_BYTES).getMessage();
         return Optional.of(new AppendResult.Rejected(Errors.POLICY_VIOLATION, String.valueOf(message)));
+    }
+
+    /// How many older copies of its state a log with `producers` may keep, so that those of all logs together take
+    /// about the limit at most.
+    long affordableSnapshots(int producers) {
+        return producers < FEW_PRODUCERS
+                ? Long.MAX_VALUE
+                : Math.max(1, pool.limit().bytes() / Math.max(1, pool.usedBytes()));
     }
 
     /// The log now has `producers` producers.

@@ -34,7 +34,7 @@ public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
     private static final int BATCH_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
 
     public ProducerSnapshot {
-        entries = List.copyOf(entries);
+        entries = PackedProducers.copyOf(entries);
     }
 
     /// `lastEpoch` is the leader epoch of the record before the snapshot's offset, or -1 if it is not known.

@@ -13,12 +13,10 @@ import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.segment.HeaderReplay;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -42,7 +40,7 @@ public final class ProducerStates {
     private static final long MIN_IDLE_MS = 300_000;
 
     private final int limit;
-    private final Map<Long, ProducerEntry> entries = new ConcurrentHashMap<>(1);
+    private final ProducerTable entries = new ProducerTable();
     private final RecentProducerSnapshots earlier = new RecentProducerSnapshots();
     private final UnstableTransactions unstable = new UnstableTransactions();
     private final VerifiedTransactions verified = new VerifiedTransactions();
@@ -263,7 +261,7 @@ public final class ProducerStates {
     /// The mirrored producers that have an open transaction, sorted by id.
     public List<Long> mirroredInTransaction() {
         if (!unstable.hasOpen()) return List.of();
-        return all().stream()
+        return entries.all().stream()
                 .filter(entry -> entry.open() != null && MirroredProducerIds.contains(entry.producerId()))
                 .map(ProducerEntry::producerId)
                 .toList();
@@ -353,7 +351,9 @@ public final class ProducerStates {
     public ProducerSnapshot before(long offset) {
         return new ProducerSnapshot(
                 offset,
-                all().stream().flatMap(entry -> entry.before(offset).stream()).toList());
+                entries.all().stream()
+                        .flatMap(entry -> entry.before(offset).stream())
+                        .toList());
     }
 
     /// Takes over the result of [#before]. Truncations return to it.
@@ -369,7 +369,7 @@ public final class ProducerStates {
     }
 
     private void keep(ProducerEntry entry) {
-        entries.put(entry.producerId(), entry);
+        entries.put(entry);
         if (entries.size() > most) forgetIdlest();
         recount();
     }
@@ -393,11 +393,7 @@ public final class ProducerStates {
     public void forgetIdle(long olderThanMs) {
         int before = entries.size();
         if (before <= 1) return;
-        long newestMs = entries.values().stream()
-                .mapToLong(ProducerEntry::updatedMs)
-                .max()
-                .orElseThrow();
-        expire(Math.min(olderThanMs, newestMs));
+        expire(olderThanMs, entries.lastUpdatedId());
         if (entries.size() == before) return;
         admitsFormer = true; // They may return with any sequence number.
         earlier.clear();
@@ -407,7 +403,8 @@ public final class ProducerStates {
     public void setRestoredEnd(long endOffset) {
         restoredEndOffset = endOffset;
         admitsFormer = true;
-        if (entries.values().removeIf(this::isRestored)) recount();
+        for (ProducerEntry entry : entries.all()) if (isRestored(entry)) entries.remove(entry.producerId());
+        recount();
     }
 
     private boolean isRestored(ProducerEntry entry) {
@@ -428,7 +425,7 @@ public final class ProducerStates {
 
     private void forgetIdlest() {
         int some = Math.max(1, limit / 10);
-        List<ProducerEntry> idlest = entries.values().stream()
+        List<ProducerEntry> idlest = entries.all().stream()
                 .filter(entry -> entry.open() == null)
                 .sorted(Comparator.comparingLong(ProducerEntry::updatedMs).thenComparingLong(ProducerEntry::producerId))
                 .limit(some)
@@ -438,8 +435,12 @@ public final class ProducerStates {
     }
 
     public void expire(long olderThanMs) {
-        for (ProducerEntry entry : entries.values()) {
-            if (entry.updatedMs() >= olderThanMs || entry.open() != null) continue;
+        expire(olderThanMs, RecordBatch.NO_PRODUCER_ID);
+    }
+
+    private void expire(long olderThanMs, long keptId) {
+        for (ProducerEntry entry : entries.updatedBefore(olderThanMs)) {
+            if (entry.open() != null || entry.producerId() == keptId) continue;
             remove(entry);
             rejectedBatches.remove(entry.producerId());
         }
@@ -472,8 +473,9 @@ public final class ProducerStates {
 
     /// A snapshot at `endOffset`, the current end of the log. It is also kept in memory for later truncations.
     public ProducerSnapshot snapshot(long endOffset) {
-        ProducerSnapshot now = new ProducerSnapshot(endOffset, all());
+        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.all());
         earlier.add(now);
+        if (memory != null) earlier.keepNewest(memory.affordableSnapshots(entries.size()));
         return now;
     }
 
@@ -516,7 +518,7 @@ public final class ProducerStates {
     /// Rebuilds the state of a log that ends at `endOffset`, because batches from `fromOffset` on were missed.
     public void onRepaired(long fromOffset, long endOffset, HeaderReplay log, long nowMs) throws IOException {
         ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(fromOffset), endOffset);
-        List<ProducerEntry> known = all();
+        List<ProducerEntry> known = entries.all();
         unstable.clear();
         rebuild(before, log, endOffset, nowMs);
         for (ProducerEntry entry : known) if (isNewer(entry, entries.get(entry.producerId()))) keep(entry);
@@ -534,7 +536,7 @@ public final class ProducerStates {
 
     /// Batches below `endOffset` were missed and are deleted. They may have continued or ended anything before them.
     public void onMissedBelow(long endOffset) {
-        for (ProducerEntry entry : all()) {
+        for (ProducerEntry entry : entries.all()) {
             if (entry.batches().isEmpty() || entry.batches().getLast().lastOffset() >= endOffset) continue;
             if (entry.open() != null) unstable.forget(entry.open());
             keep(entry.closed().without(_ -> true));
@@ -544,27 +546,19 @@ public final class ProducerStates {
     /// Lets producers write their last batches again if those are `lost`. An earlier one gets a retriable error until
     /// it times out, because after any other error a producer sends its later batches a second time.
     public void forget(Predicate<Batch> lost) {
-        for (ProducerEntry entry : all()) keep(entry.without(lost));
+        for (ProducerEntry entry : entries.all()) keep(entry.without(lost));
+        earlier.replaceEntries(entry -> entry.without(lost));
     }
 
     /// Whether any producer has used a transaction. Any thread.
     public boolean hasTransactional() {
-        return entries.values().stream()
-                .anyMatch(entry -> !entry.transactions().equals(ProducerEntry.Transactions.NONE));
-    }
-
-    /// Sorted by producer id.
-    private List<ProducerEntry> all() {
-        Collection<ProducerEntry> all = entries.values();
-        return all.stream()
-                .sorted(Comparator.comparingLong(ProducerEntry::producerId))
-                .toList();
+        return entries.all().stream().anyMatch(entry -> !entry.transactions().equals(ProducerEntry.Transactions.NONE));
     }
 
     /// By producer id, the last offset of its last batch, or of its last marker if it has no batch in its current
     /// epoch.
     public Map<Long, Long> lastOffsets() {
-        return entries.values().stream()
+        return entries.all().stream()
                 .collect(Collectors.toUnmodifiableMap(
                         ProducerEntry::producerId,
                         entry -> entry.batches().isEmpty()
@@ -573,7 +567,7 @@ public final class ProducerStates {
     }
 
     public List<ActiveProducer> active() {
-        return all().stream()
+        return entries.all().stream()
                 .map(entry -> new ActiveProducer(
                         entry.producerId(),
                         entry.epoch(),

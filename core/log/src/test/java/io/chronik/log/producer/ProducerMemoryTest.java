@@ -74,6 +74,29 @@ class ProducerMemoryTest {
     }
 
     @Test
+    void producersThatAReplayHasGivenOneTimeAreForgottenToo() {
+        for (int producer = 0; producer <= 20; producer++) append(log, producer, 1, 3_000);
+
+        log.forgetIdleProducers(4_000);
+
+        assertThat(pool.usedBytes()).isZero();
+    }
+
+    @Test
+    void aTruncationBelowTheSnapshotsThatFitStillFindsDuplicates() throws IOException {
+        for (int sequence = 1; sequence < 4; sequence++) {
+            append(log, 5, sequence, 3_000);
+            log.roll();
+            TestLogs.sync(log);
+        }
+
+        log.truncateTo(22);
+
+        assertThat(append(log, 5, 1, 3_000)).isInstanceOf(AppendResult.Duplicate.class);
+        assertThat(append(log, 5, 2, 3_000)).isInstanceOf(Appended.class);
+    }
+
+    @Test
     void producersOverTheLimitAreRecovered() throws IOException {
         // Given
         logs.stop(log);

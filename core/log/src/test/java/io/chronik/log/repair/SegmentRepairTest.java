@@ -893,9 +893,12 @@ class SegmentRepairTest {
         Replica own = new Replica(PLAIN);
         for (int sequence = 0; sequence < 3; sequence++) own.append(Batches.idempotent(7, 0, sequence, "v"));
         TestLogs.sync(own.log);
+        own.checkpoint();
 
         // When
         skipTheUncommittedSecondBatch(own);
+        own.append(Batches.of(1, "truncated"));
+        own.log.truncateTo(3);
         assertThat(retry(own, 1)).isInstanceOf(AppendResult.Rejected.class);
         own.checkpoint();
         own.restart();
