@@ -21,6 +21,7 @@ import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.RunningQuery;
+import io.chronik.sql.protocol.SubmittedQuery;
 import io.chronik.tls.TestCa;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -345,8 +346,8 @@ class PostgresProtocolTest {
     private final class Endless implements RunningQuery {
         private final SqlQuery query;
 
-        Endless(SqlQuery query) {
-            this.query = query;
+        Endless(SubmittedQuery submitted) {
+            this.query = submitted.query();
             running.add(this);
         }
 

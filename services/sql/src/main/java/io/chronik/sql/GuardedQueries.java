@@ -5,22 +5,23 @@ import io.chronik.host.isolation.FeatureFailure;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;
-import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
+import io.chronik.sql.protocol.FailedQuery;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
+import io.chronik.sql.protocol.SubmittedQuery;
 import java.time.Duration;
 import java.util.function.Supplier;
 
 /// Ends the queries of all interfaces with the cause when SQL fails, including those that are running.
 record GuardedQueries(Supplier<? extends SqlQueries> queries, FeatureGuard guard) implements SqlQueries {
     @Override
-    public RunningQuery start(Caller caller, SqlQuery query) {
+    public RunningQuery start(Caller caller, SubmittedQuery query) {
         try {
             guard.requireEnabled();
             return new Guarded(queries.get().start(caller, query), guard);
         } catch (RuntimeException | Error failure) {
-            return new Rejected(pageOf(guard.onRequestFailed(failure)));
+            return new FailedQuery(pageOf(guard.onRequestFailed(failure)));
         }
     }
 
@@ -46,15 +47,5 @@ record GuardedQueries(Supplier<? extends SqlQueries> queries, FeatureGuard guard
         public void close() {
             query.close();
         }
-    }
-
-    private record Rejected(SqlPage page) implements RunningQuery {
-        @Override
-        public SqlPage next(Duration wait) {
-            return page;
-        }
-
-        @Override
-        public void close() {}
     }
 }

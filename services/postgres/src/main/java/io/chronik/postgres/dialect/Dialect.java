@@ -56,7 +56,7 @@ public final class Dialect {
     }
 
     private Term range(int first, int end) {
-        if (++depth > MAX_DEPTH) throw tooComplex();
+        if (++depth > MAX_DEPTH) throw PgError.tooComplex();
         List<Piece> pieces = new ArrayList<>();
         long length = 0;
         for (int at = first; at < end; at = pieces.getLast().end()) {
@@ -70,7 +70,7 @@ public final class Dialect {
             }
             pieces.add(piece);
             length += piece.term().text().length();
-            if (length > MAX_LENGTH) throw tooComplex();
+            checkLength(length);
         }
         depth--;
         return phrases.join(pieces);
@@ -206,6 +206,7 @@ public final class Dialect {
                             ? Term.string(sql.get(at).value())
                             : part);
             plain.append(part.text()).append(end < close ? " " + sql.text(end, end + 1) + " " : "");
+            checkLength(plain.length());
             at = end + 1;
         }
         Piece suffix = aggregateSuffix(close + 1);
@@ -312,7 +313,8 @@ public final class Dialect {
         return new Piece(operand.first(), key.end(), Term.operand(text, Term.UNNAMED));
     }
 
-    private static PgError tooComplex() {
-        return new PgError(SqlState.LIMIT_EXCEEDED, "the query is too long, or too deeply nested");
+    /// Gives a text that keeps growing a clear error, before it costs the child its heap.
+    static void checkLength(long length) {
+        if (length > MAX_LENGTH) throw PgError.tooComplex();
     }
 }

@@ -58,6 +58,7 @@ final class TextPatterns {
                             ? text
                             : (part.group(2).isEmpty() ? "lpad(" : "rpad(") + text + ", CAST(greatest(length(" + text
                                     + "), " + part.group(3) + ") AS INTEGER), ' ')");
+            Dialect.checkLength(parts.length());
         }
         return parts.toString();
     }

@@ -25,9 +25,6 @@ final class ResultRows implements AutoCloseable {
     /// Throws a [PgError] if the statement must end.
     private final Runnable interruption;
 
-    /// Whether the engine's `UINTEGER` stands for `oid`.
-    private final boolean hasOids;
-
     private final Queue<SqlPage> pages = new ArrayDeque<>();
     private final List<String> notes = new ArrayList<>();
     private Iterator<List<@Nullable String>> rows = Collections.emptyIterator();
@@ -36,8 +33,7 @@ final class ResultRows implements AutoCloseable {
     private @Nullable RunningQuery query;
     private @Nullable PgError failure;
 
-    ResultRows(RunningQuery query, Runnable interruption, boolean hasOids) {
-        this.hasOids = hasOids;
+    ResultRows(RunningQuery query, Runnable interruption) {
         this.query = query;
         this.interruption = interruption;
     }
@@ -45,7 +41,6 @@ final class ResultRows implements AutoCloseable {
     /// Text columns whose rows are known.
     ResultRows(List<String> names, List<List<@Nullable String>> known) {
         this.interruption = () -> {};
-        this.hasOids = false;
         this.columns =
                 names.stream().map(name -> new SqlColumn(name, "VARCHAR")).toList();
         this.rows = known.iterator();
@@ -114,22 +109,15 @@ final class ResultRows implements AutoCloseable {
     private void receive(Duration wait) {
         if (query == null) return;
         SqlPage page = query.next(wait);
-        if (columns.isEmpty())
-            columns = page.columns().stream().map(this::withOid).toList();
+        if (columns.isEmpty()) columns = page.columns();
         if (!page.parameterTypes().isEmpty()) parameterTypes = page.parameterTypes();
         if (page.data().length > 0) pages.add(page);
         if (!page.isLast()) return;
         close();
         page.stats().topics().forEach(this::addNotes);
-        if (page.error().isPresent())
-            failure =
-                    new PgError(state(page.error().get()), message(page.error().get()));
+        if (page.error().isPresent()) failure = errorOf(page.error().get());
         else if (page.isTruncated())
             failure = new PgError(SqlState.LIMIT_EXCEEDED, "the result has more rows than the node allows");
-    }
-
-    private SqlColumn withOid(SqlColumn column) {
-        return hasOids ? new SqlColumn(column.name(), column.type().replaceFirst("^UINTEGER", "OID")) : column;
     }
 
     private void addNotes(SqlStats.Topic topic) {
@@ -140,6 +128,10 @@ final class ResultRows implements AutoCloseable {
             notes.add(prefix + "values that do not fit the type of their column, and are NULL: "
                     + topic.mismatchedValues());
         topic.notes().forEach(note -> notes.add(prefix + note));
+    }
+
+    private static PgError errorOf(SqlError error) {
+        return PgError.carriedBy(error).orElseGet(() -> new PgError(state(error), message(error)));
     }
 
     private static String message(SqlError error) {

@@ -1,5 +1,9 @@
 package io.chronik.postgres.wire;
 
+import io.chronik.sql.message.SqlError;
+import java.util.Optional;
+import java.util.stream.Stream;
+
 /// An error for the client. After a fatal one the connection is closed.
 public final class PgError extends RuntimeException {
     private static final long serialVersionUID = 1L;
@@ -30,6 +34,28 @@ public final class PgError extends RuntimeException {
                 "cached plan must not change result type: the columns have changed since the statement was prepared",
                 false,
                 "RevalidateCachedQuery");
+    }
+
+    public static PgError tooComplex() {
+        return new PgError(SqlState.LIMIT_EXCEEDED, "the query is too long, or too deeply nested");
+    }
+
+    /// Empty unless the error comes from [#toSqlError].
+    public static Optional<PgError> carriedBy(SqlError error) {
+        return Stream.of(SqlState.values())
+                .filter(each -> error.message().startsWith(prefix(each)))
+                .findFirst()
+                .map(each ->
+                        new PgError(each, error.message().substring(prefix(each).length())));
+    }
+
+    /// For the way from a query's child to the node. The message carries the state.
+    public SqlError toSqlError() {
+        return new SqlError(SqlError.Kind.INVALID, prefix(state) + getMessage());
+    }
+
+    private static String prefix(SqlState state) {
+        return "SQLSTATE " + state.code() + ": ";
     }
 
     public SqlState state() {

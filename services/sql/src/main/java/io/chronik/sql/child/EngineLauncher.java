@@ -19,6 +19,9 @@ public final class EngineLauncher extends URLClassLoader {
         registerAsParallelCapable();
     }
 
+    /// Left to the parent, because the dialect that it loads must see the same classes.
+    private static final List<String> SHARED = List.of("io.chronik.sql.message.", "io.chronik.sql.protocol.");
+
     private final List<String> prefixes;
 
     private EngineLauncher(List<String> prefixes, URL... jars) {
@@ -49,7 +52,8 @@ public final class EngineLauncher extends URLClassLoader {
 
     @Override
     protected Class<?> loadClass(String name, boolean resolve) throws ClassNotFoundException {
-        if (prefixes.stream().noneMatch(name::startsWith)) return super.loadClass(name, resolve);
+        if (prefixes.stream().noneMatch(name::startsWith) || SHARED.stream().anyMatch(name::startsWith))
+            return super.loadClass(name, resolve);
         synchronized (getClassLoadingLock(name)) {
             Class<?> loaded = findLoadedClass(name);
             return loaded != null ? loaded : findClass(name);

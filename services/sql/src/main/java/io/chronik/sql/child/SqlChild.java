@@ -10,12 +10,16 @@ import io.chronik.sql.engine.EngineQuery;
 import io.chronik.sql.engine.QueryDatabase;
 import io.chronik.sql.engine.QueryInputs;
 import io.chronik.sql.message.SqlPage;
+import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.QueryCall;
+import io.chronik.sql.protocol.QueryDialect;
 import io.chronik.sql.protocol.RunningQuery;
+import io.chronik.sql.protocol.SubmittedQuery;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -35,6 +39,12 @@ public final class SqlChild implements ChildServer.Handler<QueryCall, SqlPage> {
 
     private @Nullable RunningQuery query;
 
+    /// What the node reads: `query`, or the dialect's view of it.
+    private @Nullable RunningQuery result;
+
+    private final ServiceLoader<QueryDialect> dialects =
+            ServiceLoader.load(QueryDialect.class, QueryDialect.class.getClassLoader());
+
     private SqlChild(Path sqlDirectory) {
         this.sqlDirectory = sqlDirectory;
     }
@@ -52,10 +62,13 @@ public final class SqlChild implements ChildServer.Handler<QueryCall, SqlPage> {
     @Override
     public synchronized SqlPage handle(QueryCall call) {
         return switch (call) {
-            case QueryCall.Start start -> start(start).next(QueryCall.WAIT);
+            case QueryCall.Start start -> {
+                result = start(start);
+                yield result.next(QueryCall.WAIT);
+            }
             case QueryCall.Next _ -> {
-                if (query == null) throw new Failure("no query is running");
-                yield query.next(QueryCall.WAIT);
+                if (result == null) throw new Failure("no query is running");
+                yield result.next(QueryCall.WAIT);
             }
             case QueryCall.End _ -> {
                 end();
@@ -65,11 +78,20 @@ public final class SqlChild implements ChildServer.Handler<QueryCall, SqlPage> {
     }
 
     private RunningQuery start(QueryCall.Start start) {
+        SubmittedQuery submitted = start.submitted();
+        Optional<QueryDialect.Session> session = submitted.session();
+        if (session.isEmpty()) return startEngine(start, submitted.query());
+        return dialects.findFirst()
+                .orElseThrow(() -> new Failure("the jar chronik-postgres is missing or corrupt; reinstall Chronik"))
+                .start(submitted.query(), session.get(), sql -> startEngine(start, sql));
+    }
+
+    private RunningQuery startEngine(QueryCall.Start start, SqlQuery sql) {
         end();
         var inputs = new QueryInputs(
                 new ClusterSource(start.access().clientProperties()), new QueryCopies(sqlDirectory, start.access()));
         try {
-            RunningQuery started = new EngineQuery(spare.get(), inputs, start.query(), start.limits(), temporary);
+            RunningQuery started = new EngineQuery(spare.get(), inputs, sql, start.limits(), temporary);
             query = started;
             return started;
         } catch (ExecutionException | InterruptedException e) {
@@ -80,6 +102,7 @@ public final class SqlChild implements ChildServer.Handler<QueryCall, SqlPage> {
     }
 
     private void end() {
+        result = null;
         if (query == null) return;
         query.close();
         query = null;

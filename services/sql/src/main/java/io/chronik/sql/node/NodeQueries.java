@@ -17,6 +17,7 @@ import io.chronik.sql.process.EngineProcesses;
 import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
+import io.chronik.sql.protocol.SubmittedQuery;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -79,7 +80,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     }
 
     @Override
-    public RunningQuery start(Caller caller, SqlQuery query) {
+    public RunningQuery start(Caller caller, SubmittedQuery query) {
         PageSlot slot = new PageSlot();
         Optional<SqlError> rejection = denial(caller).or(() -> admit(slot));
         if (rejection.isPresent()) {
@@ -134,7 +135,8 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         reading.remove(slot);
     }
 
-    private void run(Caller caller, SqlQuery query, PageSlot slot, ChildPool.Turn turn) {
+    private void run(Caller caller, SubmittedQuery submitted, PageSlot slot, ChildPool.Turn turn) {
+        SqlQuery query = submitted.query();
         long id = lastId.incrementAndGet();
         long timeoutMs =
                 Math.min(settings.longNumber(TIMEOUT), query.timeoutMs().orElse(Long.MAX_VALUE));
@@ -149,7 +151,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         String clientId = caller.clientId().isEmpty() ? NAME : caller.clientId();
         Optional<SqlError> error = run.run(turn, limits -> {
             reading.put(slot, namedTopics(caller, text));
-            return new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), query, limits);
+            return new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), submitted, limits);
         });
         reading.remove(slot);
         SqlStats stats = slot.stats();

@@ -3,7 +3,6 @@ package io.chronik.sql.protocol;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.sql.message.SqlPage;
-import io.chronik.sql.message.SqlQuery;
 import java.time.Duration;
 
 /// A request to a child, which runs one query at a time. The response is the query's next page, or only its
@@ -13,7 +12,7 @@ public sealed interface QueryCall {
 
     Duration WAIT = Duration.ofMillis(100);
 
-    record Start(ClusterAccess access, SqlQuery query, QueryLimits limits) implements QueryCall {}
+    record Start(ClusterAccess access, SubmittedQuery submitted, QueryLimits limits) implements QueryCall {}
 
     record Next() implements QueryCall {}
 
