@@ -34,7 +34,8 @@ final class Prepared {
 
     Prepared(SqlText statement, List<Integer> parameterOids) {
         command = statement.size() == 0 ? new PgCommand.Empty() : CommandParser.parse(statement);
-        for (int i = 0; i < Math.max(statement.parameterCount(), parameterOids.size()); i++)
+        int count = Math.max(statement.parameterCount(), parameterOids.size());
+        for (int i = 0; i < count; i++)
             parameterTypes.add(i < parameterOids.size() ? PgType.ofOid(parameterOids.get(i)) : Optional.empty());
         sizeBytes = statement.text(0, statement.size()).length() + 32 * parameterTypes.size();
         for (int at = 0; at < statement.size(); at++) {
@@ -43,8 +44,10 @@ final class Prepared {
             if (statement.isQuantified(at)) arrays.set(index);
             boolean isCast =
                     statement.has(at + 1, "::") || (statement.has(at - 2, "cast", "(") && statement.has(at + 1, "as"));
-            if (isCast && parameterTypes.get(index).isEmpty())
-                parameterTypes.set(index, TypeName.at(statement, at + 2).pgType());
+            if (!isCast || parameterTypes.get(index).isPresent()) continue;
+            TypeName type = TypeName.at(statement, at + 2);
+            parameterTypes.set(index, type.pgType());
+            at = type.end() - 1; // Casts within the type's brackets would read the same text again.
         }
     }
 

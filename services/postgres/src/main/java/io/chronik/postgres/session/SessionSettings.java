@@ -6,6 +6,7 @@ import io.chronik.base.TimeUnits;
 import io.chronik.metadata.config.Printable;
 import io.chronik.postgres.wire.PgError;
 import io.chronik.postgres.wire.SqlState;
+import io.chronik.sql.syntax.SqlNames;
 import java.time.ZoneId;
 import java.util.Collections;
 import java.util.List;
@@ -34,7 +35,7 @@ record SessionSettings(SortedMap<String, String> values) {
             "TimeZone");
 
     private static final int MAX_PATH_LENGTH = 1_000;
-    private static final Pattern TIME = Pattern.compile("(\\d{1,10}) *(ms|s|min|h|d)?");
+    private static final Pattern TIME = Pattern.compile("(\\d{1,10}) {0,10}(ms|s|min|h|d)?");
     private static final Pattern OFFSET = Pattern.compile("(?i)(GMT|UTC)?([+-]?)(\\d{1,2})(?::(\\d\\d))?");
     private static final List<String> LEVELS = List.of("debug", "log", "info", "notice", "warning", "error");
 
@@ -81,7 +82,7 @@ record SessionSettings(SortedMap<String, String> values) {
     Change with(String name, String value) {
         if (!values.containsKey(name))
             return new Change(this, Optional.of("the setting " + name + " is unknown here, and has no effect"));
-        String lower = value.strip().toLowerCase(Locale.ROOT);
+        String lower = SqlNames.fold(value.strip());
         String accepted = switch (name.toLowerCase(Locale.ROOT)) {
             case "application_name" -> Printable.text(value.substring(0, Math.min(63, value.length())));
             case "timezone" -> zone(value.strip());

@@ -6,7 +6,6 @@ import io.chronik.postgres.wire.SqlState;
 import io.chronik.sql.syntax.Spans;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.function.IntPredicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -14,7 +13,6 @@ import java.util.regex.Pattern;
 
 /// PostgreSQL's tokens, with `standard_conforming_strings` on. Operators other than `::` are single characters.
 final class Lexer {
-    private static final int MAX_TOKENS = 100_000;
     private static final Pattern DOLLAR_QUOTE = Pattern.compile("\\$(?:[\\p{L}_][\\p{L}\\d_]{0,62})?\\$");
     private static final Pattern NUMBER = Pattern.compile("(?:\\d[\\d_.]*+|\\.\\d++)(?:[eE][+-]?\\d++)?");
     private static final Pattern ESCAPE =
@@ -31,8 +29,9 @@ final class Lexer {
         Lexer lexer = new Lexer(text);
         List<Token> tokens = new ArrayList<>();
         while (lexer.skipSpace()) {
-            if (tokens.size() == MAX_TOKENS)
-                throw new PgError(SqlState.LIMIT_EXCEEDED, "the SQL text has more than " + MAX_TOKENS + " tokens");
+            if (tokens.size() == SqlText.MAX_TOKENS)
+                throw new PgError(
+                        SqlState.LIMIT_EXCEEDED, "the SQL text has more than " + SqlText.MAX_TOKENS + " tokens");
             tokens.add(lexer.next());
         }
         return tokens;
@@ -71,10 +70,17 @@ final class Lexer {
         }
         if (isLetter(first)) {
             skipWhile(next -> isLetter(next) || isDigit(next) || next == '$');
-            return token(Kind.WORD, text.substring(start, at).toLowerCase(Locale.ROOT), start);
+            return token(Kind.WORD, lowerCase(text.substring(start, at)), start);
         }
         if (text.startsWith("::", start)) at++;
         return token(Kind.SYMBOL, text.substring(start, at), start);
+    }
+
+    /// [String#toLowerCase] takes quadratic time for some letters.
+    private static String lowerCase(String word) {
+        StringBuilder lower = new StringBuilder(word.length());
+        word.codePoints().map(Character::toLowerCase).forEach(lower::appendCodePoint);
+        return lower.toString();
     }
 
     private Token dollar(int start) {

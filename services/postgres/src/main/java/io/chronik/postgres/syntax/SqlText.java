@@ -7,14 +7,28 @@ import java.util.List;
 
 /// SQL text with its tokens.
 public final class SqlText {
+    public static final int MAX_TOKENS = 100_000;
+
     private static final int MAX_PARAMETERS = 65_535;
 
     private final String source;
     private final List<Token> tokens;
 
+    /// [#after] for each token.
+    private final int[] ends;
+
     private SqlText(String source, List<Token> tokens) {
         this.source = source;
         this.tokens = tokens;
+        ends = new int[tokens.size()];
+        int[] open = new int[ends.length];
+        int depth = 0;
+        for (int at = 0; at < ends.length; at++) {
+            boolean opens = tokens.get(at).is("(", "[", "{");
+            ends[at] = opens ? ends.length : at + 1;
+            if (opens) open[depth++] = at;
+            else if (depth > 0 && tokens.get(at).is(")", "]", "}")) ends[open[--depth]] = at + 1;
+        }
     }
 
     /// @throws PgError if a string, name or comment does not end
@@ -71,13 +85,7 @@ public final class SqlText {
 
     /// The index after the token at `index`, or after the whole bracket if it opens one.
     public int after(int index) {
-        int at = index;
-        for (int depth = 0; at < size(); ) {
-            Token token = get(at++);
-            depth += token.is("(", "[", "{") ? 1 : token.is(")", "]", "}") ? -1 : 0;
-            if (depth <= 0) break;
-        }
-        return Math.max(at, index + 1);
+        return index >= 0 && index < size() ? ends[index] : index + 1;
     }
 
     /// The first of `texts` outside brackets, from `first` on; `end` if there is none.

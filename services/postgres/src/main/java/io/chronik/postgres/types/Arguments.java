@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts the parameters of a Bind message to the engine's arguments. The engine checks the text of a value.
 public final class Arguments {
     private static final int MAX_PRECISION = 38;
+    private static final int MAX_LENGTH = 6 << 20;
     private static final Pattern DECIMAL =
             Pattern.compile("[+-]?(\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})([eE][+-]?\\d{1,3})?");
 
@@ -47,6 +48,14 @@ public final class Arguments {
                     "a parameter is not a valid " + type.get().sqlName() + " in " + (isBinary ? "binary" : "text")
                             + " format");
         }
+    }
+
+    /// Limits the text of a statement's parameters. A binary `numeric` of 10 bytes can have 2,000 digits.
+    public static void checkLength(long length) {
+        if (length > MAX_LENGTH)
+            throw new PgError(
+                    SqlState.LIMIT_EXCEEDED,
+                    "the parameters have more than " + MAX_LENGTH + " characters as text; send fewer or shorter ones");
     }
 
     /// A string stays without a type, so that it can be compared with a timestamp or a number.
@@ -109,8 +118,13 @@ public final class Arguments {
             throw new PgError(SqlState.FEATURE_NOT_SUPPORTED, "an array parameter can have only one dimension");
         int length = dimensions == 0 ? 0 : array.int32();
         if (dimensions == 1) array.int32(); // The first index.
-        for (int i = 0; i < length; i++)
-            texts.add(array.value().map(value -> binary(element, value)).orElse(null));
+        long textLength = 0;
+        for (int i = 0; i < length; i++) {
+            Optional<String> text = array.value().map(value -> binary(element, value));
+            textLength += text.orElse("").length();
+            checkLength(textLength);
+            texts.add(text.orElse(null));
+        }
         array.end();
         return texts;
     }

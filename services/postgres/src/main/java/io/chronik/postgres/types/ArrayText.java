@@ -80,9 +80,10 @@ public final class ArrayText {
     }
 
     static String engine(List<@Nullable String> elements) {
-        StringJoiner text = new StringJoiner(",", "[", "]");
-        for (String element : elements) text.add(element == null ? "NULL" : quoted(element));
-        return text.toString();
+        StringBuilder text = new StringBuilder("[");
+        for (String element : elements)
+            text.append(text.length() > 1 ? "," : "").append(element == null ? "NULL" : quoted(element));
+        return text.append(']').toString();
     }
 
     private static String quoted(String element) {
