@@ -15,13 +15,15 @@ import java.util.stream.Stream;
 /// The settings of the port.
 ///
 /// @param tlsSource the client listener whose keys and TLS policy the port shares
+/// @param heapBytes of the node, of which the sessions may take a share
 public record PostgresConfig(
         HostPort bind,
         Listener tlsSource,
         AnonymousAccess anonymous,
         int maxConnections,
         long idleMs,
-        long cursorIdleMs) {
+        long cursorIdleMs,
+        long heapBytes) {
     static final String LISTENER = QueryPort.LISTENER;
     private static final String ALLOW = "chronik.insecure.listener.allow";
 
@@ -49,7 +51,8 @@ public record PostgresConfig(
                 AnonymousAccess.of(config, bind),
                 settings.number("chronik.sql.postgres.max.connections"),
                 settings.longNumber("chronik.sql.postgres.max.idle.ms"),
-                settings.longNumber("chronik.sql.postgres.cursor.max.idle.ms"));
+                settings.longNumber("chronik.sql.postgres.cursor.max.idle.ms"),
+                Runtime.getRuntime().maxMemory());
     }
 
     private static HostPort onLoopback(HostPort bind) {

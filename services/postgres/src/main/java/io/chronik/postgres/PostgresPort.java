@@ -9,6 +9,7 @@ import io.chronik.net.tls.Encryption;
 import io.chronik.net.tls.TlsRejections;
 import io.chronik.net.transport.BindFailure;
 import io.chronik.postgres.session.ClientSession;
+import io.chronik.postgres.session.SessionMemory;
 import io.chronik.sql.protocol.SqlQueries;
 import io.netty.channel.socket.SocketChannel;
 import java.net.InetSocketAddress;
@@ -52,7 +53,11 @@ public final class PostgresPort implements AutoCloseable {
                 new ClientAuthentication(security, config.anonymous()),
                 new OpenSessions(config.maxConnections()),
                 new ClientSession.Context(
-                        queries, () -> System.nanoTime() / 1_000_000, config.idleMs(), config.cursorIdleMs()),
+                        queries,
+                        new SessionMemory(config.heapBytes()),
+                        () -> System.nanoTime() / 1_000_000,
+                        config.idleMs(),
+                        config.cursorIdleMs()),
                 guard);
         HostPort bind = config.bind();
         InetSocketAddress address = bind.host().isEmpty()

@@ -245,6 +245,41 @@ class PostgresProtocolTest {
     }
 
     @Test
+    void sessionsShareTheirMemoryAndShortStatementsStillRun() throws Exception {
+        int port = open(600_000, 60_000);
+        String padding = " ".repeat(1_000_000);
+        try (RawClient second = RawClient.ready(port)) {
+            try (RawClient first = RawClient.ready(port)) {
+                first.query("SELECT" + padding + "nothing");
+                eventually(() -> assertThat(running).hasSize(1));
+                assertThat(second.query("SHOW timezone" + padding).replies()).isEqualTo("E:53200 Z:I");
+                assertThat(second.query("SHOW timezone").replies()).isEqualTo("T D C Z:I");
+            }
+            eventually(() -> assertThat(second.query("SHOW timezone" + padding).replies())
+                    .isEqualTo("T D C Z:I"));
+        }
+    }
+
+    @Test
+    void preparedStatementsTakeTheSharedMemoryUntilTheirSessionEnds() throws Exception {
+        int port = open(600_000, 60_000, 20);
+        Fields parse = new Fields()
+                .string("s")
+                .string("SELECT" + " ".repeat(1_000_000) + "1")
+                .int16(0);
+        List<RawClient> holders = new ArrayList<>();
+        try (RawClient last = RawClient.ready(port)) {
+            for (int i = 0; i < 15; i++) {
+                holders.add(RawClient.ready(port));
+                holders.getLast().send('P', parse).sync().replies();
+            }
+            assertThat(last.send('P', parse).sync().replies()).isEqualTo("E:53200 Z:I");
+            for (RawClient holder : holders) holder.close();
+            eventually(() -> assertThat(last.send('P', parse).sync().replies()).isEqualTo("1 Z:I"));
+        }
+    }
+
+    @Test
     void damagedMessagesGetAnErrorAndTheSessionGoesOn() throws Exception {
         Random random = new Random(1);
         Map<Character, Fields> valid = new TreeMap<>(Map.of(
@@ -305,14 +340,19 @@ class PostgresProtocolTest {
 
     /// A port for two anonymous clients without TLS.
     private int open(long idleMs, long cursorIdleMs) throws IOException {
+        return open(idleMs, cursorIdleMs, 2);
+    }
+
+    private int open(long idleMs, long cursorIdleMs, int maxConnections) throws IOException {
         ServingContext node = cluster.context(1);
         var config = new PostgresConfig(
                 new HostPort("127.0.0.1", 0),
                 node.config().listeners().clients().getFirst(),
                 AnonymousAccess.FROM_THIS_MACHINE,
-                2,
+                maxConnections,
                 idleMs,
-                cursorIdleMs);
+                cursorIdleMs,
+                256 << 20);
         ports.add(new PostgresPort(
                 config, node.cluster().security(), (_, query) -> new Endless(query), new FeatureGuard("sql")));
         return ports.getLast().port();

@@ -27,12 +27,14 @@ import java.util.function.Supplier;
 /// Serves the messages of an authenticated client, one at a time. Only [#cancel] may be called by another thread.
 public final class ClientSession {
     private static final int MAX_MESSAGE_BYTES = 1 << 20;
+    private static final int SKIP_BYTES = 64 << 10;
     private static final Duration MESSAGE_TIMEOUT = Duration.ofSeconds(30);
     private static final Duration TICK = Duration.ofMillis(250);
 
     /// @param idleMs how long a connection may send nothing
     /// @param cursorIdleMs how long a portal with a running query may go unread
-    public record Context(SqlQueries queries, LongSupplier nowMs, long idleMs, long cursorIdleMs) {}
+    public record Context(
+            SqlQueries queries, SessionMemory memory, LongSupplier nowMs, long idleMs, long cursorIdleMs) {}
 
     /// @param parameters of the startup message
     /// @param revocation why the client may no longer use the session, such as a deleted user
@@ -45,6 +47,7 @@ public final class ClientSession {
     private final Identity identity;
     private final TransactionBlock transaction;
     private final Execution execution;
+    private final SessionMemory.Account messageMemory;
     private final List<String> startupWarnings = new ArrayList<>();
     private final Map<String, String> reported = new HashMap<>();
     private volatile boolean isCancelled;
@@ -60,14 +63,16 @@ public final class ClientSession {
         this.context = context;
         this.identity = identity;
         this.transaction = new TransactionBlock(
-                SessionSettings.defaults(identity.caller().principal().getName()));
+                SessionSettings.defaults(identity.caller().principal().getName()),
+                context.memory().newAccount());
+        this.messageMemory = context.memory().newAccount();
         identity.parameters().forEach((name, value) -> {
             if (!name.equals("user") && !name.equals("database"))
                 transaction.set(name, value, false).ifPresent(startupWarnings::add);
         });
         SessionQueries queries =
                 new SessionQueries(context.queries(), this::caller, this::facts, this::checkInterruption);
-        this.execution = new Execution(replies, queries, transaction, context.nowMs());
+        this.execution = new Execution(replies, queries, transaction, context);
     }
 
     /// Cancels the statement that is running, if there is one.
@@ -82,26 +87,32 @@ public final class ClientSession {
         try {
             for (String warning : startupWarnings) execution.warn(warning);
             ready();
-            for (ClientMessage message = receive(); message.type() != 'X'; message = receive()) {
+            for (char type = receiveType(); type != 'X'; type = receiveType()) {
                 try {
-                    handle(message.type(), message.body());
+                    int sizeBytes = ClientMessage.readBodySize(transport, MAX_MESSAGE_BYTES, MESSAGE_TIMEOUT);
+                    if (awaitsSync && type != 'S') skip(sizeBytes);
+                    else handle(type, receiveBody(sizeBytes));
                 } catch (PgError error) {
-                    onError(message.type(), error);
+                    onError(type, error);
+                } finally {
+                    messageMemory.set(0);
                 }
             }
         } finally {
             execution.portals.removeIf(_ -> true);
+            execution.statements.removeIf(_ -> true);
+            transaction.end(false);
         }
     }
 
-    private ClientMessage receive() throws IOException {
+    private char receiveType() throws IOException {
         long idleSinceMs = context.nowMs().getAsLong();
         for (Duration wait = Duration.ZERO; ; wait = TICK) {
             boolean hasInput = transport.awaitInput(wait);
             if (!wait.isZero()) isCancelled = false;
             checkRevocation();
             execution.expirePortals(context.cursorIdleMs());
-            if (hasInput) return ClientMessage.read(transport, MAX_MESSAGE_BYTES, MESSAGE_TIMEOUT);
+            if (hasInput) return new Body(transport.read(1, MESSAGE_TIMEOUT)).kind();
             replies.flush();
             if (context.nowMs().getAsLong() - idleSinceMs >= context.idleMs())
                 throw PgError.fatal(
@@ -111,8 +122,23 @@ public final class ClientSession {
         }
     }
 
+    /// Reserves heap for the copies of the body, and for its tokens or array elements, of which each byte can be one.
+    private Body receiveBody(int sizeBytes) throws IOException {
+        try {
+            messageMemory.set(16L * sizeBytes + 128L * Math.min(sizeBytes, SqlText.MAX_TOKENS));
+        } catch (PgError full) {
+            skip(sizeBytes);
+            throw full;
+        }
+        return new Body(transport.read(sizeBytes, MESSAGE_TIMEOUT));
+    }
+
+    private void skip(int sizeBytes) throws IOException {
+        for (int left = sizeBytes; left > 0; left -= SKIP_BYTES)
+            transport.read(Math.min(left, SKIP_BYTES), MESSAGE_TIMEOUT);
+    }
+
     private void handle(char type, Body body) throws IOException {
-        if (awaitsSync && type != 'S') return;
         statementStartMs = context.nowMs().getAsLong();
         switch (type) {
             case 'Q' -> query(body);
@@ -183,12 +209,15 @@ public final class ClientSession {
         formats.requireFor(count, "parameters");
         transaction.admit(statement.command);
         List<Argument> arguments = new ArrayList<>();
+        long length = 0;
         for (int i = 0; i < count; i++) {
             Optional<byte[]> value = body.value();
             if (formats.isBinary(i)
                     && value.isPresent()
                     && statement.parameterTypes.get(i).isEmpty()) execution.check(statement);
             arguments.add(Arguments.of(statement.parameterTypes.get(i), value, formats.isBinary(i)));
+            length += arguments.getLast().text().orElse("").length();
+            Arguments.checkLength(length);
         }
         Portal portal = new Portal(statement, statement.command, arguments, Formats.read(body), false);
         body.end();

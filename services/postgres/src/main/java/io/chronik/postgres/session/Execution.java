@@ -23,15 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// Describes and runs the statements of one session, for both the simple and the extended protocol.
 final class Execution {
     private static final int MAX_COLUMNS = Short.MAX_VALUE;
+    private static final long COLUMN_TYPE_BYTES = 32;
 
-    final Named<Prepared> statements = new Named<>(
-            new Named.Kind("prepared statement", 1_000, SqlState.UNKNOWN_STATEMENT, SqlState.DUPLICATE_STATEMENT),
-            statement -> statement.sizeBytes,
-            _ -> {});
-    final Named<Portal> portals = new Named<>(
-            new Named.Kind("cursor", 16, SqlState.UNKNOWN_CURSOR, SqlState.DUPLICATE_CURSOR),
-            Portal::sizeBytes,
-            Portal::close);
+    final Named<Prepared> statements;
+    final Named<Portal> portals;
 
     private final Replies replies;
     private final SessionQueries queries;
@@ -39,12 +34,22 @@ final class Execution {
     private final SessionSettings initial;
     private final LongSupplier nowMs;
 
-    Execution(Replies replies, SessionQueries queries, TransactionBlock transaction, LongSupplier nowMs) {
+    Execution(Replies replies, SessionQueries queries, TransactionBlock transaction, ClientSession.Context context) {
+        statements = new Named<>(
+                new Named.Kind("prepared statement", 1_000, SqlState.UNKNOWN_STATEMENT, SqlState.DUPLICATE_STATEMENT),
+                statement -> statement.sizeBytes,
+                _ -> {},
+                context.memory());
+        portals = new Named<>(
+                new Named.Kind("cursor", 16, SqlState.UNKNOWN_CURSOR, SqlState.DUPLICATE_CURSOR),
+                Portal::sizeBytes,
+                Portal::close,
+                context.memory());
         this.replies = replies;
         this.queries = queries;
         this.transaction = transaction;
         this.initial = transaction.settings();
-        this.nowMs = nowMs;
+        this.nowMs = context.nowMs();
     }
 
     static boolean hasRows(PgCommand command) {
@@ -73,6 +78,7 @@ final class Execution {
 
     void describe(Prepared statement) throws IOException {
         List<SqlColumn> columns = check(statement);
+        statements.setExtraBytes(statement, COLUMN_TYPE_BYTES * columns.size());
         statement.isDescribed = true;
         Fields parameters = new Fields().int16(statement.parameterTypes.size());
         statement.parameterTypes.forEach(
@@ -87,7 +93,9 @@ final class Execution {
         transaction.admit(portal.command);
         if (!hasRows(portal.command)) replies.send('n');
         else {
-            portal.types = describe(rows(portal).columns(), formats(portal));
+            List<SqlColumn> columns = rows(portal).columns();
+            statements.setExtraBytes(portal.statement, COLUMN_TYPE_BYTES * columns.size());
+            portal.types = describe(columns, formats(portal));
             portal.statement.describedTypes = portal.types;
         }
     }

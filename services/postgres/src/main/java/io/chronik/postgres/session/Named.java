@@ -14,6 +14,7 @@ import java.util.function.ToIntFunction;
 /// The prepared statements or the portals of a session, within limits. The unnamed one is replaced by the next.
 final class Named<T> {
     private static final int MAX_BYTES = 2 << 20;
+    private static final int OVERHEAD_BYTES = 256;
 
     /// @param noun for error messages
     record Kind(String noun, int maxCount, SqlState unknown, SqlState duplicate) {}
@@ -22,12 +23,20 @@ final class Named<T> {
     private final ToIntFunction<T> sizeBytes;
     private final Consumer<T> onRemoved;
     private final Map<String, T> byName = new HashMap<>();
+    private final Map<String, Long> heapBytes = new HashMap<>();
+    private final SessionMemory.Account named;
+
+    /// Apart from the others, because the statement that closes them needs it.
+    private final SessionMemory.Account unnamed;
+
     private long totalBytes;
 
-    Named(Kind kind, ToIntFunction<T> sizeBytes, Consumer<T> onRemoved) {
+    Named(Kind kind, ToIntFunction<T> sizeBytes, Consumer<T> onRemoved, SessionMemory memory) {
         this.kind = kind;
         this.sizeBytes = sizeBytes;
         this.onRemoved = onRemoved;
+        named = memory.newAccount();
+        unnamed = memory.newAccount();
     }
 
     void add(String name, T value) {
@@ -40,8 +49,16 @@ final class Named<T> {
                     SqlState.LIMIT_EXCEEDED,
                     "a session can have " + kind.maxCount() + " " + kind.noun() + "s of " + MAX_BYTES
                             + " bytes in all; close some");
+        charge(name, value, 0);
         byName.put(name, value);
         totalBytes = bytes;
+    }
+
+    /// Counts the heap that `value` takes besides its text, if it is kept here.
+    void setExtraBytes(T value, long extraBytes) {
+        byName.forEach((name, kept) -> {
+            if (kept.equals(value)) charge(name, value, extraBytes);
+        });
     }
 
     T get(String name) {
@@ -58,10 +75,22 @@ final class Named<T> {
         T value = byName.remove(name);
         if (value == null) return;
         totalBytes -= name.length() + sizeBytes.applyAsInt(value);
+        account(name).add(-heapBytes.getOrDefault(name, 0L));
+        heapBytes.remove(name);
         onRemoved.accept(value);
     }
 
     void removeIf(Predicate<T> test) {
         for (String name : List.copyOf(byName.keySet())) if (test.test(get(name))) remove(name);
+    }
+
+    private void charge(String name, T value, long extraBytes) {
+        long bytes = OVERHEAD_BYTES + 2L * (name.length() + sizeBytes.applyAsInt(value)) + extraBytes;
+        account(name).add(bytes - heapBytes.getOrDefault(name, 0L));
+        heapBytes.put(name, bytes);
+    }
+
+    private SessionMemory.Account account(String name) {
+        return name.isEmpty() ? unnamed : named;
     }
 }

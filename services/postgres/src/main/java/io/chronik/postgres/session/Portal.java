@@ -36,6 +36,7 @@ final class Portal {
 
     int sizeBytes() {
         return statement.sizeBytes
+                + 2 * formats.codes().size()
                 + arguments.stream()
                         .mapToInt(argument -> argument.text().orElse("").length())
                         .sum();

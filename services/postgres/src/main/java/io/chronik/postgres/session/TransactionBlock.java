@@ -13,17 +13,24 @@ final class TransactionBlock {
     private static final int MAX_SAVEPOINTS = 1_000;
     private static final int MAX_NAME_LENGTH = 256;
 
+    /// With two copies of the settings.
+    private static final long SAVEPOINT_BYTES = 6 << 10;
+
     /// @param committed the settings after a commit, which lack those of SET LOCAL
     private record Savepoint(String name, SessionSettings current, SessionSettings committed) {}
 
     /// Empty outside a transaction. The first stands for BEGIN.
     private final List<Savepoint> savepoints = new ArrayList<>();
 
+    /// Counts released savepoints until the next one is made, or the transaction ends.
+    private final SessionMemory.Account memory;
+
     private SessionSettings current;
     private SessionSettings committed;
     private boolean hasFailed;
 
-    TransactionBlock(SessionSettings settings) {
+    TransactionBlock(SessionSettings settings, SessionMemory.Account memory) {
+        this.memory = memory;
         current = settings;
         committed = settings;
     }
@@ -64,6 +71,7 @@ final class TransactionBlock {
         boolean isCommitted = commits && !hasFailed;
         reset(isCommitted || !isOpen() ? committed : savepoints.getFirst().committed());
         savepoints.clear();
+        memory.set(0);
         hasFailed = false;
         return isCommitted;
     }
@@ -88,6 +96,7 @@ final class TransactionBlock {
                     SqlState.LIMIT_EXCEEDED,
                     "a transaction can have " + MAX_SAVEPOINTS + " savepoints, with names of up to " + MAX_NAME_LENGTH
                             + " characters");
+        memory.set(SAVEPOINT_BYTES * savepoints.size());
         savepoints.add(new Savepoint(name, current, committed));
     }
 

@@ -12,11 +12,15 @@ public record ClientMessage(char type, Body body) {
     }
 
     public static Body readUntyped(Transport transport, int maxBytes, Duration timeout) throws IOException {
+        return new Body(transport.read(readBodySize(transport, maxBytes, timeout), timeout));
+    }
+
+    public static int readBodySize(Transport transport, int maxBytes, Duration timeout) throws IOException {
         int length = ByteBuffer.wrap(transport.read(4, timeout)).getInt();
         if (length < 4 || length > maxBytes)
             throw PgError.fatal(
                     SqlState.PROTOCOL_VIOLATION,
                     "a message has a length of " + length + " bytes; the limit is " + maxBytes);
-        return new Body(transport.read(length - 4, timeout));
+        return length - 4;
     }
 }
