@@ -18,7 +18,7 @@ import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
 import io.chronik.sql.protocol.SubmittedQuery;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -58,11 +58,12 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private final int concurrency;
     private final ChildPool pool;
     private final QueryMetrics metrics;
+    private final QueueMemory queueMemory = new QueueMemory(Runtime.getRuntime().maxMemory());
     private final AtomicLong lastId = new AtomicLong();
 
-    /// The queries that wait, run, or have a page that was not read. Guarded by this object's monitor, like
-    /// `isClosed`.
-    private final Set<PageSlot> admitted = new HashSet<>();
+    /// The queries that wait, run, or have a page that was not read, with their sizes in bytes. Guarded by this
+    /// object's monitor, like `isClosed`.
+    private final Map<PageSlot, Long> admitted = new HashMap<>();
 
     private boolean isClosed;
 
@@ -82,7 +83,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     @Override
     public RunningQuery start(Caller caller, SubmittedQuery query) {
         PageSlot slot = new PageSlot();
-        Optional<SqlError> rejection = denial(caller).or(() -> admit(slot));
+        Optional<SqlError> rejection = denial(caller).or(() -> admit(slot, QueueMemory.sizeBytes(query.query())));
         if (rejection.isPresent()) {
             slot.stop(rejection.get());
             metrics.onEnded(rejection, SqlStats.NONE);
@@ -117,17 +118,18 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                         + GRANT_REQUIRED + ")"));
     }
 
-    private synchronized Optional<SqlError> admit(PageSlot slot) {
+    private synchronized Optional<SqlError> admit(PageSlot slot, long sizeBytes) {
         if (isClosed) return Optional.of(SHUTTING_DOWN);
         // A query that was read to its end, or stopped, only waits for its child to be released.
-        admitted.removeIf(PageSlot::isOver);
+        admitted.keySet().removeIf(PageSlot::isOver);
         if (admitted.size() >= concurrency + settings.number(QUEUED))
             return Optional.of(new SqlError(
                     SqlError.Kind.BUSY,
                     "this node is busy: " + admitted.size() + " queries are running or waiting (" + CONCURRENT + ", "
                             + QUEUED + "); try again"));
-        admitted.add(slot);
-        return Optional.empty();
+        Optional<SqlError> rejection = queueMemory.rejection(sizeBytes, admitted.values());
+        if (rejection.isEmpty()) admitted.put(slot, sizeBytes);
+        return rejection;
     }
 
     private synchronized void forget(PageSlot slot) {
@@ -212,6 +214,6 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     @Override
     public synchronized void close() {
         isClosed = true;
-        admitted.forEach(slot -> slot.stop(SHUTTING_DOWN));
+        admitted.keySet().forEach(slot -> slot.stop(SHUTTING_DOWN));
     }
 }
