@@ -5,6 +5,7 @@ import io.chronik.http.auth.HostCheck;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.HttpPort;
 import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.RequestKind;
 import io.chronik.http.protocol.Response;
 import io.chronik.http.protocol.TrustedProxies;
 import io.chronik.net.NetworkMeter;
@@ -43,6 +44,11 @@ public final class HttpServer implements AutoCloseable {
             @Override
             public Response reject(HttpError error, String target) {
                 return HttpServer.this.reject(error, target);
+            }
+
+            @Override
+            public RequestKind kindOf(String path) {
+                return api.kindOf(withoutPrefix(path));
             }
         });
     }

@@ -1,6 +1,7 @@
 package io.chronik.http;
 
 import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.RequestKind;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -91,6 +92,24 @@ final class RouteTable {
                 .map(route -> route.path().toString())
                 .sorted()
                 .toList();
+    }
+
+    /// Builds no lazy group. A path of another route, such as that of a subject named `metrics`, is not a probe's.
+    RequestKind kindOf(String path) {
+        for (Route route : routes) {
+            if (!route.allowsAnyPrefix()) continue;
+            String own = route.path().toString();
+            if ((path.endsWith(own) || path.endsWith(own + "/")) && !belongsToApi(path))
+                return route.access() == AccessLevel.PUBLIC ? RequestKind.PROBE : RequestKind.MONITORING;
+        }
+        return RequestKind.OTHER;
+    }
+
+    private boolean belongsToApi(String path) {
+        return groups.stream().anyMatch(group -> group.reserves(path))
+                || routes.stream()
+                        .anyMatch(route -> !route.allowsAnyPrefix()
+                                && route.path().match(path).isPresent());
     }
 
     /// The routes for the request's path, whatever their method.

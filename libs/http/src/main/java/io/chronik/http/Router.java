@@ -13,6 +13,7 @@ import io.chronik.http.auth.UserDirectory;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Pause;
 import io.chronik.http.protocol.Request;
+import io.chronik.http.protocol.RequestKind;
 import io.chronik.http.protocol.Response;
 import io.chronik.protocol.Failure;
 import java.time.Duration;
@@ -157,6 +158,11 @@ public final class Router implements HttpApi {
     /// For handlers that build large responses themselves.
     public ResponseBuffers buffers() {
         return buffers;
+    }
+
+    @Override
+    public RequestKind kindOf(String path) {
+        return table.kindOf(path);
     }
 
     @Override

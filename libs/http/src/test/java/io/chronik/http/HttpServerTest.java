@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.host.config.HttpConfig;
 import io.chronik.http.auth.MonitoringAuthorizer.Decision;
+import io.chronik.http.protocol.RequestKind;
 import io.chronik.http.protocol.Response;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.tls.Encryption;
@@ -186,5 +187,14 @@ class HttpServerTest {
         assertThat(get("/metrics", "localhost\r\nAuthorization: Basic %%%")).startsWith("HTTP/1.1 401");
         assertThat(get("/metrics", "localhost\r\nAuthorization: Bearer YW5uOnM6Mw=="))
                 .startsWith("HTTP/1.1 401");
+    }
+
+    @Test
+    void onlyProbesAndMetricsGetTheReservedConnections() {
+        router.addLazily(List.of("/subjects"), List::of);
+
+        assertThat(router.kindOf("/chronik/readyz/")).isEqualTo(RequestKind.PROBE);
+        assertThat(router.kindOf("/metrics")).isEqualTo(RequestKind.MONITORING);
+        assertThat(router.kindOf("/subjects/metrics")).isEqualTo(RequestKind.OTHER);
     }
 }

@@ -60,7 +60,6 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
 
     private State state = State.IDLE;
     private boolean isFirstByte = true;
-    private boolean isAdmitted;
     private HttpRequest request = NONE;
     private @Nullable RequestHead head;
     private @Nullable Future<?> timer;
@@ -74,6 +73,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
     }
 
     void begin() {
+        port.connections().onOpened(channel);
         after(limits.requestMs(), this::onRequestTimeout);
         channel.pipeline().addLast(gate, new RequestDecoder(), new HttpResponseEncoder(), this);
     }
@@ -121,17 +121,21 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
         RequestHead checked = RequestHead.of(start);
         if (checked.needsTls() && !isEncrypted())
             throw new HttpError(421, "an https URI cannot be requested over a connection without TLS");
-        isAdmitted = isAdmitted || port.connections().tryAcquire();
-        if (!isAdmitted)
-            throw new HttpError(
-                    503,
-                    "this node is busy: it serves at most " + limits.connections() + " HTTP connections; try again");
+        port.connections()
+                .admit(channel, isPlainRead(start) ? port.handler().kindOf(checked.path()) : RequestKind.OTHER);
         body.reserve(HttpUtil.getContentLength(start, 0L));
         head = checked;
         if (checked.expectsContinue()) {
             var _ = channel.writeAndFlush(
                     new DefaultFullHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.CONTINUE));
         }
+    }
+
+    /// A request with a body could occupy a reserved connection while it arrives.
+    private static boolean isPlainRead(HttpRequest start) {
+        return (start.method().equals(HttpMethod.GET) || start.method().equals(HttpMethod.HEAD))
+                && HttpUtil.getContentLength(start, 0L) == 0
+                && !HttpUtil.isTransferEncodingChunked(start);
     }
 
     private void onContent(HttpContent piece) {
@@ -147,7 +151,9 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
                 body.content(),
                 new Request.Client(channel.remoteAddress().getAddress(), isEncrypted(), head.host(), false),
                 this::isClientWaiting);
-        boolean isLast = request.protocolVersion().equals(HttpVersion.HTTP_1_0) || !HttpUtil.isKeepAlive(request);
+        boolean isLast = request.protocolVersion().equals(HttpVersion.HTTP_1_0)
+                || !HttpUtil.isKeepAlive(request)
+                || port.connections().isCrowded();
         respond(() -> port.handler().respond(whole), isLast);
     }
 
@@ -241,6 +247,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
     private void takeNext() {
         if (state == State.CLOSING) return;
         body.clear();
+        port.connections().onResponded(channel);
         state = State.IDLE;
         after(limits.idleMs(), this::close);
         receive();
@@ -251,6 +258,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
     private void closeOutput() {
         if (state == State.CLOSING) return;
         body.clear();
+        port.connections().onFinished(channel);
         state = State.CLOSING;
         after(limits.requestMs(), this::close);
         SslHandler tls = channel.pipeline().get(SslHandler.class);
@@ -284,7 +292,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
         receive();
         body.clear();
         if (timer != null) timer.cancel(false);
-        if (isAdmitted) port.connections().release();
+        port.connections().onClosed(channel);
     }
 
     @Override

@@ -22,14 +22,26 @@ public final class HttpPort implements AutoCloseable {
         default Response reject(HttpError error, String target) {
             return error.toResponse(target);
         }
+
+        /// The kind of a read of `path`. Unlike the other methods, it runs on the event loop and must not block.
+        default RequestKind kindOf(String path) {
+            return RequestKind.OTHER;
+        }
     }
 
-    /// @param connections the number that is served; a few more are accepted, and get status 503
+    /// @param requests how many are served at a time, apart from probes and monitoring; see [OpenConnections]
     /// @param requestMs the time for a request to arrive, including the TLS handshake
     /// @param stallMs the time for which a response may make no progress
     /// @param idleMs the time between two requests
-    public record Limits(int connections, long requestMs, long stallMs, long idleMs) {
-        public static final Limits DEFAULTS = new Limits(200, 10_000, 60_000, 30_000);
+    public record Limits(int requests, long requestMs, long stallMs, long idleMs) {
+        public static final Limits DEFAULTS =
+                of(Runtime.getRuntime().maxMemory(), CustomProtocolListener.Limits.ofThisProcess());
+
+        /// Leaves most file descriptors to logs and Kafka clients.
+        static Limits of(long heapBytes, int possibleConnections) {
+            long requests = Math.min(heapBytes / (2 << 20), possibleConnections / 16);
+            return new Limits(Math.clamp(requests, 200, Integer.MAX_VALUE), 10_000, 60_000, 30_000);
+        }
     }
 
     /// The state that the connections of a port share.
@@ -39,7 +51,7 @@ public final class HttpPort implements AutoCloseable {
             TlsRejections rejections,
             Handler handler,
             Executor threads,
-            Semaphore connections,
+            OpenConnections connections,
             Semaphore bodyBytes) {}
 
     private static final String LISTENER = "HTTP";
@@ -64,13 +76,12 @@ public final class HttpPort implements AutoCloseable {
                 rejections,
                 handler,
                 threads,
-                new Semaphore(limits.connections),
+                new OpenConnections(limits.requests),
                 new Semaphore(RequestBody.SHARED_BYTES));
         CustomProtocolListener port = CustomProtocolListener.open(
                 LISTENER,
                 address,
-                new CustomProtocolListener.Limits(
-                        limits.connections + Math.ceilDiv(limits.connections, 4), limits.requestMs),
+                new CustomProtocolListener.Limits(Integer.MAX_VALUE, limits.requestMs),
                 encryption,
                 rejections,
                 connection -> new HttpConnection(connection, shared).begin());

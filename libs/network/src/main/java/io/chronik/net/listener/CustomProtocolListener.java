@@ -1,6 +1,7 @@
 package io.chronik.net.listener;
 
 import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.log.config.OpenFilesLimit;
 import io.chronik.net.tls.Encryption;
 import io.chronik.net.tls.TlsDetector;
 import io.chronik.net.tls.TlsHandshake;
@@ -33,7 +34,12 @@ import org.slf4j.event.Level;
 public final class CustomProtocolListener implements AutoCloseable {
     /// @param maxConnections further connections are closed immediately
     /// @param helloMs the timeout of the TLS handshake
-    public record Limits(int maxConnections, long helloMs) {}
+    public record Limits(int maxConnections, long helloMs) {
+        /// How many connections the limit of open files allows, over all listeners.
+        public static int ofThisProcess() {
+            return OpenFilesLimit.connectionsOfThisProcess();
+        }
+    }
 
     /// The protocol that the listener serves.
     @FunctionalInterface

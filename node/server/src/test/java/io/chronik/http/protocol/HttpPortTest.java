@@ -178,10 +178,11 @@ class HttpPortTest {
     @Test
     void oneTooManyIsTurnedAwayUntilAnotherHasGone() throws IOException {
         open(new Limits(1, LONG_MS, LONG_MS, LONG_MS), _ -> {});
-        try (Socket first = connect(AGAIN)) {
+        try (Socket first = connect(
+                "POST / HTTP/1.1\r\nHost: x\r\nConnection: close\r\nExpect: 100-continue\r\nContent-Length: 1\r\n\r\n")) {
             assertThat(first.getInputStream().read()).isEqualTo('H');
             assertThat(rest(connect(AGAIN))).startsWith("HTTP/1.1 503").contains("Retry-after: 1", "at most 1 HTTP");
-            first.getOutputStream().write(ONCE.getBytes(StandardCharsets.US_ASCII));
+            first.getOutputStream().write('x');
             assertThat(rest(first)).contains("HTTP/1.1 200");
         }
         await().until(() -> rest(connect(ONCE)).startsWith("HTTP/1.1 200"));
