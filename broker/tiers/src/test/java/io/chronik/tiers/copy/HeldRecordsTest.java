@@ -12,6 +12,7 @@ import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
+import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.protocol.Errors;
@@ -189,6 +190,41 @@ class HeldRecordsTest extends CopyingNode implements HoldSource {
         needs = CompletableFuture.completedFuture(List.of(old, Hold.from(HoldKind.HELD_BACK_JOBS, "busy", 2)));
 
         assertThat(clearAll()).isEqualTo(2);
+    }
+
+    @Test
+    void aJobThatIsDueInTheYear9999IsReportedAndKept() {
+        holds.register(this);
+        start(1);
+        write(PER_SEGMENT);
+        needs = CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.DELAYED_JOBS, "workers", 0)
+                .until(Instant.parse("9999-01-01T00:00:00Z").toEpochMilli())));
+
+        assertThat(holds.clear(partition(), new Deletion(Deleter.LOCAL_RETENTION, 0, PER_SEGMENT, 0, DAY_MS)))
+                .isCompletedWithValue(0L);
+        assertThat(holds.report().findings(nowMs()))
+                .singleElement()
+                .asString()
+                .contains("orders-0 is kept from retention", "(workers) until 9999-01-01");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHoldWithoutADeadlineIsReportedAWeekAfterRetention(boolean isNewLeader) {
+        holds.register(this);
+        start(1);
+        write(PER_SEGMENT);
+        copier().close();
+        needs = CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.ICEBERG_TABLE, "iceberg", 0)));
+        var wanted = new Deletion(Deleter.LOCAL_RETENTION, 0, PER_SEGMENT, 0, isNewLeader ? 1 : -1);
+        if (isNewLeader) time.advance(8 * DAY_MS);
+        assertThat(holds.clear(partition(), wanted)).isCompletedWithValue(0L);
+        assertThat(holds.report().findings(nowMs())).isEmpty();
+
+        time.advance(isNewLeader ? DAY_MS / 24 : 8 * DAY_MS);
+
+        assertThat(holds.clear(partition(), wanted)).isCompletedWithValue(0L);
+        assertThat(holds.report().findings(nowMs())).singleElement().asString().contains("more than a week");
     }
 
     private long clearAll() {

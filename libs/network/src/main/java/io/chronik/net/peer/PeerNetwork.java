@@ -62,7 +62,7 @@ public interface PeerNetwork extends AutoCloseable {
         CLIENT_GROUPS,
         /// Asks a leader how much of its logs is uploaded.
         STORAGE_STATUS,
-        /// Asks a leader what holds the records of a topic.
+        /// Asks a leader what holds the records of a topic, or a follower how much of its disk they take.
         HOLDS,
         /// Asks which topics a node's queries are reading.
         QUERY_HOLDS,

@@ -7,6 +7,7 @@ import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
@@ -26,9 +27,18 @@ public final class HoldReport {
     /// Coordinators load, uploads end and queries finish within this time.
     private static final long PASSING_MS = 60_000;
 
+    /// A hold outlasts retention by far if it does so by this time, and by `retention.ms`.
+    private static final long FAR_MS = 7 * 24 * 3_600_000L;
+
+    /// Records that arrive with old timestamps are overdue at once, so their holders get this long.
+    private static final long OVERDUE_PATIENCE_MS = 3_600_000;
+
+    static final String OWN_DISK = "the disk";
+
     /// The latest decision for one deleter of a replica.
     ///
     /// @param sizeBytes what the deleter has had to leave
+    /// @param overdueMs how long ago the oldest local segment of that has expired, or 0
     /// @param stall has been the same since `sinceMs`
     public record Stop(
             ReadOnlyReplica partition,
@@ -36,6 +46,7 @@ public final class HoldReport {
             Deletion wanted,
             Clearance clearance,
             long sizeBytes,
+            long overdueMs,
             Stall stall,
             long sinceMs) {}
 
@@ -44,7 +55,7 @@ public final class HoldReport {
 
     private record Key(ReadOnlyReplica partition, Deleter deleter) {}
 
-    private record Seen(Stop stop, Map<Hold, Long> firstSeenMs, long atMs) {}
+    private record Seen(Stop stop, Map<Hold, Long> firstSeenMs, long heldSinceMs, long atMs) {}
 
     private record Yield(long count, String finding, long atMs) {}
 
@@ -64,37 +75,30 @@ public final class HoldReport {
         return times;
     }
 
-    /// The held bytes that count against a replica which holds `ownBytes` on the disk: those of all replicas,
-    /// unless it is below their average. So the large ones yield first.
-    synchronized long weighedBytes(ReadOnlyReplica partition, long ownBytes) {
-        Map<ReadOnlyReplica, Long> sizes = new HashMap<>();
-        for (Stop stop : stops()) {
-            if (stop.wanted.deleter() != Deleter.STORE_RETENTION)
-                sizes.merge(stop.partition, stop.sizeBytes, Math::max);
-        }
-        sizes.put(partition, ownBytes);
-        long totalBytes = sizes.values().stream().mapToLong(Long::longValue).sum();
-        return ownBytes >= totalBytes / sizes.size() ? totalBytes : ownBytes;
-    }
-
     /// The deleter has nothing to delete, or nothing of it is held.
     public synchronized void onUnheld(ReadOnlyReplica partition, Deleter deleter) {
         if (!stops.isEmpty()) stops.remove(new Key(partition, deleter));
     }
 
-    synchronized void onDecided(Stop stop, Map<Hold, Long> firstSeenMs, long nowMs) {
-        Seen before = stops.put(new Key(stop.partition, stop.wanted.deleter()), new Seen(stop, firstSeenMs, nowMs));
+    synchronized void onDecided(Stop stop, Map<Hold, Long> firstSeenMs, String disk, long nowMs) {
+        Key key = new Key(stop.partition, stop.wanted.deleter());
+        Seen before = stops.get(key);
+        stops.put(key, new Seen(stop, firstSeenMs, before == null ? nowMs : before.heldSinceMs, nowMs));
         for (Hold hold : stop.clearance.yielded()) {
             if (before == null || !before.stop.clearance.yielded().contains(hold))
-                onYielded(stop.partition.id().topicPartition().toString(), stop.wanted.deleter(), hold, nowMs);
+                onYielded(stop.partition.id().topicPartition().toString(), stop.wanted.deleter(), hold, disk, nowMs);
         }
     }
 
     /// `subject` is the partition or topic that loses records.
     public synchronized void onYielded(String subject, Deleter deleter, Hold hold, long nowMs) {
+        onYielded(subject, deleter, hold, OWN_DISK, nowMs);
+    }
+
+    private void onYielded(String subject, Deleter deleter, Hold hold, String disk, long nowMs) {
         boolean isLate = nowMs > hold.untilMs();
         String finding = "the hold on " + subject + " for " + nameOf(hold) + " has yielded to " + deleter.text()
-                + (isLate ? " at its time limit" : " because the disk is nearly full")
+                + (isLate ? " at its time limit" : " because " + disk + " is nearly full")
                 + ", so records from offset " + hold.fromOffset() + " on may be deleted: "
                 + (isLate ? "check why the holder makes no progress" : "add disk space")
                 + ", and produce them again if needed";
@@ -150,9 +154,23 @@ public final class HoldReport {
                 || kind == HoldKind.QUERY
                 || kind == HoldKind.ICEBERG_TABLE;
         if (!stop.partition.view().leading() || (mayPass && seen.atMs - stop.sinceMs < PASSING_MS)) return false;
-        boolean isOversized =
-                stop.wanted.deleter() != Deleter.COMPACTION && stop.clearance.endOffset() < stop.wanted.agedOffset();
-        return isOversized || kind == HoldKind.UNKNOWN;
+        return isOversized(stop) || kind == HoldKind.UNKNOWN || outlastsRetention(seen);
+    }
+
+    private static boolean isOversized(Stop stop) {
+        return stop.wanted.deleter() != Deleter.COMPACTION && stop.clearance.endOffset() < stop.wanted.agedOffset();
+    }
+
+    /// Whether it has done so by far, or will by its deadline.
+    private static boolean outlastsRetention(Seen seen) {
+        Stop stop = seen.stop;
+        Hold hold = stop.clearance.holding().getFirst();
+        // Their retention counts from the failure, and not from their timestamps.
+        if (hold.kind() == HoldKind.DEAD_LETTERS) return false;
+        long farMs = Math.max(FAR_MS, stop.wanted.retentionMs());
+        return (hold.untilMs() != Hold.NO_DEADLINE && hold.untilMs() - seen.atMs > farMs)
+                || seen.atMs - stop.sinceMs > farMs
+                || (stop.overdueMs > farMs && seen.atMs - seen.heldSinceMs >= OVERDUE_PATIENCE_MS);
     }
 
     private static String finding(List<Stop> held) {
@@ -164,6 +182,13 @@ public final class HoldReport {
             return subject + " kept from " + first.wanted.deleter().text() + ", because it is unknown which records "
                     + holderOf(hold)
                     + " still need: check the leaders of the internal topics, the object store and the disk";
+        }
+        if (!isOversized(first)) {
+            return subject + " kept from " + first.wanted.deleter().text()
+                    + " for more than a week, because records from offset "
+                    + first.clearance.endOffset() + " on are held for " + nameOf(hold)
+                    + (hold.untilMs() == Hold.NO_DEADLINE ? "" : " until " + Instant.ofEpochMilli(hold.untilMs()))
+                    + ": check the holder, raise retention.ms, or delete the records with kafka-delete-records";
         }
         return subject + " above retention.bytes, because records are held for " + nameOf(hold)
                 + ": watch the disk, or delete the records with kafka-delete-records";

@@ -40,14 +40,14 @@ public final class Holds {
     private final List<HoldSource> sources = new CopyOnWriteArrayList<>();
     private final HoldReport report = new HoldReport();
     private final WallClock clock;
-    private final Supplier<LogStore.Usage> disk;
+    private final FollowerDisks disks;
     private final Executor workers;
     private volatile Predicate<Uuid> isLive = _ -> true;
 
     /// `workers` measure the disk and the logs.
     public Holds(WallClock clock, Supplier<LogStore.Usage> disk, Executor workers) {
         this.clock = clock;
-        this.disk = disk;
+        this.disks = new FollowerDisks(report, clock, disk);
         this.workers = workers;
     }
 
@@ -64,6 +64,10 @@ public final class Holds {
 
     public HoldReport report() {
         return report;
+    }
+
+    public FollowerDisks disks() {
+        return disks;
     }
 
     /// See [HoldSource#needsLocalLog].
@@ -147,19 +151,34 @@ public final class Holds {
                 .map(hold -> hold.stalledSince(Math.max(sinceMs, seenMs.getOrDefault(hold, nowMs))))
                 .toList();
         PartitionView view = partition.view();
-        LogStore.Usage usage = disk.get();
-        long weighedBytes = report.weighedBytes(partition, HeldBytes.local(view, firstOffset, wanted.endOffset()));
+        long keptOffset =
+                HoldPolicy.decide(wanted, bounded, Pressure.NONE, nowMs).endOffset();
+        FollowerDisks.Shortage shortage = disks.shortage(
+                partition, wanted.deleter(), keptOffset, HeldBytes.local(view, keptOffset, wanted.endOffset()));
         Pressure pressure = stall.kinds().contains(HoldKind.UNKNOWN) && nowMs - sinceMs < UNKNOWN_PATIENCE_MS
                 ? Pressure.NONE
-                : Pressure.of(usage.totalBytes(), usage.usableBytes(), weighedBytes);
+                : shortage.pressure();
         Clearance clearance = HoldPolicy.decide(wanted, bounded, pressure, nowMs);
         long sizeBytes = wanted.deleter() == Deleter.STORE_RETENTION
                 ? HeldBytes.remote(view, clearance.endOffset(), wanted.endOffset())
                 : HeldBytes.local(view, clearance.endOffset(), wanted.endOffset());
+        long overdueMs = overdueMs(view, wanted, clearance.endOffset(), nowMs);
         report.onDecided(
-                new HoldReport.Stop(partition, view.leaderEpoch(), wanted, clearance, sizeBytes, stall, sinceMs),
+                new HoldReport.Stop(
+                        partition, view.leaderEpoch(), wanted, clearance, sizeBytes, overdueMs, stall, sinceMs),
                 seenMs,
+                shortage.disk(),
                 nowMs);
         return clearance.endOffset();
+    }
+
+    private static long overdueMs(PartitionView view, Deletion wanted, long keptOffset, long nowMs) {
+        if (wanted.retentionMs() < 0
+                || keptOffset >= Math.min(wanted.endOffset(), view.log().endOffset())) return 0;
+        return view.log().segmentsFrom(Math.max(keptOffset, view.log().startOffset())).stream()
+                .findFirst()
+                .filter(oldest -> oldest.newestMs() >= 0 && oldest.newestMs() < nowMs)
+                .map(oldest -> Math.max(0, nowMs - oldest.newestMs() - wanted.retentionMs()))
+                .orElse(0L);
     }
 }

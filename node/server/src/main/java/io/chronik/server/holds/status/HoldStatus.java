@@ -3,13 +3,14 @@ package io.chronik.server.holds.status;
 import io.chronik.api.extension.Extensions;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Tags;
+import io.chronik.partitions.holds.FollowerDisks;
 import io.chronik.partitions.holds.HoldReport;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.feature.ClusterContext;
 import java.util.EnumMap;
 import java.util.Map;
 
-/// Connects the report of holds to a node.
+/// Connects the report of holds, and the disks of followers, to a node.
 public final class HoldStatus {
     private HoldStatus() {}
 
@@ -21,6 +22,12 @@ public final class HoldStatus {
         Extensions.serve(cluster, Tags.HOLDS, () -> new HoldsService(cluster));
         Extensions.servePeers(
                 cluster.apis(), Tags.PEER_HOLDS, request -> new HoldsService(cluster).respondToPeer(request));
+        Extensions.servePeers(
+                cluster.apis(), Tags.PEER_HELD_BYTES, request -> new HeldBytesExchange(cluster).respond(request));
+        FollowerDisks disks = cluster.replicas().holds().disks();
+        cluster.sampler()
+                .add(() -> disks.requests(cluster.nodeId())
+                        .forEach((follower, request) -> new HeldBytesExchange(cluster).send(follower, request)));
     }
 
     private static void collect(MetricFamilies families, HoldReport report) {

@@ -1,0 +1,163 @@
+package io.chronik.server.holds.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.chronik.api.records.HoldSource;
+import io.chronik.log.LogStore;
+import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.holds.FollowerDisks;
+import io.chronik.partitions.holds.Holds;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.holds.Deleter;
+import io.chronik.replication.holds.Deletion;
+import io.chronik.replication.holds.Hold;
+import io.chronik.replication.holds.HoldKind;
+import io.chronik.server.TestCluster;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Real replicas under holds with disks and a clock of their own. Node 1 leads partition 0, with 8 % of a disk, and
+/// node 2 leads partition 1, with 6 %. Node 3 only follows.
+@Tag("slow")
+class FollowerDisksTest implements HoldSource {
+    private static final int RECORDS = 10;
+    private static final long DISK_BYTES = 1_000_000;
+
+    @SuppressWarnings("NullAway.Init")
+    private static TestCluster cluster;
+
+    private final List<Holds> holds = List.of(holdsOf(1), holdsOf(2), holdsOf(3));
+    private int fullNode = 3;
+    private long heldOffset;
+    private long nowMs;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws Exception {
+        cluster = new TestCluster(directory, 3);
+        cluster.createTopic(new NewTopic("jobs", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1))));
+        try (var producer = cluster.producer(Map.of())) {
+            for (int i = 0; i < RECORDS; i++) {
+                producer.send(new ProducerRecord<>("jobs", 0, "", "x".repeat(8_000)))
+                        .get();
+                producer.send(new ProducerRecord<>("jobs", 1, "", "x".repeat(6_000)))
+                        .get();
+            }
+        }
+        await().until(() -> ledBy(1).view().leading() && ledBy(2).view().leading());
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void onlyTheLargestHoldYieldsToTheDiskOfAFollower() {
+        exchange(1, 2);
+
+        assertThat(clear(2)).isZero();
+        assertThat(clear(1)).isEqualTo(RECORDS);
+        assertThat(holds.getFirst().report().findings(nowMs))
+                .singleElement()
+                .asString()
+                .contains("jobs-0", "the disk of node 3 is nearly full");
+    }
+
+    @Test
+    void aLeaderCountsTheReplicasThatItFollows() {
+        fullNode = 1;
+        exchange(1, 2);
+
+        assertThat(clear(1)).isEqualTo(RECORDS);
+    }
+
+    @Test
+    void aFollowerThatIsFullForOtherReasonsEndsNoHold() {
+        exchange(1);
+
+        assertThat(clear(1)).isZero();
+    }
+
+    @Test
+    void aFollowerThatHasFallenSilentEndsNoHold() {
+        exchange(1, 2);
+        nowMs += 31_000;
+
+        assertThat(clear(1)).isZero();
+    }
+
+    @Test
+    void recordsThatWereReleasedSinceTheResponseDoNotCount() {
+        exchange(1, 2);
+        heldOffset = 7;
+
+        assertThat(clear(1)).isEqualTo(7);
+    }
+
+    @Test
+    void aFollowersDiskDoesNotHurryTheLeadersCompaction() {
+        exchange(1, 2);
+
+        assertThat(holds.getFirst().clear(ledBy(1), Deletion.of(Deleter.COMPACTION, 0, RECORDS)))
+                .isCompletedWithValue(0L);
+    }
+
+    @Override
+    public String name() {
+        return "test";
+    }
+
+    @Override
+    public CompletableFuture<List<Hold>> holds(ReadOnlyReplica partition, Deletion wanted) {
+        return CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.DELAYED_JOBS, "workers", heldOffset)));
+    }
+
+    private Holds holdsOf(int node) {
+        Holds own = new Holds(
+                () -> nowMs, () -> new LogStore.Usage(0, node == fullNode ? 0 : DISK_BYTES, DISK_BYTES), Runnable::run);
+        own.register(this);
+        return own;
+    }
+
+    /// The first round finds the short disks, and after the second a follower knows the ranges of all leaders.
+    private void exchange(int... leaders) {
+        for (int leader : leaders) assertThat(clear(leader)).isZero();
+        for (int round = 0; round < 3; round++) {
+            for (int leader : leaders) {
+                FollowerDisks disks = holds.get(leader - 1).disks();
+                disks.requests(leader)
+                        .forEach((follower, request) -> disks.onResponse(
+                                follower,
+                                holds.get(follower - 1).disks().respond(request, replicas(follower)::readOnly)));
+            }
+        }
+    }
+
+    private long clear(int leader) {
+        return holds.get(leader - 1)
+                .clear(ledBy(leader), Deletion.of(Deleter.LOCAL_RETENTION, 0, RECORDS))
+                .resultNow();
+    }
+
+    private static ReadOnlyReplica ledBy(int node) {
+        return replicas(node).allReadOnly().stream()
+                .filter(replica ->
+                        replica.id().topic().equals("jobs") && replica.id().partition() == node - 1)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private static PartitionRegistry replicas(int node) {
+        return cluster.context(node).cluster().replicas();
+    }
+}
