@@ -5,6 +5,7 @@ import io.chronik.host.isolation.FeatureGuard;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /// The problems that features report about this node. `chronik health` and the console show them as findings.
 /// Thread-safe.
@@ -41,6 +42,14 @@ public final class HealthChecks {
             FeatureFailure told = guard.onRequestFailed(failure);
             return told.isDisabled() ? List.of() : List.of(String.valueOf(told.getMessage()));
         }
+    }
+
+    /// The first `maxCount` findings, and one that counts the rest, such as "3 more " + `rest`.
+    public static List<String> firstOf(List<String> findings, int maxCount, String rest) {
+        if (findings.size() <= maxCount) return findings;
+        return Stream.concat(
+                        findings.stream().limit(maxCount), Stream.of((findings.size() - maxCount) + " more " + rest))
+                .toList();
     }
 
     public List<String> findings() {

@@ -10,6 +10,7 @@ import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.protocol.JsonObject;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -44,8 +45,15 @@ public record ClientRoutes(ClientPool clients) {
         var query = new ClientQuery(parameters.find("filter"), parameters.find("topic"), parameters.find("id"));
         ClientListing listing = clients.send(call, ClientQuery.extension(), query);
         List<ClientInfo> all = listing.clients();
+        List<Library> libraries = libraries(all);
+        List<String> warnings = new ArrayList<>(listing.warnings());
+        if (libraries.size() > MAX_LIBRARIES)
+            warnings.add("Only the " + MAX_LIBRARIES + " most used of " + libraries.size() + " libraries are listed.");
         return new ClientPage(
-                all.size(), all.stream().skip(skip).limit(limit).toList(), libraries(all), listing.warnings());
+                all.size(),
+                all.stream().skip(skip).limit(limit).toList(),
+                libraries.stream().limit(MAX_LIBRARIES).toList(),
+                warnings);
     }
 
     /// The most used first.
@@ -60,7 +68,6 @@ public record ClientRoutes(ClientPool clients) {
                         .reversed()
                         .thenComparing(Library::software)
                         .thenComparing(Library::version))
-                .limit(MAX_LIBRARIES)
                 .toList();
     }
 }

@@ -43,7 +43,7 @@ public record SubjectRoutes(ClientPool clients) {
                         .with(NamePage.PARAMETERS)
                         .with(DELETED)
                         .json(SubjectList.class, this::list),
-                Route.get("/v1/topics/{topic}/subjects", READ, "Lists the subjects that are named after a topic.")
+                Route.get("/v1/topics/{topic}/subjects", READ, "Lists up to 20 subjects that are named after a topic.")
                         .with(
                                 TopicRoutes.TOPIC,
                                 Parameter.text("context", "A context such as `.staging`. Default: `.`."))

@@ -1,5 +1,6 @@
 package io.chronik.queues.deadletter;
 
+import io.chronik.api.HealthChecks;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -83,10 +84,10 @@ public final class DeadLetterReport {
                 byGroup.computeIfAbsent(one.letters().groupId(), _ -> new ArrayList<>())
                         .add(one);
         }
-        return byGroup.values().stream()
-                .limit(MAX_FINDINGS)
-                .map(DeadLetterReport::finding)
-                .toList();
+        return HealthChecks.firstOf(
+                byGroup.values().stream().map(DeadLetterReport::finding).toList(),
+                MAX_FINDINGS,
+                "share groups cannot write their dead letters");
     }
 
     private static String finding(List<Backlog> stalled) {

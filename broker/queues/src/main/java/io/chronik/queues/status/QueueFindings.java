@@ -1,5 +1,6 @@
 package io.chronik.queues.status;
 
+import io.chronik.api.HealthChecks;
 import io.chronik.queues.runtime.PartitionStatus;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,9 +33,6 @@ final class QueueFindings {
             findings.add(
                     ("share group " + group + " is stalled in " + where + stalls.getFirst()).replaceAll("\\R", " "));
         });
-        if (findings.size() <= MAX_FINDINGS) return findings;
-        List<String> first = new ArrayList<>(findings.subList(0, MAX_FINDINGS));
-        first.add((findings.size() - MAX_FINDINGS) + " more share groups are stalled");
-        return first;
+        return HealthChecks.firstOf(findings, MAX_FINDINGS, "share groups are stalled");
     }
 }

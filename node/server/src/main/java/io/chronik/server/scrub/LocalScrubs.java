@@ -1,5 +1,6 @@
 package io.chronik.server.scrub;
 
+import io.chronik.api.HealthChecks;
 import io.chronik.partitions.repair.RepairStatus;
 import io.chronik.partitions.repair.Repairs;
 import io.chronik.protocol.scrub.ScrubRequest;
@@ -102,13 +103,14 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
         if (scrubber.isTooSlowFor(totalBytes()))
             findings.add("a scrub cannot read all replicas within chronik.scrub.interval.ms;"
                     + " raise that or chronik.scrub.bytes.per.second");
-        cluster.replicas().allReadOnly().stream()
+        List<String> disputes = cluster.replicas().allReadOnly().stream()
                 .flatMap(partition -> dispute(partition.id(), partition.view()).stream())
-                .limit(MAX_FINDINGS)
-                .forEach(findings::add);
-        cluster.replicas().maintenance().abandonedCompactions().stream()
-                .limit(MAX_FINDINGS)
-                .forEach(findings::add);
+                .toList();
+        findings.addAll(HealthChecks.firstOf(disputes, MAX_FINDINGS, "replicas disagree with their leaders"));
+        findings.addAll(HealthChecks.firstOf(
+                cluster.replicas().maintenance().abandonedCompactions(),
+                MAX_FINDINGS,
+                "partitions are not being compacted"));
         return findings;
     }
 
