@@ -10,9 +10,6 @@ import java.util.TreeMap;
 ///
 /// @param events the number of timeline events, by kind
 record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, Long> events) {
-    /// Bounds the series of a scrape, over all groups.
-    private static final int MAX_OFFSETS = 20_000;
-
     /// `endOffset` is the partition's high watermark. It and `lagSeconds` are -1 when unknown.
     record Offset(String topic, int partition, long committedOffset, long endOffset, long lagSeconds) {
         long lag() {
@@ -73,22 +70,29 @@ record GroupMetrics(String name, int members, List<Offset> offsets, Map<String, 
         }
     }
 
-    static void collect(List<GroupMetrics> groups, MetricFamilies families) {
+    /// Offsets beyond `maxOffsets`, over all groups, are only in the sums.
+    static void collect(List<GroupMetrics> groups, MetricFamilies families, int maxOffsets) {
         Series series = new Series(families);
-        int reported = 0;
+        long offsetCount = 0;
         for (GroupMetrics group : groups) {
             series.members.add(group.members, group.name);
             group.events.forEach((event, count) -> series.events.add(count, group.name, event));
             Map<String, Sums> sums = new TreeMap<>();
             for (Offset offset : group.offsets) {
-                if (reported++ >= MAX_OFFSETS) return;
                 Sums sum = sums.computeIfAbsent(offset.topic, _ -> new Sums());
                 sum.offsets += offset.committedOffset;
                 sum.lag += offset.lag();
                 sum.lagKnown &= offset.endOffset >= 0;
-                series.addOffset(group.name, offset);
+                if (offsetCount++ < maxOffsets) series.addOffset(group.name, offset);
             }
             sums.forEach((topic, sum) -> series.addSums(group.name, topic, sum));
         }
+        families.omit("offsets", offsetCount - maxOffsets);
+        families.omit(
+                "lag_seconds",
+                groups.stream()
+                        .flatMap(group -> group.offsets.stream())
+                        .filter(offset -> offset.lagSeconds < 0)
+                        .count());
     }
 }

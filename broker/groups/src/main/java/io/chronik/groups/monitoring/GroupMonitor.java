@@ -2,6 +2,7 @@ package io.chronik.groups.monitoring;
 
 import io.chronik.api.metrics.MetricCollector;
 import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.api.metrics.SeriesLimit;
 import io.chronik.groups.coordinator.GroupStatus;
 import io.chronik.groups.coordinator.Groups;
 import io.chronik.server.feature.ClusterContext;
@@ -57,12 +58,17 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
 
     @Override
     public void collect(MetricFamilies families) {
-        List<GroupStatus> all = statuses().orElse(List.of());
+        Optional<List<GroupStatus>> known = statuses();
+        List<GroupStatus> all = known.orElse(List.of());
+        families.omit("group_coordinator", known.isPresent() ? 0 : 1);
+        families.omit("group_events", (long) all.size() - GroupTimelines.MAX_GROUPS);
         Map<TopicPartition, Long> ends = ends(all);
         Map<GroupStatus.Offset, Long> lagSeconds = lagSeconds(
                 offsets(all).filter(at -> lag(at, ends) > 0).distinct().toList(), ends);
         GroupMetrics.collect(
-                all.stream().map(group -> metrics(group, ends, lagSeconds)).toList(), families);
+                all.stream().map(group -> metrics(group, ends, lagSeconds)).toList(),
+                families,
+                SeriesLimit.OFFSETS.count());
     }
 
     private GroupMetrics metrics(

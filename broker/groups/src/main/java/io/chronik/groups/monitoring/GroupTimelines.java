@@ -8,8 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The timelines of the groups that this node coordinates. Any thread.
 public final class GroupTimelines {
     /// More groups have none. A full journal takes about 50 KB, so a small heap has room for fewer.
-    private static final int MAX_GROUPS =
-            (int) Math.min(2_000, Runtime.getRuntime().maxMemory() / (512 * 1024));
+    static final int MAX_GROUPS = (int) (Runtime.getRuntime().maxMemory() / (512 * 1024));
 
     private final Map<String, GroupTimeline> timelines = new ConcurrentHashMap<>();
 

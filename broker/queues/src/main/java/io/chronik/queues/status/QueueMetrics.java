@@ -31,6 +31,7 @@ final class QueueMetrics {
                         + " removed_by_retention or invalid_due_time.",
                 "group",
                 "outcome");
+        families.omit("share_outcomes", (long) outcomes.size() - QueueMonitor.MAX_GROUPS);
         outcomes.entrySet().stream().limit(QueueMonitor.MAX_GROUPS).forEach(group -> {
             for (int i = 0; i < Outcomes.KINDS.size(); i++)
                 counts.add(

@@ -1,6 +1,7 @@
 package io.chronik.queues.status;
 
 import io.chronik.admin.share.QueuePartition;
+import io.chronik.api.metrics.SeriesLimit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,10 +13,10 @@ import java.util.stream.Collectors;
 /// figures also while no consumer runs. Thread-safe.
 final class QueueMonitor {
     /// These bound the series of a scrape, and the work for it.
-    static final int MAX_GROUPS = 1_000;
+    static final int MAX_GROUPS = SeriesLimit.SHARE_GROUPS.count();
 
-    static final int MAX_QUEUES = 1_000;
-    static final int MAX_PARTITIONS = 20_000;
+    static final int MAX_QUEUES = MAX_GROUPS;
+    static final int MAX_PARTITIONS = SeriesLimit.PARTITIONS.count();
 
     private final UnaryOperator<CoordinatedGroups> groups;
     private final QueueStatusReader reader;
@@ -46,9 +47,7 @@ final class QueueMonitor {
             reported.addAll(queue);
             count++;
         }
-        Map<String, Integer> members = current.members().entrySet().stream()
-                .limit(MAX_GROUPS)
-                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
-        return new Report(members, QueueSummary.of(reported, reader.read(reported, 0)), queues.size() - count);
+        return new Report(
+                current.members(), QueueSummary.of(reported, reader.read(reported, 0)), queues.size() - count);
     }
 }

@@ -19,6 +19,8 @@ import io.prometheus.metrics.model.snapshots.SummarySnapshot.SummaryDataPointSna
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 
@@ -63,6 +65,7 @@ public final class MetricFamilies {
 
     private final List<Definition> definitions = new ArrayList<>();
     private final List<Supplier<MetricSnapshot>> snapshots = new ArrayList<>();
+    private final Map<String, Long> omitted = new TreeMap<>();
 
     public MetricFamilies() {}
 
@@ -133,6 +136,21 @@ public final class MetricFamilies {
         declare(new Definition(name, "histogram", List.of(), help), histogram::build);
     }
 
+    /// Notes that `count` things of this kind lack some series, or none if it is negative. Several metrics can lack
+    /// the same things, so the largest count applies.
+    public void omit(String kind, long count) {
+        omitted.merge(kind, Math.max(0, count), Math::max);
+    }
+
+    /// Call it once, after all collectors.
+    public void declareOmitted() {
+        Family family = gauge(
+                "chronik_metrics_omitted",
+                "Things of this kind that lack some of their series in this scrape.",
+                "kind");
+        omitted.forEach((kind, count) -> family.add(count, kind));
+    }
+
     private void declare(Definition definition, Supplier<MetricSnapshot> snapshot) {
         definitions.add(definition);
         snapshots.add(snapshot);
@@ -144,6 +162,7 @@ public final class MetricFamilies {
         collector.collect(own);
         for (MetricSnapshot snapshot : own.build()) snapshots.add(() -> snapshot);
         definitions.addAll(own.definitions);
+        own.omitted.forEach(this::omit);
     }
 
     public List<Definition> definitions() {

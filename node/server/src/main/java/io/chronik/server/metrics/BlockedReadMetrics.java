@@ -8,8 +8,6 @@ import java.util.TreeMap;
 /// How long `read_committed` consumers of the partitions that this node leads have been blocked by open
 /// transactions.
 final class BlockedReadMetrics {
-    private static final int MAX_TOPICS = 20_000;
-
     private BlockedReadMetrics() {}
 
     static void collect(MetricFamilies families, MetricsSource.State state) {
@@ -24,7 +22,7 @@ final class BlockedReadMetrics {
                 "chronik_last_stable_offset_age_seconds",
                 "Longest time that one open transaction has held back the last stable offset of a partition.",
                 "topic");
-        ages.entrySet().stream().limit(MAX_TOPICS).forEach(topic -> age.add(topic.getValue() / 1e3, topic.getKey()));
+        ages.forEach((topic, ageMs) -> age.add(ageMs / 1e3, topic));
         families.gauge(
                         "kafka_server_replicamanager_partitionswithlatetransactionscount",
                         "Partitions led by this node with a transaction that has been open for longer than"

@@ -12,21 +12,20 @@ import java.util.function.ToLongFunction;
 /// The metrics of nodes, topics, partitions and the metadata quorum. They have the names that kafka_exporter and
 /// Strimzi's JMX rules give to Kafka's metrics.
 final class ClusterMetrics {
-    /// Limits the number of series for each partition metric.
-    private static final int MAX_PARTITIONS = 20_000;
-
     private final MetricFamilies families;
     private final State state;
     private final List<Partition> led;
+    private final int maxPartitions;
 
-    private ClusterMetrics(MetricFamilies families, State state) {
+    private ClusterMetrics(MetricFamilies families, State state, int maxPartitions) {
+        this.maxPartitions = maxPartitions;
         this.families = families;
         this.state = state;
         this.led = state.partitions().stream().filter(Partition::leaderHere).toList();
     }
 
-    static void collect(MetricFamilies families, State state) {
-        ClusterMetrics metrics = new ClusterMetrics(families, state);
+    static void collect(MetricFamilies families, State state, int maxPartitions) {
+        ClusterMetrics metrics = new ClusterMetrics(families, state, maxPartitions);
         metrics.nodesAndTopics();
         metrics.partitions();
         metrics.replicas();
@@ -44,6 +43,7 @@ final class ClusterMetrics {
     }
 
     private void partitions() {
+        families.omit("partitions", (long) led.size() - maxPartitions);
         String exporter = "kafka_topic_partition_";
         perPartition(exporter + "current_offset", "High watermark of the partition.", Partition::endOffset);
         perPartition(exporter + "oldest_offset", "Log start offset of the partition.", Partition::startOffset);
@@ -80,7 +80,7 @@ final class ClusterMetrics {
     private void perPartition(String name, String help, ToLongFunction<Partition> value) {
         Family family = families.gauge(name, help, "topic", "partition");
         led.stream()
-                .limit(MAX_PARTITIONS)
+                .limit(maxPartitions)
                 .forEach(p -> family.add(value.applyAsLong(p), p.topic(), Integer.toString(p.partition())));
     }
 

@@ -2,6 +2,7 @@ package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.api.metrics.SeriesLimit;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.replication.ReadOnlyReplica;
 import java.util.HashMap;
@@ -17,7 +18,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// high watermark grew while this node was its leader. That amount stays in the total when the topic is deleted or the
 /// leader changes. Called on the partitions' lanes and by scrapes.
 final class MessagesInMeter implements LeadershipListener {
-    private static final int MAX_TOPICS = 20_000;
+    private static final int MAX_ENDED_TOPICS = SeriesLimit.PARTITIONS.count();
 
     /// `from` is the log end offset at the election.
     private record Leadership(long from, LongSupplier highWatermark) {
@@ -56,7 +57,7 @@ final class MessagesInMeter implements LeadershipListener {
         long messages = over.messages();
         ended += messages;
         // Deleted topics are removed only by a scrape, which may never come.
-        if (endedByTopic.size() < MAX_TOPICS || endedByTopic.containsKey(partition.topic()))
+        if (endedByTopic.size() < MAX_ENDED_TOPICS || endedByTopic.containsKey(partition.topic()))
             endedByTopic.merge(partition.topic(), messages, Long::sum);
     }
 
@@ -81,7 +82,6 @@ final class MessagesInMeter implements LeadershipListener {
         messagesIn.add(all);
         byTopic.entrySet().stream()
                 .filter(topic -> here.test(topic.getKey()))
-                .limit(MAX_TOPICS)
                 .forEach(topic -> messagesIn.add(topic.getValue(), topic.getKey()));
     }
 }

@@ -6,6 +6,7 @@ import io.chronik.api.metrics.MetricCollector;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.api.metrics.MetricRegistry;
+import io.chronik.api.metrics.SeriesLimit;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.log.LogStore;
 import io.chronik.net.NetworkMeter;
@@ -76,13 +77,15 @@ public final class NodeMetrics implements MetricRegistry {
     private final AtomicReference<IntSupplier> timeoutFactor;
     private final AtomicReference<Supplier<List<NodeMemory.Use>>> memory;
     private final HandOverMeters handOver;
+    private final SharedScrapes scrapes;
     private final FeatureGuard guard;
 
     public NodeMetrics(MetricsSource source) {
         this.source = source;
         guard = FeatureGuard.REQUIRED;
         requests = new RequestMeters();
-        topics = new TopicMeters();
+        topics = new TopicMeters(SeriesLimit.TOPICS.count());
+        scrapes = new SharedScrapes();
         storage = new StorageMeters();
         replication = new ReplicationMeters();
         sentinel = new SentinelMeters();
@@ -100,6 +103,7 @@ public final class NodeMetrics implements MetricRegistry {
         source = shared.source;
         requests = shared.requests;
         topics = shared.topics;
+        scrapes = shared.scrapes;
         storage = shared.storage;
         replication = shared.replication;
         sentinel = shared.sentinel;
@@ -215,13 +219,13 @@ public final class NodeMetrics implements MetricRegistry {
 
     /// Takes a snapshot of all metrics. May block briefly. Thread-safe.
     public Scrape scrape() {
-        MetricSnapshots own = collect().build();
-        MetricSnapshots jvm = Jvm.REGISTRY.scrape();
-        return out -> {
+        return scrapes.take(out -> {
+            MetricSnapshots own = collect().build();
+            MetricSnapshots jvm = Jvm.REGISTRY.scrape();
             PrometheusTextFormatWriter writer = PrometheusTextFormatWriter.create();
             writer.write(out, own, EscapingScheme.DEFAULT);
             writer.write(out, jvm, EscapingScheme.DEFAULT);
-        };
+        });
     }
 
     /// The metrics that a scrape would declare now, without those of the JVM. The metrics reference is made of these.
@@ -232,11 +236,11 @@ public final class NodeMetrics implements MetricRegistry {
     private MetricFamilies collect() {
         MetricFamilies families = new MetricFamilies();
         Optional<State> state = source.state();
-        state.ifPresent(now -> ClusterMetrics.collect(families, now));
+        state.ifPresent(now -> ClusterMetrics.collect(families, now, SeriesLimit.PARTITIONS.count()));
         state.ifPresent(now -> BlockedReadMetrics.collect(families, now));
         if (state.isPresent()) BalancingMetrics.collect(families, source.balancing());
         Optional<Set<String>> known = state.map(State::topicsHere);
-        known.ifPresent(topics::expect);
+        known.ifPresent(names -> topics.expect(families, names));
         // While it is unknown which topics this node has, all series are kept.
         Predicate<String> here = topic -> known.isEmpty() || known.get().contains(topic);
         led.collect(families, here);
@@ -257,6 +261,7 @@ public final class NodeMetrics implements MetricRegistry {
         Jvm.collect(families);
         DiskIoMetrics.collect(families);
         collectors.forEach(collector -> collector.collect(families));
+        families.declareOmitted();
         return families;
     }
 }

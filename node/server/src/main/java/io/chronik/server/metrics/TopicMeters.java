@@ -11,10 +11,9 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Predicate;
 
-/// Produce and fetch traffic, in total and by topic. Only the total includes topics beyond [#MAX_TOPICS], and failed
+/// Produce and fetch traffic, in total and by topic. Only the total includes topics beyond `maxTopics`, and failed
 /// fetches of topics that never had traffic, so clients cannot create series by inventing names.
 final class TopicMeters implements ProduceMeter, FetchMeter {
-    private static final int MAX_TOPICS = 2000;
     private static final String PREFIX = "kafka_server_brokertopicmetrics_";
 
     private enum Counter {
@@ -66,11 +65,16 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
     /// Absorbs the counts of topics that have no series. Never reported.
     private final Counts others = new Counts();
     private final Map<String, Counts> byTopic = new ConcurrentHashMap<>();
+    private final int maxTopics;
+
+    TopicMeters(int maxTopics) {
+        this.maxTopics = maxTopics;
+    }
 
     private Counts of(String topic) {
         Counts counts = byTopic.get(topic);
         if (counts != null) return counts;
-        return byTopic.size() < MAX_TOPICS ? byTopic.computeIfAbsent(topic, _ -> new Counts()) : others;
+        return byTopic.size() < maxTopics ? byTopic.computeIfAbsent(topic, _ -> new Counts()) : others;
     }
 
     @Override
@@ -105,9 +109,12 @@ final class TopicMeters implements ProduceMeter, FetchMeter {
         return all.bytesOut.sum();
     }
 
-    /// Starts the series of these topics at 0, so that a rate includes their first records.
-    void expect(Collection<String> topics) {
+    /// Starts the series of these topics at 0, so that a rate includes their first records. Reports those without room.
+    void expect(MetricFamilies families, Collection<String> topics) {
         topics.forEach(this::of);
+        families.omit(
+                "topics",
+                topics.stream().filter(topic -> !byTopic.containsKey(topic)).count());
     }
 
     /// Topics that are not `here` have no series. Their counts are dropped only if the next scrape does not find them

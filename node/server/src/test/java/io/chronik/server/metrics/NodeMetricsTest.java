@@ -3,20 +3,25 @@ package io.chronik.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.api.metrics.Distribution;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.server.metrics.MetricsSource.Node;
 import io.chronik.server.metrics.MetricsSource.Partition;
 import io.chronik.server.metrics.MetricsSource.Raft;
 import io.chronik.server.metrics.MetricsSource.State;
 import io.chronik.server.metrics.MetricsSource.Topic;
 import io.chronik.server.metrics.MetricsSource.UnstableRecords;
+import io.prometheus.metrics.config.EscapingScheme;
+import io.prometheus.metrics.expositionformats.PrometheusTextFormatWriter;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 
 class NodeMetricsTest {
@@ -165,13 +170,56 @@ class NodeMetricsTest {
     }
 
     @Test
-    void topicsBeyondTheBoundAreInTheSumsOnly() throws Exception {
-        NodeMetrics metrics = new NodeMetrics(Optional::empty);
-        IntStream.range(0, 5000).forEach(i -> metrics.produced().onProduced("t" + i, 1, 0, 1));
-        String text = scrape(metrics);
-        assertThat(text).contains("kafka_server_brokertopicmetrics_bytesin_total 5000.0");
-        assertThat(text.lines().filter(line -> line.startsWith("kafka_server_brokertopicmetrics_bytesin_total{")))
-                .hasSizeLessThanOrEqualTo(2000);
+    void topicsBeyondTheLimitAreCountedAndInTheSumsOnly() throws Exception {
+        TopicMeters topics = new TopicMeters(2);
+        MetricFamilies families = new MetricFamilies();
+        List<String> names = List.of("a", "b", "c");
+        names.forEach(name -> topics.onProduced(name, 1, 0, 1));
+
+        topics.expect(families, names);
+        topics.collect(families, names::contains);
+
+        assertThat(textOf(families))
+                .contains("bytesin_total 3.0", "topic=\"b\"", "omitted{kind=\"topics\"} 1.0")
+                .doesNotContain("topic=\"c\"");
+    }
+
+    @Test
+    void partitionsBeyondTheLimitAreCounted() throws Exception {
+        MetricFamilies families = new MetricFamilies();
+
+        families.addAllOrNone(own -> ClusterMetrics.collect(own, STATE, 1));
+
+        assertThat(textOf(families))
+                .contains("leadercount 2.0", "omitted{kind=\"partitions\"} 1.0")
+                .doesNotContain("partition=\"1\"");
+    }
+
+    @Test
+    void scrapesThatWaitTogetherAreBuiltOnce() throws Exception {
+        SharedScrapes scrapes = new SharedScrapes();
+        AtomicInteger built = new AtomicInteger();
+        scrapes.take(_ -> {});
+        NodeMetrics.Scrape source = out -> out.write(built.incrementAndGet());
+        List<Thread> waiting = IntStream.range(0, 3)
+                .mapToObj(_ -> new Thread(() -> scrapes.take(source)))
+                .toList();
+
+        scrapes.take(_ -> {
+            waiting.forEach(Thread::start);
+            Awaitility.await()
+                    .until(() -> waiting.stream().allMatch(thread -> thread.getState() == Thread.State.BLOCKED));
+        });
+
+        for (Thread thread : waiting) thread.join();
+        assertThat(built).hasValue(1);
+    }
+
+    private static String textOf(MetricFamilies families) throws IOException {
+        families.declareOmitted();
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        PrometheusTextFormatWriter.create().write(out, families.build(), EscapingScheme.DEFAULT);
+        return out.toString(StandardCharsets.UTF_8);
     }
 
     @Test
