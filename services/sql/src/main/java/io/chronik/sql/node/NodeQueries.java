@@ -20,6 +20,7 @@ import io.chronik.sql.protocol.SqlQueries;
 import io.chronik.sql.protocol.SubmittedQuery;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -179,6 +180,9 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                 .matcher(text)
                 .results()
                 .map(MatchResult::group)
+                // PostgreSQL's clients may put a schema before the name.
+                .flatMap(word -> Stream.of(word, word.substring(word.lastIndexOf('.') + 1)))
+                .flatMap(word -> Stream.of(word, word.toLowerCase(Locale.ROOT)))
                 .filter(word -> image.topic(word).isPresent())
                 .distinct()
                 .filter(topic -> cluster.security()
