@@ -60,7 +60,8 @@ import org.jspecify.annotations.Nullable;
 final class Creator implements AutoCloseable {
     /// Offsets, producers and fetch sessions refer to this topic.
     static final String TOPIC = "base";
-    static final int PARTITIONS = 20;
+    static final int PARTITIONS = 40;
+    static final int OFFSETS_OF_GROUP = 20;
 
     private static final int SESSION_TIMEOUT_MS = 1_800_000;
     private static final int IN_FLIGHT = 50;

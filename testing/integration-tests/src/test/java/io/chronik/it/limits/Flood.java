@@ -17,9 +17,11 @@ enum Flood {
     QUOTAS("users", 200, Creator::quotas),
     TOKENS("tokens", 100, Creator::tokens),
     GROUPS("groups", 200, (creator, names) -> creator.offsets(names, 1, "")),
-    OFFSETS("groups", 100, (creator, names) -> creator.offsets(names, Creator.PARTITIONS, "")),
+    OFFSETS("groups", 100, (creator, names) -> creator.offsets(names, Creator.OFFSETS_OF_GROUP, "")),
     OFFSET_METADATA(
-            "groups", 10, (creator, names) -> creator.offsets(names, Creator.PARTITIONS, "\u0416" + "x".repeat(4_000))),
+            "groups",
+            10,
+            (creator, names) -> creator.offsets(names, Creator.OFFSETS_OF_GROUP, "\u0416" + "x".repeat(4_000))),
     MEMBERS("groups", 200, (creator, names) -> creator.classicMembers(names, 3, 100)),
     LARGE_MEMBERS("groups", 1, (creator, names) -> creator.classicMembers(names, 3, 500_000)),
     MEMBER_IDS(

@@ -85,7 +85,7 @@ final class LimitedNode implements AutoCloseable {
         assertThat(FetchResponse.recordsSize(
                         client.fetch(1).responses().getFirst().partitions().getFirst()))
                 .isPositive();
-        whenLoaded(() -> client.offsets(EXISTING, Creator.PARTITIONS, ""));
+        whenLoaded(() -> client.offsets(EXISTING, Creator.OFFSETS_OF_GROUP, ""));
         whenLoaded(() -> client.transactionalIds(EXISTING));
         whenLoaded(() -> List.of(Result.of(client.wire()
                 .call(ApiKeys.LIST_GROUPS, 4, new ListGroupsRequestData(), ListGroupsResponseData.class)
