@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +36,8 @@ public final class FollowerDisks {
     public record Request(int leaderId, List<Range> held) {}
 
     /// @param weighedBytes the held bytes of the whole disk that count against the range
-    public record Weight(Range range, long sizeBytes, long weighedBytes) {}
+    /// @param usableBytes of the disk, once the larger holds have yielded
+    public record Weight(Range range, long sizeBytes, long weighedBytes, long usableBytes) {}
 
     public record Response(long totalBytes, long usableBytes, List<Weight> pressed) {}
 
@@ -47,7 +49,7 @@ public final class FollowerDisks {
     /// @param yielding those that the leader was told fill this disk
     private record Followed(Map<ReadOnlyReplica, Measured> replicas, Set<ReadOnlyReplica> yielding, long atMs) {}
 
-    private record Disk(long totalBytes, long usableBytes, Map<TopicIdPartition, Weight> pressed, long atMs) {}
+    private record Disk(long totalBytes, Map<TopicIdPartition, Weight> pressed, long atMs) {}
 
     private final Map<Integer, Followed> byLeader = new ConcurrentHashMap<>();
     private final Map<Integer, Disk> shortFollowers = new ConcurrentHashMap<>();
@@ -76,14 +78,14 @@ public final class FollowerDisks {
                     stop.leaderEpoch(),
                     stop.clearance().endOffset(),
                     stop.wanted().endOffset());
-            for (int follower : view.assignment().replicas()) {
+            for (int follower : settledReplicas(view)) {
                 if (follower == nodeId) continue;
                 List<Range> ranges = held.computeIfAbsent(follower, _ -> new ArrayList<>());
                 if (shortFollowers.containsKey(follower)) ranges.add(range);
             }
         }
         // A last, empty request withdraws the ranges.
-        for (int follower : shortFollowers.keySet()) {
+        for (int follower : List.copyOf(shortFollowers.keySet())) {
             if (held.putIfAbsent(follower, List.of()) == null) shortFollowers.remove(follower);
         }
         Map<Integer, Request> requests = new HashMap<>();
@@ -107,18 +109,20 @@ public final class FollowerDisks {
                 .thenComparing(held -> held.getKey().id().topic())
                 .thenComparingInt(held -> held.getKey().id().partition()));
         long totalBytes = largestFirst.stream().mapToLong(Map.Entry::getValue).sum();
+        long usableBytes = usage.usableBytes();
         int count = largestFirst.size();
         List<Weight> pressed = new ArrayList<>();
         for (var held : largestFirst) {
             long weighedBytes = weigh(held.getValue(), totalBytes, count);
-            Pressure pressure = Pressure.of(usage.totalBytes(), usage.usableBytes(), weighedBytes);
+            Pressure pressure = Pressure.of(usage.totalBytes(), usableBytes, weighedBytes);
             if (pressure == Pressure.NONE) break;
             Measured asked = measured.get(held.getKey());
-            if (asked != null) pressed.add(new Weight(asked.range, asked.sizeBytes, weighedBytes));
+            if (asked != null) pressed.add(new Weight(asked.range, asked.sizeBytes, weighedBytes, usableBytes));
             // This one will yield, so it does not count against the smaller ones.
             if (pressure == Pressure.FULL) {
                 if (asked != null) yielding.add(held.getKey());
                 totalBytes -= held.getValue();
+                usableBytes += held.getValue();
                 count--;
             }
         }
@@ -133,21 +137,24 @@ public final class FollowerDisks {
         }
         Map<TopicIdPartition, Weight> pressed = new HashMap<>();
         for (Weight weight : response.pressed) pressed.put(weight.range.id(), weight);
-        shortFollowers.put(follower, new Disk(response.totalBytes, response.usableBytes, pressed, clock.nowMs()));
+        shortFollowers.put(follower, new Disk(response.totalBytes, pressed, clock.nowMs()));
     }
 
     /// The worst among the disks that `deleter` would free, if holds keep `ownBytes` from `keptOffset` on.
     Shortage shortage(ReadOnlyReplica partition, Deleter deleter, long keptOffset, long ownBytes) {
         Map<ReadOnlyReplica, Long> sizes = heldBytes();
-        for (Followed followed : byLeader.values()) sizes.keySet().removeAll(followed.yielding);
+        long freedBytes = 0;
+        for (Followed followed : byLeader.values())
+            for (ReadOnlyReplica replica : followed.yielding)
+                freedBytes += Objects.requireNonNullElse(sizes.remove(replica), 0L);
         sizes.put(partition, ownBytes);
         long weighedBytes = weigh(
                 ownBytes, sizes.values().stream().mapToLong(Long::longValue).sum(), sizes.size());
         LogStore.Usage usage = disk.get();
-        Shortage worst =
-                new Shortage(Pressure.of(usage.totalBytes(), usage.usableBytes(), weighedBytes), HoldReport.OWN_DISK);
+        Shortage worst = new Shortage(
+                Pressure.of(usage.totalBytes(), usage.usableBytes() + freedBytes, weighedBytes), HoldReport.OWN_DISK);
         if (!decidesForFollowers(partition.view(), deleter)) return worst;
-        for (int follower : partition.view().assignment().replicas()) {
+        for (int follower : settledReplicas(partition.view())) {
             Pressure pressure = pressureOf(follower, partition, keptOffset);
             if (pressure.compareTo(worst.pressure) > 0) worst = new Shortage(pressure, "the disk of node " + follower);
         }
@@ -165,7 +172,7 @@ public final class FollowerDisks {
                 || view.startOffset() > weight.range.fromOffset) return Pressure.NONE;
         long releasedBytes = HeldBytes.local(view, weight.range.fromOffset, keptOffset);
         if (2 * releasedBytes >= weight.sizeBytes) return Pressure.NONE;
-        return Pressure.of(known.totalBytes, known.usableBytes + releasedBytes, weight.weighedBytes - releasedBytes);
+        return Pressure.of(known.totalBytes, weight.usableBytes + releasedBytes, weight.weighedBytes - releasedBytes);
     }
 
     /// A follower can drop uploaded records without any loss, so they do not count.
@@ -199,6 +206,13 @@ public final class FollowerDisks {
     /// The held bytes of all replicas count against one, unless it is below their average. So large ones yield first.
     private static long weigh(long ownBytes, long totalBytes, int count) {
         return ownBytes >= totalBytes / count ? totalBytes : ownBytes;
+    }
+
+    /// A move to a full disk should stall, and cost no records.
+    private static List<Integer> settledReplicas(PartitionView view) {
+        return view.assignment().addingCount() > 0
+                ? view.assignment().isr()
+                : view.assignment().replicas();
     }
 
     /// Each replica compacts by itself.

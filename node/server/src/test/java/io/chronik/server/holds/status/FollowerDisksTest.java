@@ -25,18 +25,20 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real replicas under holds with disks and a clock of their own. Node 1 leads partition 0, with 8 % of a disk, and
 /// node 2 leads partition 1, with 6 %. Node 3 only follows.
 @Tag("slow")
 class FollowerDisksTest implements HoldSource {
     private static final int RECORDS = 10;
-    private static final long DISK_BYTES = 1_000_000;
 
     @SuppressWarnings("NullAway.Init")
     private static TestCluster cluster;
 
     private final List<Holds> holds = List.of(holdsOf(1), holdsOf(2), holdsOf(3));
+    private long diskBytes = 1_000_000;
     private int fullNode = 3;
     private long heldOffset;
     private long nowMs;
@@ -61,8 +63,10 @@ class FollowerDisksTest implements HoldSource {
         cluster.close();
     }
 
-    @Test
-    void onlyTheLargestHoldYieldsToTheDiskOfAFollower() {
+    @ParameterizedTest
+    @ValueSource(longs = {1_000_000, 500_000})
+    void onlyTheLargestHoldYieldsToTheDiskOfAFollower(long totalBytes) {
+        diskBytes = totalBytes;
         exchange(1, 2);
 
         assertThat(clear(2)).isZero();
@@ -124,7 +128,7 @@ class FollowerDisksTest implements HoldSource {
 
     private Holds holdsOf(int node) {
         Holds own = new Holds(
-                () -> nowMs, () -> new LogStore.Usage(0, node == fullNode ? 0 : DISK_BYTES, DISK_BYTES), Runnable::run);
+                () -> nowMs, () -> new LogStore.Usage(0, node == fullNode ? 0 : diskBytes, diskBytes), Runnable::run);
         own.register(this);
         return own;
     }
