@@ -1,4 +1,4 @@
-package io.chronik.server.holds.status;
+package io.chronik.server.wiring;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
