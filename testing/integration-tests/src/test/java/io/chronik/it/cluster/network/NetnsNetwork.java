@@ -34,7 +34,7 @@ public final class NetnsNetwork implements ClusterNetwork {
     }
 
     /// Namespaces for nodes 1 to `nodes`. They are one of the [Prerequisites].
-    public static NetnsNetwork of(int nodes) {
+    public static synchronized NetnsNetwork of(int nodes) {
         Prerequisites.program("ip");
         int subnet = freeSubnet();
         NetnsNetwork network =
