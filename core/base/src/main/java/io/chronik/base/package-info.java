@@ -2,7 +2,7 @@
 ///
 /// Start reading at [Lane], the serial executor on which each stateful component runs. [Invariant] is an assertion
 /// that stays enabled in production. [MemoryPool] counts one [MemoryKind] of client-created state against its
-/// limit.
+/// limit. A [Cap] is an internal size that tests shrink.
 @NullMarked
 package io.chronik.base;
 
