@@ -224,6 +224,15 @@ public final class FileLogStore implements LogStore {
     }
 
     @Override
+    public long storedModifiedMs() {
+        try {
+            return disk.modifiedMs(services.partitions().directory());
+        } catch (IOException unknown) {
+            return 0;
+        }
+    }
+
+    @Override
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {
         recoveries.acquireUninterruptibly();
         try {
@@ -367,10 +376,8 @@ public final class FileLogStore implements LogStore {
 
     @Override
     public Usage usage() {
-        long logBytes = 0;
-        for (PartitionLog log : open) logBytes += log.view().sizeBytes();
         try {
-            return new Usage(logBytes, disk.usableBytes(dataDir), disk.totalBytes(dataDir));
+            return new Usage(disk.usableBytes(dataDir), disk.totalBytes(dataDir));
         } catch (IOException e) {
             throw LogFailure.of("usage of " + dataDir, e);
         }

@@ -16,6 +16,11 @@ public interface LogStore extends AutoCloseable {
     /// The partitions that have a directory, whether or not they are open.
     List<StoredPartition> stored();
 
+    /// When [#stored] last changed, by the file system's clock. 0 if that is unknown.
+    default long storedModifiedMs() {
+        return 0;
+    }
+
     /// Opens a log, recovering it from its recovery point. A partition that has never been written to has no files:
     /// the first append creates its directory, and the first fsync makes that durable. A partition must not be
     /// opened again until it is closed. Any thread; at most two logs recover at once.
@@ -81,5 +86,5 @@ public interface LogStore extends AutoCloseable {
     @Override
     void close();
 
-    record Usage(long logBytes, long usableBytes, long totalBytes) {}
+    record Usage(long usableBytes, long totalBytes) {}
 }

@@ -132,6 +132,9 @@ public interface PartitionLog extends AutoCloseable {
     /// Whether a failed truncation or swap keeps the log from taking appends until it is opened again. Any thread.
     boolean isBroken();
 
+    /// Sets what runs when the log breaks.
+    void onBroken(Runnable listener);
+
     /// Fsyncs what is not durable yet, records a checkpoint so that the next open needs no scan, and closes the
     /// files.
     @Override

@@ -85,6 +85,7 @@ final class SegmentedLog implements PartitionLog {
     private long lastAppendMs;
     private TimeOrder timeOrder = TimeOrder.UNKNOWN;
     private volatile @Nullable Throwable failed;
+    private Runnable brokenListener = () -> {};
     /// Null unless [#countIndexesIn] was called.
     private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
@@ -541,8 +542,14 @@ final class SegmentedLog implements PartitionLog {
     /// Marks the log as failed, because the state of its files is unknown.
     LogFailure broken(String what, Exception cause) {
         failed = cause;
+        brokenListener.run();
         context.services().reportFsyncFailure(cause);
         return LogFailure.of(what, cause);
+    }
+
+    @Override
+    public void onBroken(Runnable listener) {
+        brokenListener = listener;
     }
 
     @Override

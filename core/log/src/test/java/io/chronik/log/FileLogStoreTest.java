@@ -56,7 +56,6 @@ class FileLogStoreTest {
         // Then
         await().until(() -> log.view().durableEndOffset() == 1);
         assertThat(store.stored()).containsExactly(new StoredPartition(TestLogs.ID.topicId(), 3));
-        assertThat(store.usage().logBytes()).isPositive();
         log.close();
         store.close();
         assertThat(failures).isEmpty();

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import java.util.function.LongConsumer;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
@@ -417,6 +418,15 @@ final class Leading implements ReplicaRole {
 
     long lowWatermark() {
         return progress.lowWatermark(replica.log.view().startOffset());
+    }
+
+    LongConsumer onFollowerIdle(int follower) {
+        return progress.beginIdle(follower).andThen(_ -> replica.notifyObserver());
+    }
+
+    void checkIsr() {
+        proposeIsr();
+        if (!progress.isIdle()) replica.notifyObserver();
     }
 
     void proposeIsr() {

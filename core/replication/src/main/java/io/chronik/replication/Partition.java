@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import java.util.function.LongConsumer;
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
@@ -123,6 +124,13 @@ public final class Partition implements ReadOnlyReplica {
     /// only an unclean election causes. Call this before the first assignment.
     public void onUncommit(Runnable forget) {
         replica.onUncommit(forget);
+    }
+
+    /// `observer` runs on the lane after each published view, when the log breaks, and while [#checkIsr] is needed.
+    /// Call this before the first assignment.
+    public void onChange(Runnable observer) {
+        replica.observeWith(observer);
+        replica.log.onBroken(observer);
     }
 
     /// Calls `listener` after every append as the leader.
@@ -290,9 +298,15 @@ public final class Partition implements ReadOnlyReplica {
                 : new FollowerCheck.Rejected(Errors.NOT_LEADER_OR_FOLLOWER);
     }
 
+    /// The follower's valid fetch waits at the log end, so it counts as caught up without further reports. The caller
+    /// ends that with the result, which takes the time of the follower's last request on the lane's clock.
+    public LongConsumer onFollowerIdle(int follower) {
+        return replica.role() instanceof Leading leading ? leading.onFollowerIdle(follower) : _ -> {};
+    }
+
     /// Called periodically. Proposes an ISR change if a follower has lagged for too long or has caught up.
     public void checkIsr() {
-        if (replica.role() instanceof Leading leading) leading.proposeIsr();
+        if (replica.role() instanceof Leading leading) leading.checkIsr();
     }
 
     /// The outcome of an ISR proposal. It is ignored if the proposal is from an earlier leader epoch.

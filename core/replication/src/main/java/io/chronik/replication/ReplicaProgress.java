@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import java.util.function.LongConsumer;
 import io.chronik.base.Invariant;
 import io.chronik.replication.isr.IsrProposal;
 import java.util.ArrayList;
@@ -63,6 +64,9 @@ final class ReplicaProgress {
         private long advancedMs = NEVER;
 
         private long settledOffset;
+
+        /// While this is positive, its times above stand for the present. Two sessions can overlap.
+        private int idleFetches;
         /// Outside the ISR: the leader's log end offset at `goalMs`, which it has yet to reach, or -1.
         private long goalOffset = -1;
 
@@ -144,6 +148,30 @@ final class ReplicaProgress {
         return moveHighWatermark();
     }
 
+    /// See [Partition#onFollowerIdle]. Call after [#advance].
+    LongConsumer beginIdle(int replica) {
+        Follower follower = followers.get(replica);
+        if (follower == null) return _ -> {};
+        long nodeEpoch = follower.nodeEpoch;
+        follower.idleFetches++;
+        return heardMs -> {
+            follower.idleFetches--;
+            follower.caughtUpMs = Math.max(follower.caughtUpMs, heardMs);
+            if (follower.nodeEpoch != nodeEpoch || follower.fetchedMs == NEVER) return;
+            follower.fetchedMs = Math.max(follower.fetchedMs, heardMs);
+            follower.advancedMs = Math.max(follower.advancedMs, heardMs);
+        };
+    }
+
+    /// Whether time alone cannot change the desired ISR.
+    boolean isIdle() {
+        for (int replica : isr) {
+            Follower follower = followers.get(replica);
+            if (replica != self && (follower == null || follower.idleFetches == 0)) return false;
+        }
+        return !hasElr;
+    }
+
     /// Notes whether `replica` has deleted records that it was known to have. One that merely began its log at the
     /// leader's start has decided nothing. Call before [#advance].
     void onStartReported(int replica, long nodeEpoch, long startOffset) {
@@ -187,17 +215,19 @@ final class ReplicaProgress {
         long lowest = Long.MAX_VALUE;
         for (int replica : replicas) {
             Follower follower = followers.get(replica);
+            boolean isIdle = follower != null && follower.idleFetches > 0;
             boolean copies = follower != null
                     && nowMs - follower.fetchedMs <= maxLagMs
                     && (nowMs - follower.advancedMs) / STUCK_FACTOR <= maxLagMs;
-            if (replica != self && (copies || nowMs - epochStartMs <= maxLagMs))
+            if (replica != self && (isIdle || copies || nowMs - epochStartMs <= maxLagMs))
                 lowest = Math.min(lowest, durableEnd(replica));
         }
         return lowest;
     }
 
+    /// An idle follower has no start offset to adopt, and does not report again.
     void forgetStarts() {
-        followers.values().forEach(follower -> follower.isStartKnown = false);
+        followers.values().forEach(follower -> follower.isStartKnown &= follower.idleFetches > 0);
     }
 
     /// Whether `replica` is in sync, and has said since [#forgetStarts] that its log starts at `offset`.
@@ -281,7 +311,7 @@ final class ReplicaProgress {
         desired.add(self);
         followers.forEach((replica, follower) -> {
             boolean member = isr.contains(replica);
-            boolean inTime = nowMs - follower.caughtUpMs <= maxLagMs;
+            boolean inTime = follower.idleFetches > 0 || nowMs - follower.caughtUpMs <= maxLagMs;
             if (member ? inTime : mayJoin(follower, nowMs - maxLagMs)) desired.add(replica);
         });
         return List.copyOf(desired);

@@ -46,6 +46,7 @@ final class ReplicaState {
     private int highWatermarkEpoch;
 
     private Runnable forgetCheckpoint = () -> {};
+    private Runnable observer = () -> {};
     private boolean checkpointTooHigh;
     private long lastFetchId;
     private long nextExpiryMs = Long.MAX_VALUE;
@@ -332,6 +333,7 @@ final class ReplicaState {
         PartitionView before = view;
         PartitionView now = state();
         view = now;
+        notifyObserver();
         // Retention and truncation move no high watermark, but can put a reader's position out of range.
         boolean shrunk = now.log().startOffset() > before.log().startOffset()
                 || now.startOffset() > before.startOffset()
@@ -346,6 +348,14 @@ final class ReplicaState {
                 || now.role() != before.role()
                 || now.remote().version() != before.remote().version()
                 || !now.assignment().equals(before.assignment());
+    }
+
+    void observeWith(Runnable changed) {
+        observer = changed;
+    }
+
+    void notifyObserver() {
+        observer.run();
     }
 
     Set<Runnable> subscribers() {

@@ -179,35 +179,6 @@ final class OfflineReplicas {
         }
     }
 
-    /// Takes offline the replicas in `open` whose directory has disappeared, or whose log must be opened again.
-    /// Lists the data directory.
-    void findLost(Collection<Partition> open) {
-        List<Partition> replicated =
-                open.stream().filter(this::hasOtherReplicas).toList();
-        if (replicated.isEmpty()) return;
-        Set<StoredPartition> listed = new HashSet<>(store.stored());
-        for (Partition partition : replicated) {
-            PartitionView view = partition.view();
-            boolean gone = view.log().sizeBytes() > 0
-                    && !listed.contains(stored(partition.id()))
-                    && !store.exists(partition.id());
-            DeadEnd deadEnd = partition.repair().deadEnd().orElse(null);
-            if (deadEnd == DeadEnd.MISSED_TOMBSTONES) takeOffline(partition, ReplicaLoss.OUTDATED);
-            else if (gone || deadEnd != null) takeOffline(partition, ReplicaLoss.PARTS);
-            else if (partition.repair().isBroken()) takeOffline(partition, ReplicaLoss.UNFIT);
-        }
-    }
-
-    private boolean hasOtherReplicas(Partition partition) {
-        return registry.assigned(partition.id())
-                .filter(state -> state.replicas().size() > 1)
-                .isPresent();
-    }
-
-    private static StoredPartition stored(TopicIdPartition id) {
-        return new StoredPartition(id.topicId(), id.partition());
-    }
-
     /// Does nothing if the partition has no better replica.
     void takeOffline(Partition partition, ReplicaLoss loss) {
         if (!isLost(partition.id(), loss) || !closing.add(partition.id())) return;

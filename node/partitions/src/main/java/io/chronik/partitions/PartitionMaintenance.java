@@ -1,5 +1,7 @@
 package io.chronik.partitions;
 
+import java.util.LinkedHashSet;
+import io.chronik.base.Cap;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
@@ -40,10 +42,19 @@ public final class PartitionMaintenance {
     private static final double NEARLY_FULL = 0.75;
     private static final String RETENTION_FAILED = "retention failed; it is retried at the next check";
 
+    /// Up to this many replicas, each ISR check visits all. Their followers' fetches do not go idle anyway.
+    private static final Cap FEW_REPLICAS = Cap.of("replicas.checked.always", 64, 0);
+
     private final LogStore store;
     private final Collection<Partition> partitions;
     private final MemoryPool producers;
     private final Holds holds;
+    private final ReplicaChanges changes;
+    private final Supplier<List<Partition>> changedSinceIsrCheck;
+    private final Supplier<List<Partition>> changedSinceCheckpoint;
+    private final Supplier<List<Partition>> blockedByTransactions;
+    private final Supplier<List<Partition>> shareStates;
+    private final Supplier<List<Partition>> compacted;
 
     /// The replicas whose retention waits for their holds.
     private final Set<Partition> expiring = ConcurrentHashMap.newKeySet();
@@ -54,11 +65,17 @@ public final class PartitionMaintenance {
     /// Their logs delete no segment until the compaction has ended.
     private final Map<Partition, RunningCompaction> compacting = new ConcurrentHashMap<>();
 
-    /// One more round follows the last compacted topic, to clear what its holds have reported.
-    private volatile boolean hadCompactedTopic;
+    /// A replica that is no longer compacted gets one more round, to clear what its holds have reported.
+    private volatile List<Partition> lastCompacted = List.of();
 
     /// `partitions` is a live view of the open replicas.
-    PartitionMaintenance(LogStore store, Collection<Partition> partitions, MemoryPool producers, Holds holds) {
+    PartitionMaintenance(LogStore store, Collection<Partition> partitions, ReplicaChanges changes, MemoryPool producers, Holds holds) {
+        this.changes = changes;
+        this.changedSinceIsrCheck = changes.cursor();
+        this.changedSinceCheckpoint = changes.cursor();
+        this.blockedByTransactions = changes.selection(each -> each.view().lso().isBlocked());
+        this.shareStates = changes.selection(each -> each.id().topic().equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME));
+        this.compacted = changes.selection(each -> each.compaction().isEnabled());
         this.holds = holds;
         this.producers = producers;
         this.store = store;
@@ -67,7 +84,7 @@ public final class PartitionMaintenance {
 
     /// Has each leader check for followers that have lagged for too long.
     public void checkIsrs() {
-        for (Partition partition : partitions) {
+        for (Partition partition : FEW_REPLICAS.isReachedBy(partitions.size()) ? changedSinceIsrCheck.get() : partitions) {
             PartitionView view = partition.view();
             if (view.leading() && view.assignment().replicas().size() > 1) {
                 partition.lane().execute(partition::checkIsr);
@@ -84,13 +101,13 @@ public final class PartitionMaintenance {
 
     /// Logs hanging transactions.
     public void logLateTransactions(LateTransactions transactions) {
-        transactions.tell(partitions);
+        transactions.tell(blockedByTransactions.get());
     }
 
     /// Writes the high watermark checkpoint.
     public synchronized void writeHighWatermarks() {
-        for (Partition partition : partitions) {
-            store.noteHighWatermark(partition.id(), partition.view().highWatermark());
+        for (Partition partition : changedSinceCheckpoint.get()) {
+            if (changes.isOpen(partition)) store.noteHighWatermark(partition.id(), partition.view().highWatermark());
         }
         store.writeHighWatermarks();
     }
@@ -98,6 +115,11 @@ public final class PartitionMaintenance {
     /// Waits for a checkpoint that may have read the former value.
     synchronized void forgetHighWatermark(TopicIdPartition id) {
         store.forgetHighWatermark(id);
+    }
+
+    /// The same for a replica that is deleted.
+    synchronized void dropHighWatermark(TopicIdPartition id) {
+        store.dropHighWatermark(id);
     }
 
     /// Applies retention to every partition, as far as its holds allow. Does not block.
@@ -157,8 +179,7 @@ public final class PartitionMaintenance {
     /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
     /// retention check, and a busy queue writes hundreds of MB in that time.
     public void deletePrunedSegments() {
-        for (Partition partition : partitions) {
-            if (!partition.id().topic().equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) continue;
+        for (Partition partition : shareStates.get()) {
             long startOffset = partition.view().log().startOffset();
             if (startOffset > 0) deleteOldSegments(partition, startOffset);
         }
@@ -172,11 +193,17 @@ public final class PartitionMaintenance {
 
     /// Whether [#compact] may have anything to do. Does not block.
     public boolean hasCompactionWork() {
-        return hadCompactedTopic || !preparing.isEmpty() || hasCompactedTopic();
+        return !lastCompacted.isEmpty() || !preparing.isEmpty() || !compacted.get().isEmpty();
     }
 
-    private boolean hasCompactedTopic() {
-        return partitions.stream().anyMatch(partition -> partition.compaction().isEnabled());
+    private Set<Partition> nextCompactionRound() {
+        Set<Partition> round = new LinkedHashSet<>(lastCompacted);
+        lastCompacted = compacted.get();
+        round.addAll(lastCompacted);
+        round.addAll(preparing.keySet());
+        round.removeIf(partition -> !changes.isOpen(partition));
+        preparing.keySet().retainAll(round);
+        return round;
     }
 
     /// Compacts the partitions that are due, one after the other.
@@ -188,9 +215,7 @@ public final class PartitionMaintenance {
     /// Returns whether a log had more keys than one compaction can map.
     private boolean compactOnce() {
         boolean hasMore = false;
-        hadCompactedTopic = hasCompactedTopic();
-        preparing.keySet().retainAll(partitions);
-        for (Partition partition : partitions) {
+        for (Partition partition : nextCompactionRound()) {
             var prepared = preparing.computeIfAbsent(partition, this::prepareCompaction);
             try {
                 Optional<Compaction> due =
@@ -254,8 +279,7 @@ public final class PartitionMaintenance {
     }
 
     private long compactedBytes() {
-        return partitions.stream()
-                .filter(partition -> partition.compaction().isEnabled())
+        return lastCompacted.stream()
                 .mapToLong(partition -> partition.view().log().sizeBytes())
                 .sum();
     }

@@ -1,5 +1,7 @@
 package io.chronik.partitions;
 
+import io.chronik.replication.PartitionView;
+import java.util.function.Predicate;
 import io.chronik.api.records.HoldSource;
 import io.chronik.api.records.LocalReplicas;
 import io.chronik.base.Lane;
@@ -68,6 +70,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     private final WallClock wallClock;
     private final TopicSettingsSource settings;
     private final Map<TopicIdPartition, Partition> partitions = new ConcurrentHashMap<>();
+    private final ReplicaChanges changes = new ReplicaChanges();
     private final RoleAssigner roles = new RoleAssigner();
     private final Holds holds;
     private final PartitionMaintenance maintenance;
@@ -76,6 +79,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
 
     private final OfflineReplicas offline;
+    private final LostReplicaSearch lostSearch;
     private final DeletedTopicNames formerTopics = new DeletedTopicNames();
     private final TrashedReplicas trashed;
     private volatile Consumer<ReplicaRepair> repairer = _ -> {};
@@ -102,10 +106,11 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         this.settings = settings;
         this.offline =
                 new OfflineReplicas(nodeId, store, wallClock, new RegistryAccess(), lanes.apply("offline replicas"));
+        this.lostSearch = new LostReplicaSearch(store, offline, all(), changes);
         this.opener = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, offline, memory);
         this.trashed = new TrashedReplicas(nodeId, store);
         this.holds = new Holds(wallClock, store::usage, workers);
-        this.maintenance = new PartitionMaintenance(store, all(), memory.apply(MemoryKind.PRODUCERS), holds);
+        this.maintenance = new PartitionMaintenance(store, all(), changes, memory.apply(MemoryKind.PRODUCERS), holds);
     }
 
     /// The clock by which the replicas apply retention.
@@ -171,6 +176,12 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     /// A live view.
     public Collection<ReadOnlyReplica> allReadOnly() {
         return Collections.unmodifiableCollection(partitions.values());
+    }
+
+    /// Supplies the replicas whose view meets `condition`, without visiting the idle others. For periodic tasks.
+    public Supplier<List<ReadOnlyReplica>> selection(Predicate<PartitionView> condition) {
+        Supplier<List<Partition>> selected = changes.selection(partition -> condition.test(partition.view()));
+        return () -> Collections.unmodifiableList(selected.get());
     }
 
     @Override
@@ -326,9 +337,15 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         Partition partition = partitions.get(id);
         if (partition == null) return null;
         closing.add(stored(partition));
-        if (partitions.remove(id, partition)) return partition;
+        if (unlist(partition)) return partition;
         closing.remove(stored(partition));
         return null;
+    }
+
+    /// Returns false if the replica was removed already.
+    private boolean unlist(Partition partition) {
+        changes.remove(partition);
+        return partitions.remove(partition.id(), partition);
     }
 
     private CompletableFuture<Void> apply(Steps steps) {
@@ -385,6 +402,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
                 partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
                 ReplicaRepair repair = partition.get().repair();
                 repair.enable(() -> repairer.accept(repair));
+                changes.add(partition.get());
                 partitions.put(id, partition.get());
                 offline.remove(id);
                 afterOpening(partition.get());
@@ -418,12 +436,12 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         ClusterImage image = latest;
         Optional<PartitionImage> state = assigned(partition.id(), image);
         if (state.isPresent()) roles.assign(partition, state.get(), image);
-        else if (partitions.remove(partition.id(), partition)) {
+        else if (unlist(partition)) {
             (trashed.isNeeded(stored(partition), image) ? closeForTrash(partition) : delete(partition)).join();
         }
     }
 
-    private static StoredPartition stored(Partition partition) {
+    static StoredPartition stored(Partition partition) {
         return new StoredPartition(partition.id().topicId(), partition.id().partition());
     }
 
@@ -463,7 +481,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         PartitionMaintenance.onLane(
                 partition, "could not delete the files of a removed replica; the next start quarantines them", () -> {
                     partition.delete();
-                    store.dropHighWatermark(partition.id());
+                    maintenance.dropHighWatermark(partition.id());
                 });
         return endClosing(partition);
     }
@@ -534,7 +552,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     /// that it has open.
     public void checkForLostReplicas() {
         offline.tryUnreadable();
-        offline.findLost(partitions.values());
+        lostSearch.run();
     }
 
     /// The registry as [OfflineReplicas] uses it.
@@ -567,7 +585,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
         @Override
         public boolean forget(Partition partition) {
-            if (!partitions.remove(partition.id(), partition)) return false;
+            if (!unlist(partition)) return false;
             roles.end(partition);
             return true;
         }

@@ -1,5 +1,7 @@
 package io.chronik.partitions;
 
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -451,5 +453,41 @@ class LostReplicasTest {
         assertThat(offline).isEqualTo(1);
         assertThat(end(FIRST)).isEqualTo(10);
         append(FIRST, 1);
+    }
+
+    @Test
+    void aSelectionVisitsOnlyChangedAndSelectedReplicas() throws Exception {
+        assign(List.of(SELF), List.of(SELF), SELF);
+        List<Long> visitedEnds = new ArrayList<>();
+        var written = life.registry.selection(view -> visitedEnds.add(view.log().endOffset()) && view.log().endOffset() > 0);
+        var other = life.registry.selection(view -> view.log().endOffset() > 0);
+        assertThat(written.get()).isEmpty();
+        assertThat(other.get()).isEmpty();
+        visitedEnds.clear();
+
+        append(FIRST, 1);
+
+        assertThat(other.get()).hasSize(1);
+        assertThat(written.get()).hasSize(1);
+        assertThat(written.get()).hasSize(1);
+        assertThat(visitedEnds).containsOnly(1L);
+        publish(ClusterImage.EMPTY);
+        assertThat(written.get()).isEmpty();
+    }
+
+    @Test
+    void theDirectoryOfAReplicaThatHasLongBeenIdleIsMissed() throws Exception {
+        assign(List.of(SELF, 2), List.of(SELF), SELF);
+        append(FIRST, 1);
+        assign(List.of(SELF, 2), List.of(SELF, 2), 2);
+        Path partitions = dataDir.resolve("partitions");
+        Files.setLastModifiedTime(partitions, FileTime.fromMillis(1_000));
+        for (int i = 0; i < 5; i++) life.registry.checkForLostReplicas();
+
+        Files.move(partitions.resolve(TOPIC + "-0"), dataDir.resolve("elsewhere"));
+        life.registry.checkForLostReplicas();
+
+        assertThat(life.registry.find(FIRST)).isEmpty();
+        life.registry.settled().join();
     }
 }

@@ -71,7 +71,6 @@ class TrashedReplicasTest extends OneRegistry {
     void aTrashedTopicHasFilesButNoOpenLogUntilItIsPurged() {
         trashWithAnOpenTransaction();
         assertThat(registry.all()).isEmpty();
-        assertThat(store.usage().logBytes()).isZero();
         assertThat(store.closed().sizeBytes(ORDERS.topicId(), 0)).isPositive();
 
         publish(new TrashCommand.PurgeTopic(ORDERS.topicId()));

@@ -129,7 +129,7 @@ final class SimulatedStore implements LogStore {
 
     @Override
     public Usage usage() {
-        return new Usage(0, 0, 0);
+        return new Usage(0, 0);
     }
 
     @Override

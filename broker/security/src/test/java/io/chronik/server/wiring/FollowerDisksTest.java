@@ -128,7 +128,7 @@ class FollowerDisksTest implements HoldSource {
 
     private Holds holdsOf(int node) {
         Holds own = new Holds(
-                () -> nowMs, () -> new LogStore.Usage(0, node == fullNode ? 0 : diskBytes, diskBytes), Runnable::run);
+                () -> nowMs, () -> new LogStore.Usage(node == fullNode ? 0 : diskBytes, diskBytes), Runnable::run);
         own.register(this);
         return own;
     }

@@ -118,7 +118,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
             .apply(claim(5));
     Manifests manifests = new Manifests(this);
     final Holds holds =
-            new Holds(this::nowMs, () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000), Runnable::run);
+            new Holds(this::nowMs, () -> new LogStore.Usage(10_000 - diskUsedBytes, 10_000), Runnable::run);
 
     private final Uuid topicId = new Uuid(3, 4);
     private final Random random = new Random(1);
@@ -214,7 +214,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
                 this,
                 manifests,
                 this::submit,
-                () -> new LogStore.Usage(0, 10_000 - diskUsedBytes, 10_000),
+                () -> new LogStore.Usage(10_000 - diskUsedBytes, 10_000),
                 holds);
         copier = new Copier(
                 SELF, () -> partitions.stream().map(Partition::tiering).iterator(), () -> image, this, ports);

@@ -1,5 +1,6 @@
 package io.chronik.partitions.repair;
 
+import java.util.function.Supplier;
 import io.chronik.log.read.LogView;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.replication.Assignment;
@@ -23,6 +24,7 @@ public final class EpochConfirmations {
     private final PartitionRegistry registry;
     private final ReplicaComparison comparison;
     private final Executor diskReaders;
+    private final Supplier<List<ReadOnlyReplica>> unconfirmed;
     private final AtomicBoolean running = new AtomicBoolean();
     /// The ISR of the last comparison. While a replica is out of sync, that is not repeated.
     private final Map<ReadOnlyReplica, List<Integer>> compared = new ConcurrentHashMap<>();
@@ -31,12 +33,14 @@ public final class EpochConfirmations {
             int nodeId, PartitionRegistry registry, ReplicaComparison comparison, Executor diskReaders) {
         this.nodeId = nodeId;
         this.registry = registry;
+        this.unconfirmed = registry.selection(view -> view.log().hasUnconfirmedEpochs());
         this.comparison = comparison;
         this.diskReaders = diskReaders;
     }
 
     /// Call it regularly. Does not block.
     public void check() {
+        if (compared.isEmpty() && unconfirmed.get().isEmpty()) return;
         if (!running.compareAndSet(false, true)) return;
         compared.keySet()
                 .removeIf(partition ->

@@ -31,6 +31,9 @@ final class PartitionFetch {
     /// Whether the fetch is due, and waits in [ReadyFetches]. Owned by the session's lane.
     boolean queued;
 
+    /// Whether it has waited since the last refresh of [IdleFetches]. Owned by the same lane.
+    boolean refreshed;
+
     /// Whether [ColdFetches] has read its records from the disk.
     volatile boolean loaded;
 
@@ -76,6 +79,14 @@ final class PartitionFetch {
     /// Whether the high watermark or the log start offset has advanced beyond what the follower knows.
     boolean hasNews(PartitionView view) {
         return view.highWatermark() > highWatermark || view.log().startOffset() > position.logStartOffset();
+    }
+
+    /// Whether reporting the position again would only renew the time at which the follower was caught up.
+    boolean mayIdle(PartitionView view) {
+        return !isDue(view)
+                && !hasNews(view)
+                && !view.assignment().hasElr()
+                && view.assignment().isr().contains(position.replica());
     }
 
     /// The response for a fetch that failed validation. Empty if records should be read from the log.

@@ -28,8 +28,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The session is owned by its own lane. Validating a fetch and recording the follower's position happen on the
 /// partition's lane, through a [WatchedPartition], which adds the fetch to the session's [Inbox] when it is ready.
-/// All partitions of a Produce request therefore share one response. Nothing polls: an idle partition costs only a
-/// periodic refresh that keeps the follower in its ISR.
+/// All partitions of a Produce request therefore share one response. Nothing polls, and [IdleFetches] keeps the
+/// follower in the ISRs of the partitions without new records.
 ///
 /// ## Invariants
 ///
@@ -53,6 +53,7 @@ final class ReplicaSession {
     private final Map<ReplicaKey, WatchedPartition> watched = new HashMap<>();
     private final ReplicationThrottle throttle;
     private final ReadyFetches ready;
+    private final IdleFetches idle;
     private final Inbox<PartitionFetch> changed;
 
     /// Producers wait for the first, so it does not queue behind the second.
@@ -64,7 +65,6 @@ final class ReplicaSession {
     private final CoalescedTask release;
     private int nextEpoch = FetchMetadata.nextEpoch(FetchMetadata.INITIAL_EPOCH);
     private @Nullable Waiting waiting;
-    private long refreshedMs;
     private boolean closed;
 
     /// A request without a response yet. `atOnce` is set for the first one, because the follower needs the session
@@ -95,7 +95,7 @@ final class ReplicaSession {
         this.deadline = new CoalescedTask(lane, this::onDeadline);
         this.news = new CoalescedTask(lane, this::respondIfDue);
         this.release = new CoalescedTask(lane, this::releaseHeld);
-        this.refreshedMs = lane.nowMs();
+        this.idle = new IdleFetches(lane, refreshMs, watched);
     }
 
     long nodeEpoch() {
@@ -149,7 +149,7 @@ final class ReplicaSession {
             for (FetchPartition partition : topic.partitions()) addFetch(topic.topicId(), partition);
         }
         waiting = new Waiting(request, lane.nowMs() + holdMs(data), data.maxBytes(), opens);
-        refreshIdle();
+        idle.onRequest();
         awaitDeadline();
         changed.drainSoon();
     }
@@ -161,6 +161,7 @@ final class ReplicaSession {
 
     private void forget(ReplicaKey key) {
         ready.forget(key);
+        idle.remove(key);
         WatchedPartition entry = watched.remove(key);
         if (entry != null) unwatch(entry);
     }
@@ -186,8 +187,9 @@ final class ReplicaSession {
                 yield null;
             }
             case PartitionLookup.Found.Local(var partition) -> {
-                WatchedPartition entry = new WatchedPartition(key, partition, changed);
+                WatchedPartition entry = new WatchedPartition(key, partition, changed, idle);
                 watched.put(key, entry);
+ idle.add(entry);
                 yield entry;
             }
         };
@@ -246,15 +248,6 @@ final class ReplicaSession {
 
     private void reply(ClientRequest request, List<FetchableTopicResponse> topics) {
         request.reply(FetchResponse.of(new FetchResponseData().setSessionId(id).setResponses(topics)));
-    }
-
-    private void refreshIdle() {
-        long nowMs = lane.nowMs();
-        if (nowMs - refreshedMs < refreshMs) return;
-        refreshedMs = nowMs;
-        for (WatchedPartition entry : watched.values()) {
-            if (entry.current != null) entry.partition().lane().execute(entry::refresh);
-        }
     }
 
     /// Whether `fetch` comes from the process that opened this session.

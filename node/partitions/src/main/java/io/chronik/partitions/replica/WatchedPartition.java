@@ -1,5 +1,6 @@
 package io.chronik.partitions.replica;
 
+import java.util.function.LongConsumer;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.LogEndListener;
@@ -13,6 +14,7 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     private final ReplicaKey key;
     private final Partition partition;
     private final Inbox<PartitionFetch> session;
+    private final IdleFetches idle;
 
     /// The fetch that the session is waiting on. Written on the session's lane.
     @Nullable
@@ -22,12 +24,16 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     /// view.
     private @Nullable PartitionFetch validated;
 
+    /// Set while the fetch is idle; see [Partition#onFollowerIdle].
+    private @Nullable LongConsumer endIdle;
+
     private boolean reportedDue;
     private boolean reportedNews;
     private boolean listening;
 
     /// A fetch is added to `session` when it is rejected, or has records or new offsets.
-    WatchedPartition(ReplicaKey key, Partition partition, Inbox<PartitionFetch> session) {
+    WatchedPartition(ReplicaKey key, Partition partition, Inbox<PartitionFetch> session, IdleFetches idle) {
+ this.idle = idle;
         this.key = key;
         this.partition = partition;
         this.session = session;
@@ -45,6 +51,7 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
 
     /// Validates the fetch, and records the follower's position.
     void check(PartitionFetch fetch) {
+        wake();
         validated = null;
         FollowerCheck check = partition.onFollowerFetch(fetch.position);
         if (!listening) {
@@ -69,7 +76,23 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
         if (fetch != null && fetch.isCurrent()) partition.onFollowerFetch(fetch.position);
     }
 
+    /// Reports it for the last time, unless something has changed since the session looked.
+    void idle() {
+        PartitionFetch fetch = validated;
+        if (endIdle != null) return;
+        boolean isValid = fetch != null && fetch.isCurrent() && partition.onFollowerFetch(fetch.position) instanceof FollowerCheck.Serve;
+        if (fetch != null && isValid && fetch.mayIdle(partition.view())) endIdle = partition.onFollowerIdle(fetch.position.replica());
+        else idle.onWoken(this);
+    }
+
+    void wake() {
+        LongConsumer end = endIdle;
+        endIdle = null;
+        if (end != null) end.accept(idle.onWoken(this));
+    }
+
     void stop() {
+        wake();
         partition.removeListener(this);
         partition.removeEndListener(this);
         listening = false;
@@ -84,6 +107,7 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     @Override
     public void onLogEnd(PartitionView view) {
         PartitionFetch fetch = validated;
+        if (endIdle != null && fetch != null && !fetch.mayIdle(view)) wake();
         if (fetch == null || reportedDue || !fetch.isCurrent()) return;
         if (fetch.isDue(view)) {
             reportedDue = true;

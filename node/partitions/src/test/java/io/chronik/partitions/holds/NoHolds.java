@@ -7,6 +7,6 @@ public final class NoHolds {
     private NoHolds() {}
 
     public static Holds create() {
-        return new Holds(() -> 0, () -> new LogStore.Usage(0, 1, 1), Runnable::run);
+        return new Holds(() -> 0, () -> new LogStore.Usage(1, 1), Runnable::run);
     }
 }

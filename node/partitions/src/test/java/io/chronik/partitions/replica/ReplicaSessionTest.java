@@ -1,5 +1,9 @@
 package io.chronik.partitions.replica;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.stream.IntStream;
+import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Wakeups;
@@ -690,5 +694,80 @@ class ReplicaSessionTest {
         assertThat(first.only().partitionIndex()).isEqualTo(0);
         assertThat(second.only().partitionIndex()).isEqualTo(1);
         assertThat(third.only().partitionIndex()).isEqualTo(2);
+    }
+
+    /// A session whose fetches have been idle for longer than a follower may lag.
+    private List<Partition> idleSession(AtomicInteger changes) {
+        List<Partition> partitions = IntStream.range(0, 100).mapToObj(index -> node.leader(index, 1)).toList();
+        partitions.forEach(partition -> partition.onChange(changes::incrementAndGet));
+        openSession(IntStream.range(0, 100).mapToObj(index -> at(index, 0)).toArray(FetchPartition[]::new));
+        keepFetching(3 * OneNode.MAX_LAG_MS);
+        changes.set(0);
+        return partitions;
+    }
+
+    private void keepFetching(long timeMs) {
+        for (long ms = 0; ms < timeMs; ms += maxWaitMs) {
+            node.time.advance(maxWaitMs);
+            fetch();
+        }
+    }
+
+    private static void checkIsrs(List<Partition> partitions) {
+        partitions.forEach(partition -> partition.lane().execute(partition::checkIsr));
+    }
+
+    @Test
+    void idlePartitionsKeepTheirFollowerAndAskForNoFurtherCheck() {
+        AtomicInteger changes = new AtomicInteger();
+        checkIsrs(idleSession(changes));
+
+        assertThat(node.proposals).isEmpty();
+        assertThat(changes).hasValue(0);
+    }
+
+    @Test
+    void anIdleFollowerLagsFromTheFirstRecordThatItMisses() {
+        List<Partition> partitions = idleSession(new AtomicInteger());
+
+        node.append(partitions.get(7), "a");
+        keepFetching(OneNode.MAX_LAG_MS - maxWaitMs);
+        checkIsrs(partitions);
+        assertThat(node.proposals).isEmpty();
+
+        keepFetching(2L * maxWaitMs);
+        checkIsrs(partitions);
+        assertThat(node.proposals).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIdleFollowerLagsFromItsLastRequest(boolean disconnects) {
+        AtomicInteger changes = new AtomicInteger();
+        List<Partition> partitions = idleSession(changes);
+
+        if (disconnects) connection.close();
+        node.time.advance(OneNode.MAX_LAG_MS);
+        assertThat(changes).hasValue(100);
+        checkIsrs(partitions);
+        assertThat(node.proposals).isEmpty();
+
+        node.time.advance(1);
+        checkIsrs(partitions);
+        assertThat(node.proposals).hasSize(100);
+    }
+
+    @Test
+    void aFollowerThatReturnsFromSilenceGoesIdleAgain() {
+        AtomicInteger changes = new AtomicInteger();
+        List<Partition> partitions = idleSession(changes);
+
+        node.time.advance(OneNode.MAX_LAG_MS * 3 / 4);
+        keepFetching(2 * OneNode.MAX_LAG_MS);
+        changes.set(0);
+        checkIsrs(partitions);
+
+        assertThat(node.proposals).isEmpty();
+        assertThat(changes).hasValue(0);
     }
 }

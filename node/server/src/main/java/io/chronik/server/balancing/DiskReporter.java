@@ -1,5 +1,7 @@
 package io.chronik.server.balancing;
 
+import io.chronik.partitions.SweepPace;
+import org.jspecify.annotations.Nullable;
 import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.metadata.Rebalance.PartitionKey;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /// The trash counts as free space: it yields when the disk fills, so it is no reason to move replicas.
 final class DiskReporter {
     private static final Logger LOG = LoggerFactory.getLogger(DiskReporter.class);
+    private static final int STEPS_PER_DISK = 1_000;
     private static final Path BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
     private final LogStore store;
@@ -31,6 +34,8 @@ final class DiskReporter {
     private final ControllerSession session;
     private final LongSupplier trashBytes;
     private final String fileSystem;
+    private final SweepPace pace = new SweepPace(DiskReport.MAX_LISTED);
+    private @Nullable DiskReport last;
 
     DiskReporter(
             Path directory,
@@ -46,7 +51,21 @@ final class DiskReporter {
                 fileSystemOf(directory).orElseGet(() -> store.directoryId().toString());
     }
 
+    /// A node with many replicas measures them less often, and reports in between only if its free space changes.
     void report() {
+        try {
+            LogStore.Usage usage = store.usage();
+            DiskReport sizes = last;
+            if (pace.isDue(replicas.allReadOnly().size()) || sizes == null) sizes = measureReplicas();
+            else if (Math.abs(usage.usableBytes() - sizes.usableBytes()) < usage.totalBytes() / STEPS_PER_DISK) return;
+            last = new DiskReport(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes.largest(), sizes.otherBytes());
+            session.attach(DiskReportField.of(last.withReclaimable(trashBytes.getAsLong())));
+        } catch (LogFailure failure) {
+            LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
+        }
+    }
+
+    private DiskReport measureReplicas() {
         Map<PartitionKey, Long> sizes = new HashMap<>();
         int count = 0;
         for (ReadOnlyReplica partition : replicas.allReadOnly()) {
@@ -58,14 +77,7 @@ final class DiskReporter {
                         sizeBytes);
             count++;
         }
-        try {
-            LogStore.Usage usage = store.usage();
-            session.attach(
-                    DiskReportField.of(DiskReport.of(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes, count)
-                            .withReclaimable(trashBytes.getAsLong())));
-        } catch (LogFailure failure) {
-            LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
-        }
+        return DiskReport.of(fileSystem, 0, 0, sizes, count);
     }
 
     /// The machine and the device. Containers on one host have the same boot id, but different host names.

@@ -1,5 +1,6 @@
 package io.chronik.server.history;
 
+import java.util.function.Supplier;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.log.LogStore;
 import io.chronik.net.DelegatingRequest;
@@ -18,14 +19,14 @@ import org.apache.kafka.common.requests.AbstractResponse;
 public final class StatsHistory implements Sampler.Probe {
     private final NodeMetrics metrics;
     private final LogStore store;
-    private final PartitionRegistry registry;
+    private final Supplier<List<ReadOnlyReplica>> underReplicated;
     private TrafficTotals previous;
     private volatile List<StatsSample> history = List.of();
 
     public StatsHistory(NodeMetrics metrics, LogStore store, PartitionRegistry registry) {
         this.metrics = metrics;
         this.store = store;
-        this.registry = registry;
+        this.underReplicated = registry.selection(view -> view.leading() && view.assignment().isr().size() < view.assignment().replicas().size());
         this.previous = metrics.traffic();
     }
 
@@ -51,19 +52,13 @@ public final class StatsHistory implements Sampler.Probe {
     private StatsSample stats(TrafficTotals before, TrafficTotals now) {
         double seconds = (now.timeNs() - before.timeNs()) / 1e9;
         LogStore.Usage disk = store.usage();
-        long underReplicated = registry.allReadOnly().stream()
-                .map(ReadOnlyReplica::view)
-                .filter(view -> view.leading()
-                        && view.assignment().isr().size()
-                                < view.assignment().replicas().size())
-                .count();
         return new StatsSample(
                 Math.round((double) System.currentTimeMillis() / StatsSample.STEP_MS) * StatsSample.STEP_MS,
                 (now.recordsIn() - before.recordsIn()) / seconds,
                 (now.bytesIn() - before.bytesIn()) / seconds,
                 (now.bytesOut() - before.bytesOut()) / seconds,
                 now.fsyncs().quantileSince(before.fsyncs(), 0.99) / 1e6,
-                (int) underReplicated,
+                underReplicated.get().size(),
                 disk.usableBytes(),
                 disk.totalBytes());
     }

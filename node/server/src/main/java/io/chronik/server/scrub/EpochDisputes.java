@@ -1,5 +1,7 @@
 package io.chronik.server.scrub;
 
+import java.util.function.Supplier;
+import java.util.List;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
@@ -16,23 +18,22 @@ import org.slf4j.LoggerFactory;
 final class EpochDisputes {
     private static final Logger LOG = LoggerFactory.getLogger(EpochDisputes.class);
 
-    private final PartitionRegistry registry;
+    private final Supplier<List<ReadOnlyReplica>> disputed;
     private final ReplicaComparison comparison;
     private final AtomicBoolean running = new AtomicBoolean();
 
     EpochDisputes(PartitionRegistry registry, ReplicaComparison comparison) {
-        this.registry = registry;
+        this.disputed = registry.selection(view -> view.dispute().orElse(null) instanceof Dispute.End);
         this.comparison = comparison;
     }
 
     /// Does not block.
     void settle() {
-        boolean hasAny = registry.allReadOnly().stream()
-                .anyMatch(partition -> partition.view().dispute().orElse(null) instanceof Dispute.End);
-        if (!hasAny || !running.compareAndSet(false, true)) return;
+        List<ReadOnlyReplica> due = disputed.get();
+        if (due.isEmpty() || !running.compareAndSet(false, true)) return;
         Thread.ofPlatform().name("chronik-disputes").daemon().start(() -> {
             try {
-                registry.allReadOnly().forEach(this::settle);
+                due.forEach(this::settle);
             } finally {
                 running.set(false);
             }

@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.partitions.SweepPace;
 import io.chronik.api.Lifecycle;
 import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
@@ -26,6 +27,7 @@ record NodeReplicas(
         LongSupplier compactionPauseMs) {
     private static final int REPAIR_TIMEOUT_MS = 3_000;
     private static final long HIGH_WATERMARKS_MS = 5_000;
+    private static final int HIGH_WATERMARKS_PER_ROUND = 25_000;
     private static final long LOST_REPLICAS_MS = 2_000;
     private static final long LATE_TRANSACTIONS_MS = 30_000;
     private static final long PRUNED_SEGMENTS_MS = 5_000;
@@ -96,7 +98,10 @@ record NodeReplicas(
         PartitionMaintenance maintenance = registry.maintenance();
         lanes.every(config.storage().retentionCheckMs(), maintenance::deleteOldSegments);
         lanes.every(PRUNED_SEGMENTS_MS, maintenance::deletePrunedSegments);
-        lanes.every(HIGH_WATERMARKS_MS, maintenance::writeHighWatermarks);
+        SweepPace checkpoints = new SweepPace(HIGH_WATERMARKS_PER_ROUND);
+        lanes.every(HIGH_WATERMARKS_MS, () -> {
+            if (checkpoints.isDue(registry.allReadOnly().size())) maintenance.writeHighWatermarks();
+        });
         lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
         lanes.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
         lanes.everyOnOwnThread("compaction", compactionPauseMs, maintenance::hasCompactionWork, maintenance::compact);

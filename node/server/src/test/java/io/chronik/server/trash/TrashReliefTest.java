@@ -58,7 +58,7 @@ class TrashReliefTest {
 
     private List<Uuid> purgedFromAFullDisk(ClusterImage image, long localBytes) {
         return TrashRelief.toPurge(
-                new TrashRelief.Shortage(200, new LogStore.Usage(0, 0, 1_000), 0), image, _ -> localBytes, report);
+                new TrashRelief.Shortage(200, new LogStore.Usage(0, 1_000), 0), image, _ -> localBytes, report);
     }
 
     private static Command create(String name, Uuid id) {

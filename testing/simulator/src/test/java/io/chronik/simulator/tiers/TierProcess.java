@@ -77,7 +77,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
                 ownership,
                 manifests,
                 commit -> CopyCommit.DECISION.submit(metadata, commit),
-                () -> new LogStore.Usage(0, DISK_BYTES / 100 * (100 - diskPercent), DISK_BYTES),
+                () -> new LogStore.Usage(DISK_BYTES / 100 * (100 - diskPercent), DISK_BYTES),
                 node.registry().holds());
         this.copier = new Copier(node.nodeId(), node.registry().allTiering(), metadata::image, this, ports);
         this.reads = new RemoteReads(this, manifests, sizes.read(), process.exactLane(), threads);
