@@ -38,9 +38,9 @@ record LogContext(LogServices services, LogFiles files) {
         return files.damage();
     }
 
-    /// Runs optional `work` in the background. If it fails, `otherwise` is logged as a warning.
+    /// Runs optional `work` in the background, after the log's checkpoints. A failure is logged as `otherwise`.
     void later(String otherwise, Work work) {
-        services.background().execute(() -> attempt(otherwise, work));
+        services.background().executeAfterRoutine(directory(), () -> attempt(otherwise, work));
     }
 
     /// Like [#later], but on the calling thread.

@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.DirectorySync;
@@ -32,7 +33,7 @@ record LogServices(
         IndexCache indexes,
         DirectorySync partitions,
         ClosedLogs closedLogs,
-        Executor background,
+        RoutineExecutor background,
         LogStoreOptions options,
         boolean foundDurable,
         CommitJournal journal,

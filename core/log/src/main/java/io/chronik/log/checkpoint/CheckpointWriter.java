@@ -1,5 +1,6 @@
 package io.chronik.log.checkpoint;
 
+import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
@@ -28,11 +29,11 @@ public final class CheckpointWriter {
 
     private final LogFiles files;
     private final ClosedLogs closedLogs;
-    private final Executor background;
+    private final RoutineExecutor background;
     private long validGeneration;
     private long writtenPoint = -1;
 
-    public CheckpointWriter(LogFiles files, ClosedLogs closedLogs, Executor background) {
+    public CheckpointWriter(LogFiles files, ClosedLogs closedLogs, RoutineExecutor background) {
         this.files = files;
         this.closedLogs = closedLogs;
         this.background = background;
@@ -73,7 +74,7 @@ public final class CheckpointWriter {
 
     /// `generation` is the generation in which the image was taken.
     void writeLater(long generation, Image image) {
-        background.execute(() -> writeNow(generation, image));
+        background.executeRoutine(files.directory(), () -> writeNow(generation, image));
     }
 
     /// Returns whether the written recovery point is now that of `image`.

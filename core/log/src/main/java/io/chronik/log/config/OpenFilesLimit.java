@@ -14,7 +14,8 @@ public final class OpenFilesLimit {
     /// Used when the process's limit is unknown.
     static final int USUAL = 1_000;
 
-    static final int MOST = 10_000;
+    /// An open file takes up to a few KiB of heap, with the positions of its newest batches.
+    static final int MOST = Math.clamp(Runtime.getRuntime().maxMemory() >> 16, 10_000, 500_000);
 
     /// Jars, event loops and the connections between nodes.
     private static final int OF_THE_JVM = 150;

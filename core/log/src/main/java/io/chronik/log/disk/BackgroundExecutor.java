@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /// Runs file work that no lane may wait for, one task at a time, in the order of submission.
-public interface BackgroundExecutor extends Executor, AutoCloseable {
+public interface BackgroundExecutor extends RoutineExecutor, AutoCloseable {
     /// Runs `task` once after the delay, unless the executor is closed first.
     void after(long delayMs, Runnable task);
 

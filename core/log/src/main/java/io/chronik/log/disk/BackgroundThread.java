@@ -1,5 +1,8 @@
 package io.chronik.log.disk;
 
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import io.chronik.base.Cap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -11,8 +14,15 @@ import org.slf4j.LoggerFactory;
 public final class BackgroundThread implements BackgroundExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThread.class);
 
+    private static final Cap QUEUED_ROUTINES = Cap.of("log.background.routines", 16, 1);
+
     private final String name;
     private final ScheduledThreadPoolExecutor thread;
+
+    /// By owner, the routine tasks beyond [#QUEUED_ROUTINES]. Guarded by the monitor, as is the count.
+    private final SequencedMap<Object, Runnable> backlog = new LinkedHashMap<>();
+
+    private int queuedRoutines;
 
     public BackgroundThread(String name) {
         this.name = name;
@@ -35,6 +45,31 @@ public final class BackgroundThread implements BackgroundExecutor {
         }
     }
 
+    @Override
+    public synchronized void executeRoutine(Object owner, Runnable task) {
+        backlog.put(owner, task);
+        queueRoutine();
+    }
+
+    private synchronized void queueRoutine() {
+        if (backlog.isEmpty() || QUEUED_ROUTINES.isReachedBy(queuedRoutines)) return;
+        queuedRoutines++;
+        execute(backlog.pollFirstEntry().getValue());
+        execute(this::onRoutineEnded);
+    }
+
+    private synchronized void onRoutineEnded() {
+        queuedRoutines--;
+        queueRoutine();
+    }
+
+    @Override
+    public synchronized void executeAfterRoutine(Object owner, Runnable task) {
+        Runnable routine = backlog.remove(owner);
+        if (routine != null) execute(routine);
+        execute(task);
+    }
+
     private static void run(Runnable task) {
         try {
             task.run();
@@ -45,7 +80,11 @@ public final class BackgroundThread implements BackgroundExecutor {
 
     @Override
     public void close() {
-        thread.shutdown();
+        synchronized (this) {
+            backlog.values().forEach(this::execute);
+            backlog.clear();
+            thread.shutdown();
+        }
         try {
             if (!thread.awaitTermination(1, TimeUnit.MINUTES)) {
                 LOG.atWarn()

@@ -39,13 +39,27 @@ public final class OpenFiles {
         return open.size();
     }
 
-    synchronized void open(SegmentFile file, boolean create) throws IOException {
-        if (file.isOpen()) return;
+    /// The disk is asked outside the lock, so that a slow open delays no other log. A file is marked as replaced before
+    /// its path changes hands, so the second check tells whether the right one was opened.
+    void open(SegmentFile file, boolean create) throws IOException {
+        if (!makeRoomFor(file)) return;
+        DiskFile opened = disk.open(file.path(), create);
+        if (!adopt(file, opened)) closeQuietly(opened);
+    }
+
+    private synchronized boolean makeRoomFor(SegmentFile file) throws NoSuchFileException {
+        if (file.isOpen()) return false;
         if (file.isReplaced()) throw new NoSuchFileException(file.path().toString());
         if (open.size() >= limit) evict();
-        file.onOpened(disk.open(file.path(), create));
+        return true;
+    }
+
+    private synchronized boolean adopt(SegmentFile file, DiskFile opened) {
+        if (file.isOpen() || file.isReplaced()) return false;
+        file.onOpened(opened);
         open.add(file);
         scheduleSweep();
+        return true;
     }
 
     private void scheduleSweep() {

@@ -1,5 +1,8 @@
 package io.chronik.log.disk;
 
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -22,5 +25,21 @@ class BackgroundThreadTest {
 
         // Then
         assertThat(ran).containsExactly("first", "second");
+    }
+
+    @Test
+    void aDeletionWaitsOnlyForTheNewestCheckpointOfItsOwnLog() {
+        List<String> done = new ArrayList<>();
+        CompletableFuture<Void> begin = new CompletableFuture<>();
+        try (BackgroundThread thread = new BackgroundThread("test")) {
+            thread.execute(begin::join);
+            for (String round : List.of("old ", "new "))
+                IntStream.range(0, 1_000).forEach(log -> thread.executeRoutine(log, () -> done.add(round + log)));
+            thread.executeAfterRoutine(900, () -> done.add("deletion"));
+            begin.complete(null);
+        }
+
+        assertThat(done.subList(0, 20)).containsSequence("new 900", "deletion");
+        assertThat(done).hasSizeLessThan(1_020).filteredOn(task -> task.startsWith("new")).hasSize(1_000);
     }
 }
