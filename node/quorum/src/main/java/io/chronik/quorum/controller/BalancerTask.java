@@ -1,5 +1,8 @@
 package io.chronik.quorum.controller;
 
+import io.chronik.metadata.controller.partitions.DrainPlan;
+import java.util.OptionalLong;
+import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
 import io.chronik.metadata.BalancingCommand;
@@ -56,6 +59,15 @@ final class BalancerTask {
         if (!balancer.get().hasWork(newest, disks.get(), lane.nowMs())) return;
         stepping = true;
         lane.execute(this::step);
+    }
+
+    DrainPlan.Sizes replicaSizes() {
+        Map<Integer, DiskReport> reports = disks.get();
+        return (nodeId, topicId, partition) -> {
+            DiskReport report = reports.get(nodeId);
+            if (report == null) return OptionalLong.empty();
+            return OptionalLong.of(report.largest().getOrDefault(new PartitionKey(topicId, partition), report.otherBytes()));
+        };
     }
 
     void end() {

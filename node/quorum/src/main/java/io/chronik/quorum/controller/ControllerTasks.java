@@ -71,7 +71,7 @@ final class ControllerTasks {
 
     private List<Command> moveReplicas(ClusterImage newest) {
         balancer.check(newest);
-        return DrainPlan.next(newest, MAX_MOVES);
+        return DrainPlan.next(newest, MAX_MOVES, balancer.replicaSizes());
     }
 
     private static long tokenSweepMs(ControllerSettings settings) {

@@ -1,5 +1,7 @@
 package io.chronik.metadata.controller.partitions;
 
+import org.apache.kafka.common.Uuid;
+import java.util.OptionalLong;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
@@ -12,24 +14,38 @@ import java.util.Optional;
 /// Drains a node by reassigning a few of its partitions at a time. Each replica goes to the node with the fewest
 /// replicas, preferably in a rack that has no replica of that partition.
 public final class DrainPlan {
+    /// Beyond `maxMoves`, further replicas move while all that are moving are smaller than this together.
+    private static final long SMALL_MOVES_BYTES = 1L << 30;
+
+    /// What a move counts at least, which allows 2,048 at a time.
+    private static final long MIN_MOVE_BYTES = 512 << 10;
+
+    private final Sizes sizes;
     private final ClusterImage image;
     private final ReplicaTargets targets;
     private final Racks racks;
 
-    private DrainPlan(ClusterImage image) {
+    /// The size of a replica, if its node has reported that.
+    @FunctionalInterface
+    public interface Sizes {
+        OptionalLong bytesOf(int nodeId, Uuid topicId, int partition);
+    }
+
+    private DrainPlan(ClusterImage image, Sizes sizes) {
+        this.sizes = sizes;
         this.image = image;
         this.targets = new ReplicaTargets(image);
         this.racks = new Racks(image);
     }
 
-    /// The reassignments to start now, so that at most `maxMoves` partitions move off `nodeId` at a time.
+    /// The reassignments to start now, so that at most `maxMoves` partitions move off each draining node at a time.
     /// Partitions that no other node can take are skipped.
-    public static List<Command> next(ClusterImage image, int nodeId, int maxMoves) {
-        return new DrainPlan(image).next(nodeId, maxMoves);
+    public static List<Command> next(ClusterImage image, int maxMoves) {
+        return next(image, maxMoves, (_, _, _) -> OptionalLong.empty());
     }
 
-    /// The reassignments to start now for all draining nodes.
-    public static List<Command> next(ClusterImage image, int maxMoves) {
+    /// The same, with more moves of replicas that are known to be small.
+    public static List<Command> next(ClusterImage image, int maxMoves, Sizes sizes) {
         List<Command> commands = new ArrayList<>();
         ClusterImage newest = image;
         List<Integer> draining = image.nodes().values().stream()
@@ -38,7 +54,7 @@ public final class DrainPlan {
                 .sorted()
                 .toList();
         for (int node : draining) {
-            List<Command> moves = next(newest, node, maxMoves);
+            List<Command> moves = new DrainPlan(newest, sizes).next(node, maxMoves);
             for (Command move : moves) newest = newest.apply(move);
             commands.addAll(moves);
         }
@@ -48,23 +64,32 @@ public final class DrainPlan {
     private List<Command> next(int nodeId, int maxMoves) {
         List<Command> moves = new ArrayList<>();
         int moving = 0;
+        long movingBytes = 0;
         for (TopicImage topic : image.topicsOf(nodeId)) {
-            for (PartitionImage state : topic.partitions()) {
-                if (state.removing().contains(nodeId)) moving++;
+            for (int index = 0; index < topic.partitions().size(); index++) {
+                if (!topic.partitions().get(index).removing().contains(nodeId)) continue;
+                moving++;
+                movingBytes += bytesOf(topic, index);
             }
         }
         for (TopicImage topic : image.topicsOf(nodeId)) {
             for (int index = 0; index < topic.partitions().size(); index++) {
-                if (moving >= maxMoves) return moves;
                 PartitionImage state = topic.partitions().get(index);
                 if (state.moving() || !state.replicas().contains(nodeId)) continue;
+                if (moving >= maxMoves && movingBytes + bytesOf(topic, index) > SMALL_MOVES_BYTES) return moves;
                 Optional<PartitionImage> moved = move(state, nodeId);
                 if (moved.isEmpty()) continue;
                 moves.add(new Command.AssignPartition(topic.id(), index, moved.get()));
+                movingBytes += bytesOf(topic, index);
                 moving++;
             }
         }
         return moves;
+    }
+
+    private long bytesOf(TopicImage topic, int index) {
+        int leader = topic.partitions().get(index).leader();
+        return Math.max(MIN_MOVE_BYTES, sizes.bytesOf(leader, topic.id(), index).orElse(SMALL_MOVES_BYTES));
     }
 
     /// Whether the move would cost a rack only because a node is down. While the replica works, waiting costs nothing.

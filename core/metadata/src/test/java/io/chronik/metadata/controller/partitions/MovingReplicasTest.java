@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.partitions;
 
+import java.util.OptionalLong;
 import static io.chronik.metadata.controller.Images.disk;
 import static io.chronik.metadata.controller.Images.node;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -282,5 +283,16 @@ class MovingReplicasTest {
 
     private static ClusterImage applied(ClusterImage image, List<Command> commands) {
         return Images.applied(image, new Decision<>(commands, true));
+    }
+
+    @Test
+    void smallReplicasAreDrainedByTheirBytes() {
+        ClusterImage image = topic(drained(1, image("a", "b", "c", "c")), "orders", 3_000, List.of(1, 2));
+        DrainPlan.Sizes medium = (_, _, _) -> OptionalLong.of(8 << 20);
+
+        assertThat(DrainPlan.next(image, 20, (_, _, _) -> OptionalLong.of(100))).hasSize(2_048);
+        assertThat(DrainPlan.next(image, 20, (_, _, _) -> OptionalLong.of(1L << 40))).hasSize(20);
+        assertThat(DrainPlan.next(image, 20, medium)).hasSize(128);
+        assertThat(DrainPlan.next(applied(image, DrainPlan.next(image, 20, medium)), 20, medium)).isEmpty();
     }
 }
