@@ -29,6 +29,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// miss their heartbeats. Runs on the controller's lane.
 final class NodeSupervision {
     private static final Logger LOG = LoggerFactory.getLogger(NodeSupervision.class);
+    private static final long FIRST_STEP_MS = 200;
+    private static final long MAX_STEP_PAUSE_MS = 400;
 
     /// The controller in this term.
     interface Decisions {
@@ -179,6 +181,7 @@ final class NodeSupervision {
             LOG.atInfo()
                     .addKeyValue("node", node.id())
                     .log("node began a controlled shutdown; its partitions get new leaders and it leaves their ISRs");
+            if (lifecycle(decisions.newest()).shutsDownInSteps(node.id())) continueShutdown(node, FIRST_STEP_MS);
             return Optional.of(newest -> lifecycle(newest).beginShutdown(node.id(), node.epoch()));
         }
         if (!heartbeat.wantFence()) return Optional.empty();
@@ -195,6 +198,18 @@ final class NodeSupervision {
         shutdownIndexes.remove(node.id());
         logAbout(node.id()).addKeyValue("node", node.id()).log("node fenced: its controlled shutdown is complete");
         return Optional.of(fence(node));
+    }
+
+    /// The nodes need about twice as long to take on their new roles as the controller to commit them.
+    private void continueShutdown(NodeImage node, long pauseMs) {
+        lane.after(pauseMs, () -> {
+            long beganMs = lane.nowMs();
+            var _ = decisions
+                    .decide(newest -> lifecycle(newest).continueShutdown(node.id(), node.epoch()))
+                    .thenAccept(hasChanged -> {
+                        if (hasChanged) continueShutdown(node, Math.min(MAX_STEP_PAUSE_MS, 2 * (lane.nowMs() - beganMs)));
+                    });
+        });
     }
 
     private Function<ClusterImage, Decision<Boolean>> fence(NodeImage node) {

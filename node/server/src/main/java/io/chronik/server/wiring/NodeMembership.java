@@ -25,8 +25,10 @@ import org.slf4j.LoggerFactory;
 /// because they would wait here in vain.
 final class NodeMembership implements AutoCloseable, ControllerSession.Events {
     private static final Logger LOG = LoggerFactory.getLogger(NodeMembership.class);
-    /// How long a stop waits for other nodes to take over leadership.
+    /// How long a stop waits for other nodes to take over leadership. Each replica adds a millisecond.
     private static final long CONTROLLED_SHUTDOWN_MS = 5_000;
+
+    private static final long MAX_CONTROLLED_SHUTDOWN_MS = 60_000;
 
     private final NodeResources resources;
     private final MetadataQuorum quorum;
@@ -153,8 +155,10 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
         fitness.check().stop();
         boolean alone = quorum.controller().image().nodes().size() <= 1;
         if (resources.config().cluster().controlledShutdown() && !alone) {
+            long replicas = quorum.controller().image().replicas().replicasOn(resources.config().nodeId());
+            long timeoutMs = Math.min(MAX_CONTROLLED_SHUTDOWN_MS, CONTROLLED_SHUTDOWN_MS + replicas);
             try {
-                member.session().shutDown().get(CONTROLLED_SHUTDOWN_MS, TimeUnit.MILLISECONDS);
+                member.session().shutDown().get(timeoutMs, TimeUnit.MILLISECONDS);
             } catch (TimeoutException | ExecutionException late) {
                 LOG.atWarn().setCause(late).log("controlled shutdown did not complete in time; stopping anyway");
             } catch (InterruptedException interrupted) {

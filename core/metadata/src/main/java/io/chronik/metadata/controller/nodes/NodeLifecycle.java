@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.nodes;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.RecordNodeIndexes.NodeIndex;
@@ -36,6 +37,11 @@ import org.apache.kafka.common.protocol.Errors;
 /// The decisions in a node's lifecycle: registration, fencing, unfencing and controlled shutdown, with the leader
 /// elections and ISR changes that each one causes.
 public record NodeLifecycle(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
+    private static final Cap SHUTDOWN_STEP = Cap.of("controller.shutdown.step", 1_000, 1);
+
+    /// Each step looks at all of the node's partitions, so steps grow beyond this number.
+    private static final int MAX_SHUTDOWN_STEPS = 40;
+
     /// `epoch` is that of the registration. `lostData` means that the node has a different disk, or one that was
     /// rolled back.
     public record Registered(long epoch, boolean lostData) {}
@@ -188,8 +194,27 @@ public record NodeLifecycle(ClusterImage image, ControllerSettings settings, Con
     public Decision<Boolean> beginShutdown(int nodeId, long epoch) {
         return present(nodeId, epoch)
                 .filter(node -> node.state() == NodeImage.State.ACTIVE)
-                .map(_ -> changed(new Command.BeginShutdown(nodeId, epoch), PartitionElections::onShuttingDown, nodeId))
+                .map(_ -> changed(new Command.BeginShutdown(nodeId, epoch), this::shutdownStep, nodeId))
                 .orElse(Decision.none(false));
+    }
+
+    /// Whether [#beginShutdown] may leave work for [#continueShutdown]. Clients wait for all changes of a step.
+    public boolean shutsDownInSteps(int nodeId) {
+        return SHUTDOWN_STEP.isReachedBy(image.replicas().replicasOn(nodeId));
+    }
+
+    /// The next step of a controlled shutdown. The reply says whether it has changed anything.
+    public Decision<Boolean> continueShutdown(int nodeId, long epoch) {
+        List<Command> step = present(nodeId, epoch)
+                .filter(node -> node.state() == NodeImage.State.SHUTTING_DOWN)
+                .map(_ -> shutdownStep(elections(image), nodeId))
+                .orElse(List.of());
+        return new Decision<>(step, !step.isEmpty());
+    }
+
+    private List<Command> shutdownStep(PartitionElections elections, int nodeId) {
+        long share = image.replicas().replicasOn(nodeId) / MAX_SHUTDOWN_STEPS;
+        return elections.onShuttingDown(nodeId, Math.max(SHUTDOWN_STEP.value(), share));
     }
 
     /// Has a node hand over its partitions. If it has done so already, it leaves the ISRs that no longer need it.

@@ -15,10 +15,16 @@ final class ElectionBatches {
     private final Map<Uuid, List<Command.Election>> gathered = new LinkedHashMap<>();
     private final List<Command> commands = new ArrayList<>();
     private int count;
+    private long size;
 
     void add(Uuid topic, Command.Election election) {
         gathered.computeIfAbsent(topic, _ -> new ArrayList<>()).add(election);
+        size++;
         if (++count == MAX_PARTITIONS_PER_COMMAND) finishCommand();
+    }
+
+    long size() {
+        return size;
     }
 
     List<Command> commands() {

@@ -73,8 +73,9 @@ public final class PartitionElections {
     }
 
     /// The node gives up the leaderships that others can take, and keeps the rest until it stops.
-    public List<Command> onShuttingDown(int node) {
-        return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, false));
+    /// At most `limit` partitions change.
+    public List<Command> onShuttingDown(int node, long limit) {
+        return after(new Event(node, Event.Isr.LEAVE_IF_OTHER_LEADS, false), _ -> true, limit);
     }
 
     /// The node works badly, and gives up the leaderships that others can take. It stays in the ISRs that need it,
@@ -169,11 +170,16 @@ public final class PartitionElections {
     }
 
     private List<Command> after(Event event, IntPredicate heard) {
+        return after(event, heard, Long.MAX_VALUE);
+    }
+
+    private List<Command> after(Event event, IntPredicate heard, long limit) {
         ElectionBatches batches = new ElectionBatches();
         for (TopicImage topic : image.topicsOf(event.node())) {
             int partition = 0;
             for (PartitionImage before : topic.partitions()) {
                 int index = partition++;
+                if (batches.size() >= limit) return batches.commands();
                 if (!before.replicas().contains(event.node())) continue;
                 boolean newTerm = event.newProcess() && before.leader() == event.node();
                 List<Integer> isr = isr(event, topic, before, heard);

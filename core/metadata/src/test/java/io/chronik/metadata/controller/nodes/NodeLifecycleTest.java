@@ -536,4 +536,21 @@ class NodeLifecycleTest {
         return new PartitionImage(
                 List.of(1), List.of(), List.of(), List.of(1), 1, leaderEpoch, partitionEpoch, leaderEpoch);
     }
+
+    @Test
+    void aNodeWithManyPartitionsShutsDownInSteps() {
+        ClusterImage image = withTopic(nodes(3), "orders", 2_500, 3);
+        assertThat(membership(image).shutsDownInSteps(2)).isTrue();
+        assertThat(membership(image).continueShutdown(2, 2).commands()).isEmpty();
+
+        image = applied(image, membership(image).beginShutdown(2, 2));
+        for (int left : List.of(1_500, 500)) {
+            assertThat(image.topic("orders").orElseThrow().partitions()).filteredOn(state -> state.isr().contains(2)).hasSize(left);
+            assertThat(membership(image).mayStop(2)).isFalse();
+            image = applied(image, membership(image).continueShutdown(2, 2));
+        }
+
+        assertThat(membership(image).mayStop(2)).isTrue();
+        assertThat(membership(image).continueShutdown(2, 2).reply()).isFalse();
+    }
 }
