@@ -1,5 +1,8 @@
 package io.chronik.partitions;
 
+import java.util.function.BooleanSupplier;
+import io.chronik.base.Wakeups;
+import io.chronik.base.Cap;
 import io.chronik.replication.PartitionView;
 import java.util.function.Predicate;
 import io.chronik.api.records.HoldSource;
@@ -63,6 +66,9 @@ import org.slf4j.LoggerFactory;
 public final class PartitionRegistry implements LocalReplicas, ImageListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRegistry.class);
     private static final int PARTITIONS_PER_STEP = 100;
+
+    /// Beyond this many changes, followers fetch only after the last. Their new leaders would reject them until then.
+    private static final Cap PROMPT_ROLES = Cap.of("replicas.prompt.roles", 256, 1);
 
     private final int nodeId;
     private final LogStore store;
@@ -178,6 +184,12 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         return Collections.unmodifiableCollection(partitions.values());
     }
 
+    /// Tells whether an open replica has changed since it was last asked.
+    public BooleanSupplier anyChange() {
+        Supplier<List<Partition>> changed = changes.cursor();
+        return () -> !changed.get().isEmpty();
+    }
+
     /// Supplies the replicas whose view meets `condition`, without visiting the idle others. For periodic tasks.
     public Supplier<List<ReadOnlyReplica>> selection(Predicate<PartitionView> condition) {
         Supplier<List<Partition>> selected = changes.selection(partition -> condition.test(partition.view()));
@@ -256,6 +268,12 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     /// Open replicas get their new roles immediately, so that a failover does not wait for a topic to be created.
     @Override
     public void onImage(ImageDelta delta) {
+        long changed = delta.partitions().values().stream().mapToLong(Set::size).sum();
+        if (PROMPT_ROLES.isReachedBy(changed)) Wakeups.batch(() -> applyRoles(delta));
+        else applyRoles(delta);
+    }
+
+    private void applyRoles(ImageDelta delta) {
         latest = delta.after();
         Steps steps = new Steps();
         for (Uuid topic : delta.topics()) {

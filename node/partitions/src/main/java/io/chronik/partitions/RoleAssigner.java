@@ -1,5 +1,6 @@
 package io.chronik.partitions;
 
+import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
@@ -52,9 +53,7 @@ final class RoleAssigner {
                 image.links().linkOf(partition.id().topicId()).orElse(null),
                 state.adding().size(),
                 !state.elr().isEmpty(),
-                state.replicas().stream()
-                        .flatMap(node -> image.node(node).stream())
-                        .allMatch(node -> node.metadataVersions().newest() >= MetadataVersions.TIERS));
+                followersAdoptProducers(state, image));
         RemoteLog log =
                 image.tiers().remoteLog(partition.id().topicId(), partition.id().partition());
         RemotePart remote = log.version() == 0 ? RemotePart.NONE : RemoteParts.of(partition.id(), log, storage);
@@ -67,6 +66,14 @@ final class RoleAssigner {
             if (partition.view().leaderEpoch() != epochBefore
                     && !partition.loading().isLoading()) notifyListeners(partition);
         });
+    }
+
+    private static boolean followersAdoptProducers(PartitionImage state, ClusterImage image) {
+        for (Integer replica : state.replicas()) {
+            NodeImage node = image.nodes().get(replica);
+            if (node != null && node.metadataVersions().newest() < MetadataVersions.TIERS) return false;
+        }
+        return true;
     }
 
     /// A recovery records its ends in the same way as a restore, but its producers go on.

@@ -123,7 +123,7 @@ final class RecordReader {
     }
 
     private Object components(Class<?> type) throws IOException {
-        RecordComponent[] components = type.getRecordComponents();
+        RecordComponent[] components = RecordWriter.COMPONENTS.get(type);
         Map<String, Type> unread = new HashMap<>();
         for (RecordComponent component : components) unread.put(component.getName(), component.getGenericType());
         Map<String, Object> values = new HashMap<>();

@@ -26,6 +26,14 @@ import org.apache.kafka.common.Uuid;
 /// | a record | an object, without the components that are an empty `Optional` |
 /// | a sealed interface of records | the same, after a field `@type` with the record's simple name |
 final class RecordWriter {
+    /// Reflection makes new accessors for each call, and links each on its first use.
+    static final ClassValue<RecordComponent[]> COMPONENTS = new ClassValue<>() {
+        @Override
+        protected RecordComponent[] computeValue(Class<?> type) {
+            return type.getRecordComponents();
+        }
+    };
+
     static final String TYPE_FIELD = "@type";
     static final JsonFactory JSON = JsonFactories.create();
 
@@ -73,7 +81,7 @@ final class RecordWriter {
         json.writeStartObject();
         if (!data.getClass().equals(type))
             json.writeStringField(TYPE_FIELD, data.getClass().getSimpleName());
-        for (RecordComponent component : data.getClass().getRecordComponents()) {
+        for (RecordComponent component : COMPONENTS.get(data.getClass())) {
             Object value = valueOf(data, component);
             if (value instanceof Optional<?> optional && optional.isEmpty()) continue;
             json.writeFieldName(component.getName());

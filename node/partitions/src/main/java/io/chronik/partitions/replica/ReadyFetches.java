@@ -1,5 +1,6 @@
 package io.chronik.partitions.replica;
 
+import io.chronik.base.Cap;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
@@ -25,6 +26,9 @@ final class ReadyFetches {
     /// When both kinds are waiting, a quarter of a response is reserved for partitions where the follower is not in
     /// the ISR.
     private static final int CATCH_UP_SHARE = 4;
+
+    /// The follower appends on an event loop, and may have to create a directory for each partition.
+    private static final Cap PARTITIONS_PER_RESPONSE = Cap.of("replica.response.partitions", 1_000, 1);
 
     /// How long news wait for the partition's next records, which make an entry of their own unnecessary. After that
     /// they join any response.
@@ -135,7 +139,8 @@ final class ReadyFetches {
         }
 
         void readFrom(Deque<PartitionFetch> ready, int endBytes, boolean throttled) {
-            while (!ready.isEmpty() && (bytes < endBytes || bytes == 0)) {
+            int count = 0;
+            while (!ready.isEmpty() && (bytes < endBytes || bytes == 0) && !PARTITIONS_PER_RESPONSE.isReachedBy(count)) {
                 PartitionFetch fetch = ready.peek();
                 ReplicaKey key = fetch.watched.key();
                 if (throttled && isHeld(fetch, nowMs)) {
@@ -148,6 +153,7 @@ final class ReadyFetches {
                     boolean noRoom = size == 0 && bytes > 0 && omitsRecords(data, fetch);
                     if (noRoom) return;
                     bytes += size;
+ count++;
                     if (throttled) {
                         throttle.onCopied(key, size, nowMs);
                         throttle.moves().onCopied(key, fetch.position.replica(), size, nowMs);

@@ -1,5 +1,6 @@
 package io.chronik.server.balancing;
 
+import java.util.function.BooleanSupplier;
 import io.chronik.partitions.SweepPace;
 import org.jspecify.annotations.Nullable;
 import io.chronik.log.LogStore;
@@ -35,7 +36,9 @@ final class DiskReporter {
     private final LongSupplier trashBytes;
     private final String fileSystem;
     private final SweepPace pace = new SweepPace(DiskReport.MAX_LISTED);
+    private final BooleanSupplier hasChanged;
     private @Nullable DiskReport last;
+    private int count;
 
     DiskReporter(
             Path directory,
@@ -46,6 +49,7 @@ final class DiskReporter {
         this.store = store;
         this.replicas = replicas;
         this.session = session;
+        this.hasChanged = replicas.anyChange();
         this.trashBytes = trashBytes;
         this.fileSystem =
                 fileSystemOf(directory).orElseGet(() -> store.directoryId().toString());
@@ -66,8 +70,9 @@ final class DiskReporter {
     }
 
     private DiskReport measureReplicas() {
+        if (!hasChanged.getAsBoolean() && last != null && count == replicas.allReadOnly().size()) return last;
         Map<PartitionKey, Long> sizes = new HashMap<>();
-        int count = 0;
+        count = 0;
         for (ReadOnlyReplica partition : replicas.allReadOnly()) {
             long sizeBytes = partition.view().log().sizeBytes();
             if (sizeBytes > 0)

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.partitions;
 
+import java.util.ArrayList;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
@@ -210,7 +211,8 @@ public final class PartitionElections {
     }
 
     private boolean carriesOn(List<Integer> isr, PartitionImage before, IntPredicate heard) {
-        return isr.stream().anyMatch(member -> canKeepLeading(member, before) && heard.test(member));
+        for (int member : isr) if (canKeepLeading(member, before) && heard.test(member)) return true;
+        return false;
     }
 
     private Elr elr(Event event, TopicImage topic, PartitionImage before, List<Integer> isr, IntPredicate heard) {
@@ -235,9 +237,8 @@ public final class PartitionElections {
     }
 
     private static List<Integer> without(int node, List<Integer> replicas) {
-        return replicas.contains(node)
-                ? replicas.stream().filter(replica -> replica != node).toList()
-                : replicas;
+        List<Integer> others = new ArrayList<>(replicas);
+        return others.remove(Integer.valueOf(node)) ? List.copyOf(others) : replicas;
     }
 
     private Command.Election withoutFenced(

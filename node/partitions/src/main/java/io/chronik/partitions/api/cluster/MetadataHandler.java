@@ -155,9 +155,12 @@ public final class MetadataHandler implements ApiHandler {
 
     private List<Integer> offline(PartitionImage partition) {
         ClusterImage image = metadata.image();
-        return partition.replicas().stream()
-                .filter(replica -> image.node(replica).map(NodeImage::fenced).orElse(true))
-                .toList();
+        List<Integer> offline = new ArrayList<>(0);
+        for (Integer replica : partition.replicas()) {
+            NodeImage node = image.nodes().get(replica);
+            if (node == null || node.fenced()) offline.add(replica);
+        }
+        return offline;
     }
 
     private void respond(ClientRequest request, List<MetadataResponseTopic> topics) {
