@@ -11,6 +11,7 @@ import io.chronik.bench.machine.DiskProbe;
 import io.chronik.bench.report.Pages;
 import io.chronik.bench.report.Results;
 import io.chronik.bench.report.Table;
+import io.chronik.bench.scale.ScaleOptions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -58,8 +60,8 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--seconds",
-            description = "Measured part of each run, except in app-* and volume-* (default: ${DEFAULT-VALUE}).")
-    private double seconds = 2;
+            description = "Measured part of each run, except in app-* and volume-* (default: 2; in scale-*, 20).")
+    private @Nullable Double seconds;
 
     @Mixin
     private ApplicationOptions applications = new ApplicationOptions(null, 25);
@@ -76,13 +78,21 @@ final class CompareCommand implements Callable<Integer> {
 
     @Option(
             names = "--reference-runs",
-            description =
-                    "Kafka's runs in the volume cases whose targets do not depend on it (default: ${DEFAULT-VALUE}).")
-    private int referenceRuns = 1;
+            description = "Kafka's runs in the volume cases whose targets do not depend on it (default: 1),"
+                    + " and in scale-* (default: all).")
+    private @Nullable Integer referenceRuns;
+
+    @Option(names = "--scale-size", description = "Multiplies the sizes of scale-* (default: ${DEFAULT-VALUE}).")
+    private double scaleSize = ScaleOptions.DEFAULT.factor();
+
+    @Option(
+            names = "--scale-timeout",
+            description = "Seconds that a phase of scale-* may take beyond --seconds (default: ${DEFAULT-VALUE}).")
+    private int scaleTimeoutSeconds = ScaleOptions.DEFAULT.timeoutSeconds();
 
     @Option(
             names = "--quiet-minutes",
-            description = "How long cluster-quiet and queue-soak last (default: ${DEFAULT-VALUE}).")
+            description = "How long cluster-quiet, queue-soak and scale-churn last (default: ${DEFAULT-VALUE}).")
     private int quietMinutes = Cases.QUIET_MINUTES;
 
     @Option(
@@ -113,11 +123,18 @@ final class CompareCommand implements Callable<Integer> {
         Files.createDirectories(work);
         Directories.delete(work.resolve("logs"));
         Results results = new Results(facts());
-        Comparison.Plan plan = new Comparison.Plan(pairs, seconds, faults, kafkaFaults, referenceRuns, applications);
+        Comparison.Plan plan = new Comparison.Plan(
+                pairs,
+                Objects.requireNonNullElse(seconds, 2.0),
+                faults,
+                kafkaFaults,
+                Objects.requireNonNullElse(referenceRuns, 1),
+                applications);
         List<String> failures = new SideBySide(work, plan, this::taking).measure(selected, results, each -> {
             if (isSaved(each)) new Pages(Bench.home()).save(results, each.name());
         });
         System.out.println(new Table(results).render());
+        if (scaleSize != 1) System.out.println("The sizes of scale-* were multiplied by " + scaleSize + ".");
         if (selected.stream().anyMatch(this::isSaved))
             System.out.println("written: testing/bench/results.json, the tables and the chart");
         failures.forEach(System.out::println);
@@ -135,18 +152,23 @@ final class CompareCommand implements Callable<Integer> {
                 throw new ParameterException(
                         spec.commandLine(), "--only takes one of " + Cases.BROKERS + ", not " + broker);
         }
+        ScaleOptions scale = new ScaleOptions(
+                scaleSize,
+                Objects.requireNonNullElse(seconds, ScaleOptions.DEFAULT.seconds()),
+                Objects.requireNonNullElse(referenceRuns, ScaleOptions.DEFAULT.kafkaRuns()),
+                scaleTimeoutSeconds);
         if (pairs < 1
-                || seconds <= 0
+                || !scale.isValid()
                 || faults < 1
                 || kafkaFaults < 1
-                || referenceRuns < 1
                 || quietMinutes < 1
                 || !applications.isValid())
             throw new ParameterException(spec.commandLine(), "all counts and durations must be more than 0");
         if (!(tiersGb >= 0.1)) throw new ParameterException(spec.commandLine(), "--tiers-gb must be at least 0.1");
         if (queryRecords < 10_000)
             throw new ParameterException(spec.commandLine(), "--query-records must be at least 10000");
-        List<Case> selected = Bench.selected(spec, Cases.all(quietMinutes, tiersGb, queryRecords), cases).stream()
+        List<Case> all = Cases.all(quietMinutes, tiersGb, queryRecords, scale);
+        List<Case> selected = Bench.selected(spec, all, cases).stream()
                 .filter(each -> !cases.isEmpty() || Cases.isOnPage(each.name()))
                 .toList();
         if (selected.stream().anyMatch(this::isSaved)

@@ -3,6 +3,7 @@ package io.chronik.bench;
 import io.chronik.bench.broker.BrokerProcess;
 import io.chronik.bench.broker.Recipe;
 import io.chronik.bench.cases.Case;
+import io.chronik.bench.cases.Case.Scale.Runs;
 import io.chronik.bench.cases.Cases;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.MetadataPing;
@@ -38,6 +39,7 @@ final class Comparison {
                 case Case.App app -> app.kind() == Case.App.Kind.CHART_POINT ? Math.min(pairs, CHART_PAIRS) : pairs;
                 case Case.Lifecycle lifecycle -> Math.min(pairs, lifecycle.rounds());
                 case Case.Series _ -> Math.min(pairs, SERIES_ROUNDS);
+                case Case.Scale scale -> scale.runs() == Runs.ONCE ? 1 : pairs;
             };
         }
 
@@ -51,7 +53,9 @@ final class Comparison {
         /// Which of `brokers` run in that round.
         List<String> taking(Case each, List<String> brokers, int round) {
             boolean forReference = each instanceof Case.App app && app.kind() == Case.App.Kind.KAFKA_FOR_REFERENCE;
-            if (!forReference || round < referenceRuns) return brokers;
+            int kafkaRuns = forReference ? referenceRuns : Integer.MAX_VALUE;
+            if (each instanceof Case.Scale scale) kafkaRuns = scale.options().kafkaRuns();
+            if (round < kafkaRuns) return brokers;
             return brokers.stream().filter(Cases.CHRONIK::equals).toList();
         }
 
@@ -66,6 +70,7 @@ final class Comparison {
     private final Path work;
     private final Plan plan;
     private final Results results;
+    private final ScaleRuns scaleRuns;
     private final List<String> failures = new ArrayList<>();
 
     Comparison(Fleet fleet, Map<String, Recipe> ownBrokers, Path work, Plan plan, Results results) {
@@ -74,6 +79,7 @@ final class Comparison {
         this.work = work;
         this.plan = plan;
         this.results = results;
+        this.scaleRuns = new ScaleRuns(work);
     }
 
     /// Of the brokers that a lifecycle case starts.
@@ -108,6 +114,10 @@ final class Comparison {
     }
 
     void measure(Case each, List<String> brokers) {
+        if (each instanceof Case.Scale scale && scale.runs() == Runs.CONSECUTIVE && brokers.size() > 1) {
+            for (String broker : brokers) measure(each, List.of(broker));
+            return;
+        }
         if (each instanceof Case.Load load) warmUp(load, brokers);
         for (int round = 0; round < plan.rounds(each); round++)
             round(each, Plan.order(plan.taking(each, brokers, round), round), round);
@@ -119,6 +129,7 @@ final class Comparison {
     }
 
     void finish(Case each) {
+        scaleRuns.finish();
         try {
             if (each instanceof Case.App app && app.hasBacklog()) fleet.deleteBacklogs();
         } catch (RuntimeException e) {
@@ -146,6 +157,10 @@ final class Comparison {
                 case Case.Lifecycle lifecycle -> {
                     fleet.discardAll();
                     add(each, broker, lifecycle.run().of(recipe(broker), work));
+                }
+                case Case.Scale scale -> {
+                    fleet.discardAll();
+                    if (!scaleRuns.hasFailed(broker)) add(each, broker, scaleRuns.run(scale, broker, recipe(broker)));
                 }
                 case Case.Series series -> {
                     fleet.discardAll();

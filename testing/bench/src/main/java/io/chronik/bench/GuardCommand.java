@@ -10,6 +10,7 @@ import io.chronik.bench.cases.Tiers;
 import io.chronik.bench.report.HeadlineTable;
 import io.chronik.bench.report.Regressions;
 import io.chronik.bench.report.Results;
+import io.chronik.bench.scale.ScaleOptions;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -116,7 +117,8 @@ final class GuardCommand implements Callable<Integer> {
             throw new ParameterException(spec.commandLine(), "--pairs, --faults and all durations must be more than 0");
         if (!(tiersGb >= 0.1)) throw new ParameterException(spec.commandLine(), "--tiers-gb must be at least 0.1");
         if (cases.isEmpty()) return HeadlineTable.casesOfOneNode();
-        return Bench.selected(spec, Cases.all(Cases.QUIET_MINUTES, tiersGb, Queries.FULL_RECORDS), cases);
+        return Bench.selected(
+                spec, Cases.all(Cases.QUIET_MINUTES, tiersGb, Queries.FULL_RECORDS, ScaleOptions.DEFAULT), cases);
     }
 
     private Recipe recipe(Path source) {

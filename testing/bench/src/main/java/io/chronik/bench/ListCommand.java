@@ -18,6 +18,7 @@ final class ListCommand implements Callable<Integer> {
                 case Case.Load load -> load.secured() ? "load (compare only)" : "load";
                 case Case.App app -> app.isOnVolume() ? "volumes (compare only, as root)" : "load";
                 case Case.Lifecycle _ -> "lifecycle (compare only)";
+                case Case.Scale _ -> "scale (compare only)";
                 case Case.Series _ -> "faults (compare only)";
             };
             String page = Cases.isOnPage(each.name()) ? "on the page" : "";

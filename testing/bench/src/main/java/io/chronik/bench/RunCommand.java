@@ -76,7 +76,8 @@ final class RunCommand implements Callable<Integer> {
             case Case.Load load -> load.run().on(target, seconds);
             case Case.App app ->
                 new ApplicationRun(app, seconds, WARM_UP, false).on(target, List.of(Bench.defaultWork()));
-            case Case.Lifecycle _, Case.Series _ -> throw new IllegalArgumentException(each.name() + " is not a load");
+            case Case.Lifecycle _, Case.Series _, Case.Scale _ ->
+                throw new IllegalArgumentException(each.name() + " is not a load");
         };
     }
 
@@ -87,7 +88,7 @@ final class RunCommand implements Callable<Integer> {
                 .filter(each -> switch (each) {
                     case Case.Load load -> !load.secured();
                     case Case.App app -> !app.isOnVolume() && (app.nodes() == 1 || named);
-                    case Case.Lifecycle _, Case.Series _ -> false;
+                    case Case.Lifecycle _, Case.Series _, Case.Scale _ -> false;
                 })
                 .toList();
         if (loads.isEmpty())

@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,19 @@ public final class BrokerCluster implements Brokers {
 
     /// The same, with one node below each directory.
     static BrokerCluster start(Recipe recipe, List<Path> directories) {
+        return onLoopback(_ -> recipe, directories);
+    }
+
+    /// The same, with a recipe for each node id.
+    public static BrokerCluster startEach(IntFunction<Recipe> recipes, Path work, int count) {
+        return onLoopback(recipes, Collections.nCopies(count, work));
+    }
+
+    private static BrokerCluster onLoopback(IntFunction<Recipe> recipes, List<Path> directories) {
         List<Integer> ports = BrokerProcess.freePorts(directories.size());
         List<NodePlacement> seats = new ArrayList<>();
         for (int id = 1; id <= ports.size(); id++) seats.add(NodePlacement.onLoopback(id, ports));
-        return new BrokerCluster(start(recipe, directories, seats), null);
+        return new BrokerCluster(launch(recipes, directories, seats), null);
     }
 
     /// The same, each node in a network namespace of its own, so that it can be cut off.
@@ -39,18 +49,19 @@ public final class BrokerCluster implements Brokers {
         for (int id = 1; id <= count; id++)
             seats.add(new NodePlacement(id, network.hosts(), ports, network.command(id)));
         try {
-            return new BrokerCluster(start(recipe, Collections.nCopies(count, work), seats), network);
+            return new BrokerCluster(launch(_ -> recipe, Collections.nCopies(count, work), seats), network);
         } catch (RuntimeException e) {
             network.close();
             throw e;
         }
     }
 
-    private static List<BrokerProcess> start(Recipe recipe, List<Path> directories, List<NodePlacement> seats) {
+    private static List<BrokerProcess> launch(
+            IntFunction<Recipe> recipes, List<Path> directories, List<NodePlacement> seats) {
         List<BrokerProcess> nodes = new ArrayList<>();
         try {
             for (NodePlacement seat : seats)
-                nodes.add(BrokerProcess.start(recipe, directories.get(seat.id() - 1), seat));
+                nodes.add(BrokerProcess.start(recipes.apply(seat.id()), directories.get(seat.id() - 1), seat));
             return nodes;
         } catch (RuntimeException e) {
             nodes.forEach(BrokerProcess::close);

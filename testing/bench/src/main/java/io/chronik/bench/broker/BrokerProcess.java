@@ -10,11 +10,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /// One broker process with its own data directory. It can be paused (SIGSTOP), so that it keeps its compiled code
 /// without disturbing the broker being measured. It is always killed when the benchmark exits.
 public final class BrokerProcess implements Brokers {
+    private static final int FIRST_PORT = 21_000;
+    private static final int PORT_PAIRS = 5_000;
+
+    /// Starts anywhere and moves on, so that a port is not handed out again before its node has bound it.
+    private static final AtomicInteger NEXT_PAIR = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_PAIRS));
+
     private final Recipe recipe;
     private final Path directory;
     private final NodePlacement seat;
@@ -48,9 +56,10 @@ public final class BrokerProcess implements Brokers {
     }
 
     /// Ports that are free together with the next one each.
-    static List<Integer> freePorts(int count) {
+    public static List<Integer> freePorts(int count) {
         List<Integer> ports = new ArrayList<>();
-        for (int port = 21_000; port < 31_000 && ports.size() < count; port += 2) {
+        for (int tried = 0; tried < PORT_PAIRS && ports.size() < count; tried++) {
+            int port = FIRST_PORT + 2 * (NEXT_PAIR.getAndIncrement() % PORT_PAIRS);
             try (ServerSocket first = new ServerSocket(port, 1, InetAddress.getLoopbackAddress());
                     ServerSocket second = new ServerSocket(port + 1, 1, InetAddress.getLoopbackAddress())) {
                 if (second.isBound()) ports.add(first.getLocalPort());
@@ -96,7 +105,7 @@ public final class BrokerProcess implements Brokers {
         return seat.address();
     }
 
-    int port() {
+    public int port() {
         return seat.ports().get(seat.id() - 1);
     }
 
@@ -178,8 +187,12 @@ public final class BrokerProcess implements Brokers {
         return process.isAlive();
     }
 
-    private void signal(String signal) {
+    public void requireAlive() {
         if (!process.isAlive()) throw new IllegalStateException(name() + " ended by itself: " + epitaph());
+    }
+
+    private void signal(String signal) {
+        requireAlive();
         try {
             Process kill = new ProcessBuilder("kill", "-" + signal, Long.toString(pid)).start();
             if (await(kill) != 0) throw new IllegalStateException("kill -" + signal + " " + pid);

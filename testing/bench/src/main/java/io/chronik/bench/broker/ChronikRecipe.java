@@ -7,13 +7,15 @@ import java.util.List;
 import java.util.Map;
 
 /// Chronik as a user starts it: `bin/chronik start` of a distribution. `settings` are added to its defaults.
-public record ChronikRecipe(Path launcher, Map<String, String> settings) implements Recipe {
+public record ChronikRecipe(Path launcher, Map<String, String> settings, Map<String, String> environment)
+        implements Recipe {
     public ChronikRecipe {
         settings = Map.copyOf(settings);
+        environment = Map.copyOf(environment);
     }
 
     public ChronikRecipe(Path launcher) {
-        this(launcher, Map.of());
+        this(launcher, Map.of(), Map.of());
     }
 
     @Override
@@ -46,15 +48,14 @@ public record ChronikRecipe(Path launcher, Map<String, String> settings) impleme
         return command;
     }
 
-    @Override
-    public Map<String, String> environment() {
-        return Map.of();
+    public Recipe withHeap(int mib) {
+        return new ChronikRecipe(launcher, settings, Map.of("CHRONIK_HEAP_OPTS", "-Xms" + mib + "m -Xmx" + mib + "m"));
     }
 
     @Override
     public Recipe with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(more);
-        return new ChronikRecipe(launcher, all);
+        return new ChronikRecipe(launcher, all, environment);
     }
 }

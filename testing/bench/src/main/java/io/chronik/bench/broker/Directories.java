@@ -39,6 +39,15 @@ public final class Directories {
         return sum[0];
     }
 
+    /// The same with indexes.
+    public static long sizeWithIndexesBytes(Path directory) {
+        long[] sum = {0};
+        visit(directory, (file, attributes) -> {
+            if (!file.getFileName().toString().startsWith(CommitJournal.FILE)) sum[0] += attributes.size();
+        });
+        return sum[0];
+    }
+
     public static int fileCount(Path directory) {
         int[] count = {0};
         visit(directory, (_, _) -> count[0]++);

@@ -13,7 +13,8 @@ import java.util.stream.Stream;
 
 /// Apache Kafka in KRaft mode, with broker and controller in one process. It has the heap and garbage collector of
 /// Kafka's start script, and the same Java as Chronik. `settings` are added to its defaults.
-public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String, String> settings) implements Recipe {
+public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String, String> settings, List<String> flags)
+        implements Recipe {
     /// Kafka's `kafka-run-class.sh` and `kafka-server-start.sh`.
     public static final List<String> FLAGS = List.of(
             "-Xms1g",
@@ -55,13 +56,21 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
 
     public KafkaRecipe {
         settings = Map.copyOf(settings);
+        flags = List.copyOf(flags);
     }
 
     /// The Kafka that `bench.sh` has fetched.
     public static KafkaRecipe of(String name, Map<String, String> settings) {
         Path java = Path.of(System.getProperty("java.home"), "bin", "java");
         Path classPath = Path.of(System.getProperty("bench.kafka.classpath", "missing"));
-        return new KafkaRecipe(name, java, classPath, settings);
+        return new KafkaRecipe(name, java, classPath, settings, FLAGS);
+    }
+
+    /// Unlike by default, Kafka exits when this heap is full, as Chronik does.
+    public Recipe withHeap(int mib) {
+        List<String> all = new ArrayList<>(flags);
+        all.addAll(List.of("-Xms" + mib + "m", "-Xmx" + mib + "m", "-XX:+ExitOnOutOfMemoryError"));
+        return new KafkaRecipe(name, java, classPathFile, settings, all);
     }
 
     @Override
@@ -112,7 +121,7 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
     @Override
     public List<String> start(Path directory, NodePlacement seat) {
         return command(
-                FLAGS, "kafka.Kafka", directory.resolve("server.properties").toString());
+                flags, "kafka.Kafka", directory.resolve("server.properties").toString());
     }
 
     private List<String> command(List<String> flags, String... mainAndArguments) {
@@ -137,6 +146,6 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
     public Recipe with(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(settings);
         all.putAll(more);
-        return new KafkaRecipe(name, java, classPathFile, all);
+        return new KafkaRecipe(name, java, classPathFile, all, flags);
     }
 }

@@ -5,9 +5,13 @@ import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.app.Workload;
 import io.chronik.bench.machine.Volume;
+import io.chronik.bench.scale.ScaleOptions;
+import io.chronik.bench.scale.Scenario;
+import io.chronik.bench.scale.Testbed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// One measurement, made in the same way for every broker. `brokers` are the ones that it applies to.
@@ -102,6 +106,22 @@ public sealed interface Case {
     /// of its own in the results. How many times is the caller's choice.
     record Series(String name, List<String> brokers, SeriesRun run) implements Case {
         public Series {
+            brokers = List.copyOf(brokers);
+        }
+    }
+
+    /// A large load, which is set up once for each broker and measured in each run.
+    record Scale(String name, List<String> brokers, Runs runs, ScaleOptions options, Function<Testbed, Scenario> setUp)
+            implements Case {
+        public enum Runs {
+            /// The other broker is paused.
+            ALTERNATING,
+            /// One broker has all its runs before the other starts, because a pause would expire sessions.
+            CONSECUTIVE,
+            ONCE
+        }
+
+        public Scale {
             brokers = List.copyOf(brokers);
         }
     }

@@ -3,6 +3,7 @@ package io.chronik.bench.cases;
 import io.chronik.bench.cases.Failovers.Fault;
 import io.chronik.bench.cases.Failovers.Victim;
 import io.chronik.bench.load.RawProducers.Shape;
+import io.chronik.bench.scale.ScaleOptions;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -25,11 +26,11 @@ public final class Cases {
     private Cases() {}
 
     public static List<Case> all() {
-        return all(QUIET_MINUTES, Tiers.FULL_GB, Queries.FULL_RECORDS);
+        return all(QUIET_MINUTES, Tiers.FULL_GB, Queries.FULL_RECORDS, ScaleOptions.DEFAULT);
     }
 
-    /// `quietMinutes` is how long the soaks last. The others are the sizes of the [Tiers] and [Queries] cases.
-    public static List<Case> all(int quietMinutes, double tiersGb, int queryRecords) {
+    /// `quietMinutes` is how long the soaks last. The others are for [Tiers], [Queries] and [ScaleCases].
+    public static List<Case> all(int quietMinutes, double tiersGb, int queryRecords, ScaleOptions scale) {
         List<Case> cases = new ArrayList<>();
         Tiers tiers = new Tiers(tiersGb);
         cases.addAll(page(tiers));
@@ -52,6 +53,7 @@ public final class Cases {
         tiers.addOthersTo(cases, ALONE);
         new Queries(queryRecords).addTo(cases, ALONE);
         clusters(cases, quietMinutes);
+        cases.addAll(ScaleCases.all(scale, quietMinutes, BOTH, ALONE));
         return cases;
     }
 

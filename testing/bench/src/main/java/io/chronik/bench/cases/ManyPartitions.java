@@ -12,11 +12,11 @@ import io.chronik.bench.load.JavaConsumer;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
+import io.chronik.bench.machine.HeapHistogram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
@@ -109,15 +109,7 @@ final class ManyPartitions {
     }
 
     static long liveHeapBytes(long pid) {
-        try {
-            Path jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd");
-            Process process = new ProcessBuilder(jcmd.toString(), Long.toString(pid), "GC.class_histogram").start();
-            List<String> lines = process.inputReader().readAllLines();
-            String[] total = lines.getLast().strip().split("\\s+", -1); // "Total  <instances>  <bytes>"
-            return Long.parseLong(total[2]);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return HeapHistogram.of(pid).liveBytes();
     }
 
     private static long openPartitionFiles(long pid) {

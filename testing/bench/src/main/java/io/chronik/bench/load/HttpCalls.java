@@ -59,6 +59,17 @@ public record HttpCalls(String address) {
         }
     }
 
+    /// The same for a response that is not JSON.
+    public String text(String path) {
+        try {
+            HttpURLConnection connection = open(path);
+            connection.setRequestProperty("Accept", "text/plain");
+            return new String(body(connection), UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     private HttpURLConnection open(String path) throws IOException {
         var connection = (HttpURLConnection)
                 URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
@@ -68,11 +79,15 @@ public record HttpCalls(String address) {
     }
 
     private static JsonNode read(HttpURLConnection connection) throws IOException {
+        return JSON.readTree(body(connection));
+    }
+
+    private static byte[] body(HttpURLConnection connection) throws IOException {
         int status = connection.getResponseCode();
         try (InputStream body = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
             byte[] bytes = body == null ? new byte[0] : body.readAllBytes();
             if (status != 200) throw new IOException("HTTP " + status + ": " + new String(bytes, UTF_8));
-            return JSON.readTree(bytes);
+            return bytes;
         }
     }
 }

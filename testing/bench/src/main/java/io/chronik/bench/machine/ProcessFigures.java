@@ -29,6 +29,31 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, int threads)
         return 1024 * number(Files.readAllLines(Path.of("/proc", Long.toString(pid), "status")), "VmHWM:");
     }
 
+    /// What the process has passed to write calls, whether or not it has reached a disk.
+    public static long writtenBytes(long pid) {
+        return number(lines(pid, "io"), "wchar:");
+    }
+
+    public static long maxOpenFiles(long pid) {
+        return number(lines(pid, "limits"), "Max open files");
+    }
+
+    public static int descriptors(long pid) {
+        try (Stream<Path> open = Files.list(Path.of("/proc", Long.toString(pid), "fd"))) {
+            return (int) open.count();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static List<String> lines(long pid, String file) {
+        try {
+            return Files.readAllLines(Path.of("/proc", Long.toString(pid), file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /// Empty if the process is gone. Unlike `ProcessHandle`, it does not truncate a long one.
     public static String commandLine(long pid) {
         try {

@@ -91,7 +91,7 @@ public final class HeadlineTable {
                 .filter(each -> switch (each) {
                     case Case.App app -> app.nodes() == 1;
                     case Case.Load _, Case.Lifecycle _ -> true;
-                    case Case.Series _ -> false;
+                    case Case.Series _, Case.Scale _ -> false;
                 })
                 .toList();
     }

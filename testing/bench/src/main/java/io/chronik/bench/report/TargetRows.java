@@ -9,6 +9,7 @@ import static io.chronik.bench.report.Goal.atMost;
 import static io.chronik.bench.report.Goal.below;
 
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.load.Metric;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -33,12 +34,18 @@ public final class TargetRows {
         QueryTargets.addTo(bars);
         lifecycle(bars);
         ClusterTargets.addTo(bars);
+        ScaleTargets.addTo(bars);
         return bars;
     }
 
     private static void waitingProducers(List<TargetRow> bars) {
         bars.add(TargetRow.kafka(
                 "one producer that waits for each ack: acks/s", Cases.SYNC_ONE, RECORDS_PER_SECOND, TOLD));
+        bars.add(TargetRow.writesAboveKafka(
+                "one producer that waits for each ack: p50 ms, and synced writes above Kafka's",
+                Cases.SYNC_ONE,
+                Metric.P50_MS,
+                atMost(1.2, 1)));
         String many = "64 producers that wait for each ack: acks/s";
         bars.add(TargetRow.kafka(many, Cases.SYNC_MANY, RECORDS_PER_SECOND, atLeast(1.3, 2)));
         bars.add(TargetRow.kafkaFsync(many, Cases.SYNC_MANY, RECORDS_PER_SECOND, atLeast(8, 20)));
@@ -50,9 +57,9 @@ public final class TargetRows {
         bars.add(TargetRow.alone("start: CPU s", "start-stop", "startCpuSeconds", atMost(1.0, 0.5)));
         bars.add(TargetRow.alone("clean stop, s", "start-stop", "stopSeconds", below(1)));
         bars.add(TargetRow.alone("the first start after unpacking, s", "first-start", "startSeconds", below(1.0, 0.5)));
-        bars.add(TargetRow.alone("idle resident memory, MB", "idle", RESIDENT_MB, below(200, 120)));
+        bars.add(TargetRow.alone("idle resident memory, MB", "idle", RESIDENT_MB, atMost(180, 120)));
         bars.add(TargetRow.alone("idle threads", "idle", THREADS, below(40)));
-        bars.add(TargetRow.alone("idle CPU, % of a core", "idle", CPU_PERCENT, below(0.5)));
+        bars.add(TargetRow.alone("idle CPU, % of a core", "idle", CPU_PERCENT, atMost(0.5, 0.2)));
         bars.add(TargetRow.alone(
                 "10,000 partitions in one topic: created, s", "partitions-10000", "createSeconds", below(10, 2)));
         bars.add(TargetRow.alone(
