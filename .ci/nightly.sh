@@ -2,7 +2,7 @@
 # Sourced by ./check: the stages of --nightly, which CONTRIBUTING.md describes. They run one after the other.
 # shellcheck disable=SC2154 # The variables are from check, build.sh and suites.sh.
 nightly_stages=(ecosystem upgrade years simulations fuzz queries node fault crash cluster chaos memory requests limits overload
-  semantic-search console packages bench speed)
+  churn semantic-search console packages bench speed)
 scale=1
 
 nightly_stage() {
@@ -24,6 +24,8 @@ nightly_stage() {
     requests) one_test testing/integration-tests/requests.sh run "$(scaled 10000000)" ;;
     limits) one_test testing/integration-tests/limits.sh ;;
     overload) one_test testing/integration-tests/overload.sh "$(scaled 300)" ;;
+    # The end is compared with the tenth minute.
+    churn) one_test ./chronik bench compare --case scale-churn --quiet-minutes "$(scaled 60 12)" --work-dir .cache/check/churn ;;
     semantic-search) one_test semantic_search ;;
     console) one_test apps/console/browser/run scale ;;
     packages) packaging/test/run nightly ;;
