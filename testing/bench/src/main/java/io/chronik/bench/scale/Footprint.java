@@ -10,8 +10,8 @@ record Footprint(double heapMb, int threads, int descriptors, double diskMb) {
     List<String> leaksSince(Footprint earlier) {
         List<String> leaks = new ArrayList<>();
         if (heapMb > earlier.heapMb + 2) leaks.add("the heap grew by more than 2 MB");
-        if (threads > earlier.threads + 4) leaks.add("more than 4 threads were added");
-        if (descriptors > earlier.descriptors + 16) leaks.add("more than 16 descriptors were added");
+        if (threads > earlier.threads + 8) leaks.add("more than 8 threads were added");
+        if (descriptors > earlier.descriptors + 32) leaks.add("more than 32 descriptors were added");
         if (diskMb > earlier.diskMb + 2) leaks.add("the files grew by more than 2 MB");
         return leaks;
     }

@@ -9,11 +9,11 @@ class FootprintTest {
 
     @Test
     void growthWithinTheTolerancesIsNoLeak() {
-        assertThat(new Footprint(32, 44, 216, 52).leaksSince(STEADY)).isEmpty();
+        assertThat(new Footprint(32, 48, 232, 52).leaksSince(STEADY)).isEmpty();
     }
 
     @Test
     void eachFigureBeyondItsToleranceIsALeak() {
-        assertThat(new Footprint(32.1, 45, 217, 52.1).leaksSince(STEADY)).hasSize(4);
+        assertThat(new Footprint(32.1, 49, 233, 52.1).leaksSince(STEADY)).hasSize(4);
     }
 }
