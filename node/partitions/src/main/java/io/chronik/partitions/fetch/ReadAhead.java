@@ -39,7 +39,7 @@ final class ReadAhead {
     private final boolean verifies;
     private volatile @Nullable Verified verified;
     private volatile boolean taken;
-    private volatile boolean takenInTime;
+    private volatile boolean takenSoon;
 
     private ReadAhead(FetchedPartition sent, PartitionView view, Client client, LongSupplier clock) {
         this.log = view.log();
@@ -50,7 +50,7 @@ final class ReadAhead {
         this.clock = clock;
         this.sinceMs = clock.getAsLong();
         ReadAhead before = sent.source().readAhead;
-        this.verifies = before != null && before.takenInTime;
+        this.verifies = before != null && before.takenSoon;
     }
 
     static List<ReadAhead> after(List<FetchedPartition> response, Client client, LongSupplier clock) {
@@ -87,9 +87,11 @@ final class ReadAhead {
     LogSlice take(PartitionView view, long offset, long limit, int maxBytes) {
         if (taken) return null;
         taken = true;
-        takenInTime = clock.getAsLong() - sinceMs <= VALID_MS;
+        long ageMs = clock.getAsLong() - sinceMs;
+        // A consumer that is often just too late would have its records verified twice.
+        takenSoon = ageMs <= VALID_MS / 2;
         Verified ready = verified;
-        if (ready == null || !takenInTime || ready.offset != offset || ready.bytes == 0) return null;
+        if (ready == null || ageMs > VALID_MS || ready.offset != offset || ready.bytes == 0) return null;
         // Aborted transactions come from `view`, which must still have these batches.
         boolean sameLog = view.leaderEpoch() == leaderEpoch
                 && view.log().cleanEndOffset() == log.cleanEndOffset()
