@@ -15,6 +15,11 @@ public interface Lane {
     /// Runs `event` on this lane, `delayMs` (>= 0) monotonic milliseconds from now.
     Timer after(long delayMs, Runnable event);
 
+    /// A delay of at most `delayMs` for periodic work. It ends together with others, so an idle node wakes less often.
+    default long aligned(long delayMs) {
+        return delayMs;
+    }
+
     /// Monotonic milliseconds since an arbitrary origin. Not wall-clock time.
     long nowMs();
 

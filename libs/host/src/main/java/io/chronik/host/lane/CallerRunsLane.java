@@ -83,6 +83,11 @@ final class CallerRunsLane implements Lane {
     }
 
     @Override
+    public long aligned(long delayMs) {
+        return lanes.aligned(delayMs);
+    }
+
+    @Override
     public long nowMs() {
         return lanes.nowMs();
     }

@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
 /// and the cause, and the node stops.
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
+    private static final long GRID_MS = 500;
     private static final long PAUSE_CHECK_MS = 5_000;
     /// A pause of 0 must not keep a CPU busy.
     private static final long MIN_PAUSE_MS = 10;
@@ -109,6 +110,11 @@ public final class Lanes implements AutoCloseable {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
+    long aligned(long delayMs) {
+        boolean fits = delayMs > 0 && delayMs % GRID_MS == 0;
+        return fits ? delayMs - Math.floorMod(nowMs(), GRID_MS) : delayMs;
+    }
+
     void continueLater(Runnable turn) {
         try {
             workers.execute(turn);
@@ -123,9 +129,9 @@ public final class Lanes implements AutoCloseable {
         return () -> scheduled.cancel(false);
     }
 
-    /// Runs `task` repeatedly on the background thread, with `pauseMs` before each run. Tasks run one at a time.
+    /// Runs `task` repeatedly on the background thread, with up to `pauseMs` before each run. Tasks never overlap.
     public void every(long pauseMs, Runnable task) {
-        schedule(pauseMs, () -> background.execute(() -> runThen(task, () -> every(pauseMs, task))));
+        schedule(aligned(pauseMs), () -> background.execute(() -> runThen(task, () -> every(pauseMs, task))));
     }
 
     /// The same for a task that can take minutes. Each run has a new thread, and is left out unless it `hasWork`.

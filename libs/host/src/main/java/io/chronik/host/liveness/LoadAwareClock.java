@@ -64,6 +64,11 @@ public final class LoadAwareClock {
         }
 
         @Override
+        public long aligned(long delayMs) {
+            return real.aligned(delayMs);
+        }
+
+        @Override
         public long nowMs() {
             return at(real.nowMs());
         }

@@ -124,7 +124,7 @@ public final class SelfCheck {
             lease.renew();
         }
         report(image);
-        realTime.after(tickMs(), this::tick);
+        realTime.after(realTime.aligned(tickMs()), this::tick);
     }
 
     private long tickMs() {

@@ -96,7 +96,7 @@ final class ControllerTasks {
     /// proposals.
     private void schedule(Task task) {
         if (ended) return;
-        lane.after(task.everyMs(), () -> {
+        lane.after(lane.aligned(task.everyMs()), () -> {
             if (ended) return;
             var _ = decisions
                     .decide(newest -> new Decision<>(task.work().apply(newest), true))

@@ -283,7 +283,7 @@ final class NodeSupervision {
     private void scheduleCheck() {
         timer.cancel();
         long nowMs = lane.nowMs();
-        timer = lane.after(liveness.nextDueMs(nowMs) - nowMs, this::checkDeadlines);
+        timer = lane.after(lane.aligned(liveness.nextDueMs(nowMs) - nowMs), this::checkDeadlines);
     }
 
     private void propose(Function<ClusterImage, List<Command>> commands) {

@@ -54,7 +54,7 @@ final class VoterTask {
 
     void begin() {
         if (ended) return;
-        lane.after(INTERVAL_MS, () -> {
+        lane.after(lane.aligned(INTERVAL_MS), () -> {
             if (ended) return;
             var _ = check().whenComplete((_, _) -> lane.execute(this::begin));
         });

@@ -348,7 +348,7 @@ public final class ControllerSession {
                 reportServing(!fenced && !withdrawn);
                 if (isLeaving() && response.shouldShutDown()) mayShutDown.complete(null);
                 if (sent.ready() != ready() || !sent.intent().equals(intent)) send();
-                else sendAfter(fenced && replicasOpen && !withdrawn ? FENCED_BEAT_MS : beatMs());
+                else sendAfter(fenced && replicasOpen && !withdrawn ? FENCED_BEAT_MS : lane.aligned(beatMs()));
             }
             case STALE_BROKER_EPOCH, BROKER_ID_NOT_REGISTERED -> {
                 logRejection("this node's registration is no longer valid; registering again", error);
@@ -402,7 +402,7 @@ public final class ControllerSession {
         stopServingIfIsolated();
         if (intent instanceof Intent.Leaving(long sinceMs) && nowMs() - Math.max(lastHeardMs, sinceMs) > LEAVE_ALONE_MS)
             mayShutDown.complete(null);
-        lane.after(untilNextWatchMs(), this::watch);
+        lane.after(lane.aligned(untilNextWatchMs()), this::watch);
     }
 
     private long untilNextWatchMs() {

@@ -76,7 +76,7 @@ public final class RecoveryFence {
     /// clients for a session timeout before it misses a recovered node.
     public void watch(Lane lane, Supplier<Collection<HostPort>> registered, Supplier<Collection<HostPort>> missing) {
         if (stopped || superseded.isDone()) return;
-        lane.after(WATCH_MS, () -> {
+        lane.after(lane.aligned(WATCH_MS), () -> {
             if (stopped) return;
             List<HostPort> targets = new ArrayList<>(registered.get());
             targets.removeAll(confirmed);
