@@ -2,7 +2,7 @@
 # Sourced by ./check: the stages of --nightly, which CONTRIBUTING.md describes. They run one after the other.
 # shellcheck disable=SC2154 # The variables are from check, build.sh and suites.sh.
 nightly_stages=(ecosystem upgrade years simulations fuzz queries node fault crash cluster chaos memory requests limits overload
-  churn semantic-search console packages bench speed)
+  churn caps semantic-search console packages bench speed)
 scale=1
 
 nightly_stage() {
@@ -26,6 +26,7 @@ nightly_stage() {
     overload) one_test testing/integration-tests/overload.sh "$(scaled 300)" ;;
     # The end is compared with the tenth minute.
     churn) one_test ./chronik bench compare --case scale-churn --quiet-minutes "$(scaled 60 12)" --work-dir .cache/check/churn ;;
+    caps) shrunk_caps ;;
     semantic-search) one_test semantic_search ;;
     console) one_test apps/console/browser/run scale ;;
     packages) packaging/test/run nightly ;;
@@ -51,6 +52,26 @@ nightly_tests() {
 
 soak() {
   testing/integration-tests/run.sh "--nightly=$scale" "$@"
+}
+
+# Runs the simulations, and the integration tests with the caps of one seed, and names the caps that none has reached.
+shrunk_caps() {
+  local seed=${CHRONIK_CAPS_SEED:-$((RANDOM * 32768 + RANDOM))} reached result=0
+  reached=$(mktemp -d) || return
+  echo "caps: replay with CHRONIK_CAPS_SEED=$seed ./check --nightly caps"
+  simulations "$planned" "-Dchronik.test.caps.directory=$reached" || result=1
+  IT_OPTS="-Dchronik.test.caps.seed=$seed -Dchronik.test.caps.directory=$reached ${IT_OPTS:-}" \
+    testing/integration-tests/run.sh node tools files crash cluster chaos || result=1
+  unreached_caps "$reached"
+  rm -r "$reached"
+  return $result
+}
+
+# unreached_caps DIRECTORY: the formatter may put a cap's name on a line of its own.
+unreached_caps() {
+  local name
+  git grep -h -A1 'Cap\.of(' -- '*/src/main/*.java' | tr -d ' \n' | grep -o 'Cap\.of("[^"]*' | cut -d '"' -f 2 | sort -u |
+    while read -r name; do [ -e "$1/$name" ] || echo "caps: no test has reached $name"; done
 }
 
 semantic_search() {

@@ -46,9 +46,9 @@ public record ChildLaunch(
     /// Other variables may hold secrets, or JVM flags that are meant for the node.
     private static final Set<String> VARIABLES = Set.of("PATH", "LANG", "LC_ALL", "LC_CTYPE", "LD_LIBRARY_PATH");
 
-    /// A child must trust and reach the same servers as its node.
+    /// A child must trust and reach the same servers as its node, and has the same caps in a test.
     private static final List<String> PROPERTY_PREFIXES =
-            List.of("javax.net.ssl.trustStore", "http.", "https.", "java.net.");
+            List.of("javax.net.ssl.trustStore", "http.", "https.", "java.net.", "chronik.test.caps.");
 
     Process start() throws IOException {
         Path home = Files.createDirectories(directory).toAbsolutePath();

@@ -1,5 +1,6 @@
 package io.chronik.api.child;
 
+import io.chronik.host.startup.ReachedCaps;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.Level;
@@ -60,6 +61,7 @@ public final class ChildServer<Q, A> {
     public static <Q, A> void serve(ChildProtocol<Q, A> protocol, Supplier<Handler<Q, A>> factory) {
         System.setOut(System.err);
         logToStandardError();
+        ReachedCaps.recordIfRequested();
         var server = new ChildServer<>(protocol);
         Thread.setDefaultUncaughtExceptionHandler((_, failure) -> server.report("a thread has failed", failure));
         var in = new DataInputStream(new BufferedInputStream(new FileInputStream(FileDescriptor.in)));

@@ -1,5 +1,7 @@
 package io.chronik.server.wiring;
 
+import io.chronik.base.Cap;
+import io.chronik.host.startup.ReachedCaps;
 import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.Lifecycle;
@@ -53,6 +55,7 @@ public record ConfiguredNode(
         StartChecks.dataDirectory(config);
         FirstStart firstStart = lifecycle.onStop(FirstStart.of(config));
         config.notices().forEach(notice -> LOG.atWarn().log(notice));
+        watchCaps();
 
         FatalFailure fatal = new FatalFailure(onFatal);
         NodeMetricsSource metricsSource = new NodeMetricsSource(config);
@@ -85,6 +88,15 @@ public record ConfiguredNode(
                 metrics.network());
         http.openRegistry(tls.registry(), metrics.network());
         return new ConfiguredNode(context, features, ports, tls, http, metricsSource, readiness, fatal, firstStart);
+    }
+
+    private static void watchCaps() {
+        ReachedCaps.recordIfRequested();
+        Long seed = Long.getLong(Cap.SEED_PROPERTY);
+        if (seed == null) return;
+        LOG.atWarn()
+                .addKeyValue(Cap.SEED_PROPERTY, seed)
+                .log("internal caps are shrunk for a test, so this node is slow; remove the property in production");
     }
 
     /// The port number of each client listener, by name and in the configured order.

@@ -83,6 +83,10 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
         // Tests read the output, so stay silent if the JVM rejects the cache.
         command.addAll(List.of("-XX:AOTCache=" + Program.aotCache(aotCache), "-Xlog:cds*=off", "-Xlog:aot*=off"));
         command.add("-Dchronik.sentinel.archive=" + Program.aotCache("sentinel"));
+        for (String property : System.getProperties().stringPropertyNames()) {
+            if (property.startsWith("chronik.test.caps."))
+                command.add("-D" + property + "=" + System.getProperty(property));
+        }
         command.addAll(jvmArguments);
         command.addAll(List.of("-cp", Program.mainJar().toString(), "io.chronik.cli.Chronik"));
         return command;
