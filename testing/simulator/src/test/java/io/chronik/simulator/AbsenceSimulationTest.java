@@ -22,22 +22,13 @@ class AbsenceSimulationTest {
     void everyReplicaHasTheLatestValuesAndOutcomesAfterMonthsWithLongAbsences() {
         List<AbsenceSimulation.Result> results = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
-                .mapToObj(seed -> AbsenceSimulation.run(BadMachine.mixed(FIRST, seed)))
+                .mapToObj(seed -> ShrunkCaps.call(BadMachine.mixed(FIRST, seed), AbsenceSimulation::run))
                 .toList();
 
         assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");
         assertThat(results).anyMatch(result -> result.days() > 120 && result.longestAbsenceDays() > 30);
         assertThat(results).anyMatch(AbsenceSimulation.Result::hasExpiredOffsets);
         assertThat(results).anyMatch(AbsenceSimulation.Result::wasVolumeAwaited);
-    }
-
-    @Test
-    void capsThatEveryRunExceedsChangeNoResult() {
-        LongStream.range(FIRST, FIRST + SEEDS / 3)
-                .parallel()
-                .map(seed -> Caps.FIRST_SMALL_SEED + seed)
-                .forEach(seed ->
-                        assertThatCode(() -> AbsenceSimulation.run(seed)).doesNotThrowAnyException());
     }
 
     @ParameterizedTest(name = "{1}")
@@ -56,7 +47,7 @@ class AbsenceSimulationTest {
     void queuesTiersAndTheTrashKeepTheirPromisesWhileANodeIsAwayBeyondRetention() {
         List<CombinedSimulation.Result> results = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
-                .mapToObj(seed -> CombinedSimulation.runWithAbsence(BadMachine.mixed(FIRST, seed)))
+                .mapToObj(seed -> ShrunkCaps.call(BadMachine.mixed(FIRST, seed), CombinedSimulation::runWithAbsence))
                 .toList();
 
         assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");

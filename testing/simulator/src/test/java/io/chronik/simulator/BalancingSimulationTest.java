@@ -24,7 +24,7 @@ class BalancingSimulationTest {
         // When
         for (long seed = first; seed < end; seed++) {
             try {
-                movesUnderFaults += BalancingSimulation.run(seed);
+                movesUnderFaults += ShrunkCaps.call(seed, BalancingSimulation::run);
             } catch (AssertionError e) {
                 failures.add(e.getMessage());
             }

@@ -46,7 +46,6 @@ public final class Cluster {
     private final EventDigest digest = new EventDigest();
     private final Oracle oracle;
     private final Faults faults;
-    private final Caps caps;
     private final BadMachine badMachine;
     private final SimulatedNetwork network;
     private final SimulatedTopics topics;
@@ -97,7 +96,6 @@ public final class Cluster {
         boolean tiered = kind == Kind.TIERED || kind == Kind.COMBINED;
         this.ages = kind == Kind.AGING;
         SeededRandom chance = new SeededRandom(seed, "cluster");
-        this.caps = Caps.of(seed);
         this.badMachine = new BadMachine(this, seed);
         this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
         this.faults = Faults.of(new SeededRandom(seed, "faults"), ages ? AGING_FAULT_RARITY : 1);
@@ -266,10 +264,6 @@ public final class Cluster {
 
     public BadMachine badMachine() {
         return badMachine;
-    }
-
-    Caps caps() {
-        return caps;
     }
 
     public Faults faults() {

@@ -41,7 +41,7 @@ class ClusterSimulationTest {
             threads.add(Thread.ofPlatform().start(() -> {
                 for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
                     try {
-                        Simulation.Result result = Simulation.run(BadMachine.mixed(first, seed));
+                        Simulation.Result result = ShrunkCaps.call(BadMachine.mixed(first, seed), Simulation::run);
                         acked.addAndGet(result.acked());
                         committedOffsets.addAndGet(result.committedOffsets());
                         committedTransactions.addAndGet(result.committedTransactions());

@@ -19,7 +19,7 @@ class CombinedSimulationTest {
     void queuesTiersRetentionAndTheTrashKeepTheirPromisesTogether() {
         List<CombinedSimulation.Result> results = LongStream.range(FIRST, FIRST + SEEDS)
                 .parallel()
-                .mapToObj(seed -> CombinedSimulation.run(BadMachine.mixed(FIRST, seed)))
+                .mapToObj(seed -> ShrunkCaps.call(BadMachine.mixed(FIRST, seed), CombinedSimulation::run))
                 .toList();
 
         assumeTrue(SEEDS >= 50, "too few seeds to reach all cases");

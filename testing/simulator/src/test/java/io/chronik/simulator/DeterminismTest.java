@@ -28,9 +28,9 @@ class DeterminismTest {
     private static List<String> digests() {
         List<String> digests = new ArrayList<>();
         for (long seed = 0; seed < SEEDS; seed++)
-            digests.add(Simulation.run(seed).digest());
+            digests.add(ShrunkCaps.call(seed, Simulation::run).digest());
         for (long seed = 0; seed < QUEUE_SEEDS; seed++)
-            digests.add(QueueSimulation.run(seed).digest());
+            digests.add(ShrunkCaps.call(seed, QueueSimulation::run).digest());
         return digests;
     }
 

@@ -15,6 +15,6 @@ class HandOverSimulationTest {
     @ParameterizedTest
     @MethodSource("seeds")
     void writesResumeAndNoClientIsReset(long seed) {
-        HandOverSimulation.run(seed);
+        ShrunkCaps.run(seed, HandOverSimulation::run);
     }
 }

@@ -28,7 +28,7 @@ class LinkSimulationTest {
         // When
         for (long seed = first; seed < end && failures.size() < MAX_REPORTED; seed++) {
             try {
-                outcomes.add(LinkSimulation.run(seed));
+                outcomes.add(ShrunkCaps.call(seed, LinkSimulation::run));
             } catch (AssertionError e) {
                 failures.add(e.getMessage());
             }

@@ -34,7 +34,7 @@ public final class QueueSimulation {
         } catch (RuntimeException | Error e) {
             throw new AssertionError(
                     "queue seed " + seed + " at " + cluster.time().nowUs() + " us: " + e
-                            + "\nreplay: ./check --simulate-queue " + seed,
+                            + "\nreplay: ./check --simulate-queue " + ShrunkCaps.replayArguments(seed),
                     e);
         }
     }

@@ -38,7 +38,8 @@ class QueueSimulationTest {
             threads.add(Thread.ofPlatform().start(() -> {
                 for (long seed = next.getAndIncrement(); seed < end; seed = next.getAndIncrement()) {
                     try {
-                        QueueSimulation.Result result = QueueSimulation.run(BadMachine.mixed(first, seed));
+                        QueueSimulation.Result result =
+                                ShrunkCaps.call(BadMachine.mixed(first, seed), QueueSimulation::run);
                         situations.addAll(result.situations());
                         finished.addAndGet(result.finishedCount());
                     } catch (AssertionError e) {

@@ -22,7 +22,7 @@ class RecoverySimulationTest {
 
         // When
         List<RecoverySimulation.Result> results =
-                seeds.mapToObj(RecoverySimulation::run).toList();
+                seeds.mapToObj(seed -> ShrunkCaps.call(seed, RecoverySimulation::run)).toList();
 
         // Then the seeds have covered each case
         assumeTrue(only == null, "too few seeds to reach all cases");

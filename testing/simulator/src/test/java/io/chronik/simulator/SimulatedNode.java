@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.base.Cap;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.MemoryPool;
 import io.chronik.base.Tags;
@@ -74,6 +75,9 @@ public final class SimulatedNode {
     static final QuorumId QUORUM = QuorumId.original("simulated");
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final LogStoreOptions LOG_DEFAULTS = LogStoreOptions.defaults();
+    private static final Cap OPEN_FILES = Cap.of("simulator.open-files", 100, 2);
+    private static final Cap INDEX_CACHE_BYTES = Cap.of("simulator.index-cache-bytes", 1 << 20, 500);
+    private static final Cap COMPACTION_KEYS = Cap.of("simulator.compaction-keys", LOG_DEFAULTS.compactionKeys(), 8);
     private static final int HEARTBEAT_MS = 60;
     public static final int SESSION_MS = 300;
     private static final int FAREWELL_MS = 300;
@@ -427,8 +431,8 @@ public final class SimulatedNode {
 
         private LogStoreOptions options() {
             return new LogStoreOptions(
-                    cluster.caps().openFiles(),
-                    cluster.caps().indexCacheBytes(),
+                    OPEN_FILES.value(),
+                    INDEX_CACHE_BYTES.value(),
                     LOG_DEFAULTS.producerIdExpirationMs(),
                     1_000,
                     1,
@@ -437,7 +441,7 @@ public final class SimulatedNode {
                     1_000_000,
                     500,
                     cluster.faults().journal() ? 256 << 10 : 0,
-                    cluster.caps().compactionKeys(),
+                    COMPACTION_KEYS.value(),
                     tails());
         }
 

@@ -36,7 +36,7 @@ public final class Simulation {
         } catch (RuntimeException | Error e) {
             throw new AssertionError(
                     "seed " + seed + " at " + cluster.time().nowUs() + " us: " + e + "\nreplay: ./check --simulate "
-                            + seed,
+                            + ShrunkCaps.replayArguments(seed),
                     e);
         }
     }

@@ -16,7 +16,7 @@ class SomeSeedsTest {
     @Test
     void ofTheCluster() {
         long acked = LongStream.range(0, 6)
-                .map(seed -> Simulation.run(BadMachine.mixed(0, seed)).acked())
+                .map(seed -> ShrunkCaps.call(BadMachine.mixed(0, seed), Simulation::run).acked())
                 .sum();
 
         assertThat(acked).isPositive();
@@ -24,22 +24,22 @@ class SomeSeedsTest {
 
     @Test
     void ofQueues() {
-        assertPass(2, seed -> QueueSimulation.run(BadMachine.mixed(0, seed)));
+        assertPass(2, QueueSimulation::run);
     }
 
     @Test
     void ofTiers() {
-        assertPass(2, seed -> TierSimulation.run(BadMachine.mixed(0, seed)));
+        assertPass(2, TierSimulation::run);
     }
 
     @Test
     void ofAllStorageFeaturesTogether() {
-        assertPass(1, seed -> CombinedSimulation.run(BadMachine.mixed(0, seed)));
+        assertPass(1, CombinedSimulation::run);
     }
 
     @Test
     void ofLongAbsences() {
-        assertPass(2, seed -> AbsenceSimulation.run(BadMachine.mixed(0, seed)));
+        assertPass(2, AbsenceSimulation::run);
     }
 
     @Test
@@ -68,6 +68,7 @@ class SomeSeedsTest {
     }
 
     private static void assertPass(int seeds, LongConsumer simulation) {
-        assertThatNoException().isThrownBy(() -> LongStream.range(0, seeds).forEach(simulation));
+        assertThatNoException()
+                .isThrownBy(() -> LongStream.range(0, seeds).forEach(seed -> ShrunkCaps.run(seed, simulation)));
     }
 }

@@ -35,7 +35,7 @@ public final class TierSimulation {
         } catch (RuntimeException | Error e) {
             throw new AssertionError(
                     "tier seed " + seed + " at " + cluster.time().nowUs() + " us: " + e
-                            + "\nreplay: ./check --simulate-tiers " + seed,
+                            + "\nreplay: ./check --simulate-tiers " + ShrunkCaps.replayArguments(seed),
                     e);
         }
     }

@@ -35,7 +35,7 @@ class TierSimulationTest {
             try {
                 if (failures.size() < MAX_REPORTED)
                     situations.addAll(
-                            TierSimulation.run(BadMachine.mixed(first, seed)).situations());
+                            ShrunkCaps.call(BadMachine.mixed(first, seed), TierSimulation::run).situations());
             } catch (AssertionError e) {
                 failures.add(String.valueOf(e.getMessage()));
             }

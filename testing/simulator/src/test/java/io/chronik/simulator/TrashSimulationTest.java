@@ -21,7 +21,7 @@ class TrashSimulationTest {
 
         for (long seed = FIRST; seed < FIRST + SEEDS; seed++) {
             try {
-                results.add(TrashSimulation.run(seed));
+                results.add(ShrunkCaps.call(seed, TrashSimulation::run));
             } catch (AssertionError e) {
                 failures.add(e.getMessage());
             }
