@@ -1,5 +1,7 @@
 package io.chronik.base;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -57,6 +59,15 @@ public final class Cap {
         if (wanted <= value) return Math.toIntExact(wanted);
         noteReached();
         return value;
+    }
+
+    /// `items` in consecutive views, none of which is empty or larger than the cap.
+    public <T> List<List<T>> split(List<T> items) {
+        int size = Math.max(1, limit(items.size()));
+        List<List<T>> parts = new ArrayList<>();
+        for (int from = 0; from < items.size(); from += size)
+            parts.add(items.subList(from, Math.min(items.size(), from + size)));
+        return parts;
     }
 
     /// Runs `work` with the caps of `seed`, on this thread only.

@@ -18,6 +18,14 @@ class CapTest {
     }
 
     @Test
+    void splittingKeepsEveryItemInOrder() {
+        Cap two = Cap.of("test.split", 2, 1);
+
+        assertThat(two.split(List.of(1, 2, 3))).isEqualTo(List.of(List.of(1, 2), List.of(3)));
+        assertThat(two.split(List.of())).isEmpty();
+    }
+
+    @Test
     void aValueDependsOnlyOnTheSeedAndTheName() {
         assertThat(valuesOf(PAGE))
                 .isEqualTo(valuesOf(Cap.of("test.page", 100, 2)))
