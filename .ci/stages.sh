@@ -147,7 +147,7 @@ end_stages() {
   printf '%5d s %5d s  in all\n' $SECONDS $all_cpu
   [ ${#stages_not_reached[@]} -eq 0 ] || printf 'not reached: the stage %s\n' "${stages_not_reached[@]}"
   grep -ahE '^not reached: ' "${files[@]}" | cut -d ' ' -f 3 | xargs -n 6 | sed -n 's/^./not reached: &/p'
-  grep -ahE '^(skipped|slow): ' "${files[@]}"
+  grep -ahE '^(skipped|slow|caps): ' "${files[@]}"
   awk '/^failed: / { print }
     /^[0-9]+ passed, [0-9]+ failed/ { passed += $1; failed += $3; skipped += $5 }
     END { print passed + 0 " passed, " failed + 0 " failed" (skipped ? ", " skipped " skipped" : ""); exit failed || !passed }' \
