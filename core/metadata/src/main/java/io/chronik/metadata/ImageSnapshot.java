@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.election.FormerDirectory;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +16,7 @@ public final class ImageSnapshot {
     private static final Comparator<ConfigResource> BY_TYPE_AND_NAME =
             Comparator.comparing(ConfigResource::type).thenComparing(ConfigResource::name);
     private static final int NO_NODE = -1;
-    private static final int MAX_PARTITIONS_PER_COMMAND = 10_000;
+    private static final Cap MAX_PARTITIONS_PER_COMMAND = Cap.of("metadata.partitions-per-command", 10_000, 1);
 
     private ImageSnapshot() {}
 
@@ -55,16 +56,17 @@ public final class ImageSnapshot {
             List<PartitionImage> partitions,
             SortedMap<String, String> configs,
             Consumer<Command> out) {
-        int first = Math.min(partitions.size(), MAX_PARTITIONS_PER_COMMAND);
+        int first = MAX_PARTITIONS_PER_COMMAND.limit(partitions.size());
         out.accept(new Command.CreateTopic(name, id, partitions.subList(0, first), configs));
         add(id, first, partitions.subList(first, partitions.size()), out);
     }
 
     /// The same for partitions that are added from `firstPartition` on.
     public static void add(Uuid id, int firstPartition, List<PartitionImage> partitions, Consumer<Command> out) {
-        for (int i = 0; i < partitions.size(); i += MAX_PARTITIONS_PER_COMMAND) {
-            int end = Math.min(partitions.size(), i + MAX_PARTITIONS_PER_COMMAND);
-            out.accept(new Command.AddPartitions(id, firstPartition + i, partitions.subList(i, end)));
+        int first = firstPartition;
+        for (List<PartitionImage> part : MAX_PARTITIONS_PER_COMMAND.split(partitions)) {
+            out.accept(new Command.AddPartitions(id, first, part));
+            first += part.size();
         }
     }
 

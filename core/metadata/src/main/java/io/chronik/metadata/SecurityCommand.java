@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.ScramKeys;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 
 /// Changes to credentials, ACLs, delegation tokens and quotas. All require [MetadataVersions#SECURITY].
 public sealed interface SecurityCommand extends Command {
-    int MAX_ACLS = 1_000;
+    Cap MAX_ACLS = Cap.of("metadata.acls-per-command", 1_000, 1);
 
     /// Sets the user's SCRAM credential for one mechanism, replacing any previous one.
     record SetCredential(String user, ScramMechanism mechanism, ScramKeys keys) implements SecurityCommand {}
@@ -24,9 +25,7 @@ public sealed interface SecurityCommand extends Command {
     /// Splits ACLs into commands of bounded size.
     static List<Command> ofAcls(List<AclBinding> acls, Function<List<AclBinding>, Command> command) {
         List<Command> commands = new ArrayList<>();
-        for (int i = 0; i < acls.size(); i += MAX_ACLS) {
-            commands.add(command.apply(acls.subList(i, Math.min(acls.size(), i + MAX_ACLS))));
-        }
+        for (var part : MAX_ACLS.split(acls)) commands.add(command.apply(part));
         return commands;
     }
 

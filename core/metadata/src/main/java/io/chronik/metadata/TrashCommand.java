@@ -1,5 +1,6 @@
 package io.chronik.metadata;
 
+import io.chronik.base.Cap;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -9,7 +10,7 @@ import org.apache.kafka.common.Uuid;
 
 /// Changes to the [trash][TrashImage]. All require [MetadataVersions#OPERATIONS].
 public sealed interface TrashCommand extends Command {
-    int MAX_PARTITIONS = 10_000;
+    Cap MAX_PARTITIONS = Cap.of("metadata.trashed-per-command", 10_000, 1);
 
     /// Deletes a topic, and keeps its partitions and configs in the trash.
     record TrashTopic(Uuid topicId, long deletedMs) implements TrashCommand {}
@@ -25,9 +26,10 @@ public sealed interface TrashCommand extends Command {
     /// Splits the partitions of a trashed topic into commands of bounded size.
     static List<Command> ofPartitions(Uuid topicId, List<PartitionImage> partitions) {
         List<Command> commands = new ArrayList<>();
-        for (int first = 0; first < partitions.size(); first += MAX_PARTITIONS) {
-            int end = Math.min(partitions.size(), first + MAX_PARTITIONS);
-            commands.add(new SetTrashedPartitions(topicId, first, partitions.subList(first, end)));
+        int first = 0;
+        for (List<PartitionImage> part : MAX_PARTITIONS.split(partitions)) {
+            commands.add(new SetTrashedPartitions(topicId, first, part));
+            first += part.size();
         }
         return commands;
     }

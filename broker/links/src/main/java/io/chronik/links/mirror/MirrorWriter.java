@@ -1,5 +1,6 @@
 package io.chronik.links.mirror;
 
+import io.chronik.base.Cap;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.ReplicaMirror;
@@ -15,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// followers. Without that limit a fast source would push the followers out of the ISR. Runs on the partition's
 /// lane.
 final class MirrorWriter {
-    static final long MAX_UNCOMMITTED_BYTES = 32 << 20;
-    private static final int MAX_UNCOMMITTED_APPENDS = 1_024;
+    static final Cap MAX_UNCOMMITTED_BYTES = Cap.of("links.uncommitted-bytes", 32 << 20, 1_024);
+    private static final Cap MAX_UNCOMMITTED_APPENDS = Cap.of("links.uncommitted-appends", 1_024, 1);
 
     private record Uncommitted(long endOffset, int sizeBytes) {}
 
@@ -37,7 +38,8 @@ final class MirrorWriter {
         while (!uncommitted.isEmpty() && uncommitted.getFirst().endOffset <= highWatermark) {
             uncommittedBytes -= uncommitted.remove().sizeBytes;
         }
-        return uncommittedBytes < MAX_UNCOMMITTED_BYTES && uncommitted.size() < MAX_UNCOMMITTED_APPENDS;
+        return !MAX_UNCOMMITTED_BYTES.isReachedBy(uncommittedBytes)
+                && !MAX_UNCOMMITTED_APPENDS.isReachedBy(uncommitted.size());
     }
 
     /// Appends `batches` and a gap after them up to `endOffset`, or only some of the first. The transactions that

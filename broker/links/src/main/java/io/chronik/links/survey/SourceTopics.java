@@ -1,5 +1,6 @@
 package io.chronik.links.survey;
 
+import io.chronik.base.Cap;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
 import io.chronik.links.survey.SourceProblem.Kind;
@@ -17,7 +18,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
@@ -34,7 +34,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// Reads the topics of a link's source. Each method blocks, and throws [SourceProblem].
 public record SourceTopics(SourceConnection source) {
     /// Keeps each response small.
-    private static final int TOPICS_PER_REQUEST = 200;
+    private static final Cap TOPICS_PER_REQUEST = Cap.of("links.topics-per-request", 200, 1);
 
     /// Kafka's own topics that it does not flag as internal.
     private static final Set<String> UNFLAGGED_INTERNAL = Set.of("__remote_log_metadata", "__cluster_metadata");
@@ -105,7 +105,7 @@ public record SourceTopics(SourceConnection source) {
 
     /// Splits `items` into lists that fit one request, or one decision of the controller.
     public static <T> List<List<T>> batches(List<T> items) {
-        return items.stream().gather(Gatherers.windowFixed(TOPICS_PER_REQUEST)).toList();
+        return TOPICS_PER_REQUEST.split(List.copyOf(items));
     }
 
     private Collection<TopicListing> list() {

@@ -247,7 +247,7 @@ class MirroredBatchesTest {
         source.maxBytes = 1;
         int count = 4;
         for (int i = 0; i <= count; i++)
-            source.writeAs(1, "x".repeat((int) MirrorWriter.MAX_UNCOMMITTED_BYTES / count));
+            source.writeAs(1, "x".repeat(MirrorWriter.MAX_UNCOMMITTED_BYTES.value() / count));
 
         // When
         MirrorStep step = one.mirror.next();

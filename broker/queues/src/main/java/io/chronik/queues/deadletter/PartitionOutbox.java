@@ -1,5 +1,6 @@
 package io.chronik.queues.deadletter;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.queues.deadletter.DeadOffsets.Cause;
 import io.chronik.queues.deadletter.DeadOffsets.Dead;
@@ -18,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// When the topic rejects a batch because of a record, the batch is halved until that record is alone. The record is
 /// then set aside and tried again from time to time, so that it does not hold up the others.
 final class PartitionOutbox implements Outbox {
-    static final int MAX_BATCH_RECORDS = 500;
+    static final Cap MAX_BATCH_RECORDS = Cap.of("queues.dead-letter-batch", 500, 1);
     private static final int READ_BYTES = 512 << 10;
     private static final long FIRST_RETRY_MS = 50;
     private static final long RETRY_MS = 1_000;
@@ -38,7 +39,7 @@ final class PartitionOutbox implements Outbox {
     private final DeadOffsets waiting = new DeadOffsets();
     private final DeadOffsets setAside = new DeadOffsets();
 
-    private int batchRecords = MAX_BATCH_RECORDS;
+    private int batchRecords = MAX_BATCH_RECORDS.value();
 
     /// Whether an attempt is running, or the pause after a failed one.
     private boolean isBusy;
@@ -175,7 +176,8 @@ final class PartitionOutbox implements Outbox {
 
     private void onWritten(Letters.Batch batch) {
         node.report().onWritten(letters, batch.letterCount(), batch.withoutOriginal());
-        batchRecords = Math.min(MAX_BATCH_RECORDS, 2 * batchRecords);
+        if (!MAX_BATCH_RECORDS.isReachedBy(batch.letterCount()))
+            batchRecords = Math.min(MAX_BATCH_RECORDS.value(), 2 * batchRecords);
         onTopicUsable();
         List<Dead> done = batch.covered();
         int from = 0;

@@ -1,5 +1,6 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.base.Cap;
 import io.chronik.admin.redrive.RedriveResponse.Outcome;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
 import io.chronik.queues.redrive.LedgerRequest.Entry;
@@ -25,7 +26,7 @@ final class Ledger {
     private static final int PAGE_BYTES = 160;
 
     /// Bounds the size of one write.
-    private static final int MAX_PAGES = 256;
+    private static final Cap MAX_PAGES = Cap.of("queues.ledger-pages", 256, 1);
 
     /// @param page null deletes it
     record Change(QueueId queue, LetterId start, @Nullable LedgerPage page) {}
@@ -65,7 +66,7 @@ final class Ledger {
         List<Change> deletions = new ArrayList<>();
         for (QueueId queue : touched) {
             pagesOf(queue).subMap(logStart.at(0), LedgerPage.startOf(logStart)).forEach((start, page) -> {
-                if (page.unfinishedCount() == 0 && deletions.size() < MAX_PAGES)
+                if (page.unfinishedCount() == 0 && !MAX_PAGES.isReachedBy(deletions.size()))
                     deletions.add(new Change(queue, start, null));
             });
         }
@@ -91,7 +92,7 @@ final class Ledger {
         List<Entry> taken = new ArrayList<>();
         int pageCount = 0;
         for (var page : pages.entrySet()) {
-            if (taken.size() == request.wanted() || pageCount == MAX_PAGES) break;
+            if (taken.size() == request.wanted() || MAX_PAGES.isReachedBy(pageCount)) break;
             if (page.getValue().unfinishedCount() == 0) continue;
             pageCount++;
             LetterId start = page.getKey();
@@ -122,7 +123,8 @@ final class Ledger {
         List<Change> deletions = new ArrayList<>();
         queues.forEach((queue, pages) -> {
             for (LetterId start : pages.keySet()) {
-                if (deletions.size() < MAX_PAGES && (isGone.test(queue.topicId()) || isGone.test(start.topicId())))
+                if (!MAX_PAGES.isReachedBy(deletions.size())
+                        && (isGone.test(queue.topicId()) || isGone.test(start.topicId())))
                     deletions.add(new Change(queue, start, null));
             }
         });

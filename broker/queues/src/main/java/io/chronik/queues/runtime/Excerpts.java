@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.base.Cap;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.disk.LogFailure;
@@ -19,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 /// the page cache, and otherwise on a disk reader. It runs on the share partition's lane.
 final class Excerpts {
     /// The newest records, and a few places at which records are delivered again.
-    private static final int KEPT = 4;
+    private static final Cap KEPT = Cap.of("queues.excerpts", 4, 1);
 
     /// An older slice may have left the page cache, and may keep a deleted file open.
     private static final long FRESH_MS = 1_000;
@@ -37,7 +38,7 @@ final class Excerpts {
     private final Leadership leadership;
     private final Runnable onRead;
     /// The one that was used last comes last.
-    private final List<Kept> kept = new ArrayList<>(KEPT + 1);
+    private final List<Kept> kept = new ArrayList<>();
 
     private boolean readsFromDisk;
     /// Rises with [#clear], so that a read from before it is dropped.
@@ -96,7 +97,7 @@ final class Excerpts {
     /// cannot be dropped.
     void trim() {
         MemoryPool memory = leadership.context().memory();
-        int maxKept = memory.fits(memory.limit().bytes() / 2) ? KEPT : 0;
+        int maxKept = memory.fits(memory.limit().bytes() / 2) ? KEPT.limit(kept.size()) : 0;
         long nowMs = nowMs();
         for (int i = kept.size() - 1; i >= 0; i--)
             if (nowMs - kept.get(i).readMs > FRESH_MS) kept.remove(i).excerpt.close();

@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.base.Cap;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
@@ -29,7 +30,7 @@ final class LogExcerpt implements AutoCloseable {
     /// A slow group never gets to the rest before the excerpt is dropped.
     private static final int MAX_VERIFIED_BYTES = 4 << 20;
 
-    private static final int MAX_HEADERS = 1024;
+    private static final Cap MAX_HEADERS = Cap.of("queues.excerpt-headers", 1024, 1);
     private static final int HEADERS_PER_BUFFER = 32;
     private static final int HEAP_BYTES_PER_BATCH = 64;
 
@@ -60,7 +61,9 @@ final class LogExcerpt implements AutoCloseable {
                 int usableBytes = first.sizeBytes() < SMALL_BATCH_BYTES
                         ? MAX_COPIED_BYTES
                         : Math.clamp(
-                                (long) MAX_HEADERS * first.sizeBytes(), 0, Math.min(wantedBytes, MAX_VERIFIED_BYTES));
+                                (long) MAX_HEADERS.value() * first.sizeBytes(),
+                                0,
+                                Math.min(wantedBytes, MAX_VERIFIED_BYTES));
                 return log.read(offset, endOffset, usableBytes, true);
             }
         }
@@ -146,7 +149,7 @@ final class LogExcerpt implements AutoCloseable {
     private static LogExcerpt ofHeaders(Request request, LogSlice slice) throws IOException {
         ByteBuffer headers = ByteBuffer.allocate(HEADERS_PER_BUFFER * BatchHeader.SIZE);
         int count = 0;
-        for (int position = 0; position < slice.sizeBytes() && count < MAX_HEADERS; count++) {
+        for (int position = 0; position < slice.sizeBytes() && !MAX_HEADERS.isReachedBy(count); count++) {
             int at = count * BatchHeader.SIZE;
             if (at == headers.capacity()) headers = ByteBuffer.allocate(2 * at).put(headers.clear());
             if (slice.sizeBytes() - position < BatchHeader.SIZE) throw damaged(request);

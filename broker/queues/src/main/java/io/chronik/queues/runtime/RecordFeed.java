@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.base.Cap;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.NotLoaded;
@@ -17,7 +18,7 @@ import org.apache.kafka.common.requests.ApiError;
 /// Reads for a share partition the parts of the log that it asks for. One call does a bounded amount of work, and the
 /// rest follows in a later event. It runs on the share partition's lane.
 final class RecordFeed {
-    private static final int READS_PER_EVENT = 128;
+    private static final Cap READS_PER_EVENT = Cap.of("queues.reads-per-event", 128, 2);
     private static final int SCANNED_BYTES_PER_EVENT = 1 << 20;
     private static final int COPIED_BYTES_PER_EVENT = 8 << 20;
     private static final int READ_AHEAD_BYTES = 1 << 20;
@@ -81,7 +82,7 @@ final class RecordFeed {
             int leftBytes = claim.maxBytes() - outgoing.sizeBytes();
             if (!source.has(offset) || leftBytes <= 0) return offset;
             boolean holdsTooMuch = reads > 0 && excerpts.heapBytes() >= COPIED_BYTES_PER_EVENT;
-            if (reads == READS_PER_EVENT || scannedBytes >= SCANNED_BYTES_PER_EVENT || holdsTooMuch) {
+            if (READS_PER_EVENT.isReachedBy(reads) || scannedBytes >= SCANNED_BYTES_PER_EVENT || holdsTooMuch) {
                 cutShort = acquisition.count() == 0;
                 if (cutShort) continueLater();
                 return offset;
@@ -138,7 +139,7 @@ final class RecordFeed {
         if (continuing || (!scanWanted && partition.restoreOffset() < 0)) return;
         Source source = new Source(view, config);
         long scannedBytes = 0;
-        for (int reads = 0; reads < READS_PER_EVENT && scannedBytes < SCANNED_BYTES_PER_EVENT; reads++) {
+        for (int reads = 0; !READS_PER_EVENT.isReachedBy(reads) && scannedBytes < SCANNED_BYTES_PER_EVENT; reads++) {
             boolean restoring = partition.restoreOffset() >= 0;
             long offset = restoring ? partition.restoreOffset() : scanWanted ? partition.scanOffset(nowMs) : -1;
             if (!source.has(offset)) {

@@ -1,5 +1,6 @@
 package io.chronik.queues.state;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
@@ -26,7 +27,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 final class PeerCalls {
     static final int MAX_ROUNDS = 2;
 
-    private static final int MAX_CALLS_PER_REQUEST = 100;
+    private static final Cap MAX_CALLS_PER_REQUEST = Cap.of("queues.calls-per-request", 100, 1);
     /// More than the coordinator's default write timeout.
     private static final int TIMEOUT_MS = 7_000;
 
@@ -116,12 +117,7 @@ final class PeerCalls {
         PeerConnection peer = peers.to(to.nodeId(), to.purpose());
         List<CompletableFuture<?>> requests = new ArrayList<>();
         batches.forEach((batch, attempts) -> {
-            for (int from = 0; from < attempts.size(); from += MAX_CALLS_PER_REQUEST) {
-                requests.add(request(
-                        peer,
-                        batch.api(),
-                        attempts.subList(from, Math.min(attempts.size(), from + MAX_CALLS_PER_REQUEST))));
-            }
+            for (var some : MAX_CALLS_PER_REQUEST.split(attempts)) requests.add(request(peer, batch.api(), some));
         });
         var _ = CompletableFuture.allOf(requests.toArray(CompletableFuture[]::new))
                 .whenComplete((_, _) -> lane.execute(() -> {

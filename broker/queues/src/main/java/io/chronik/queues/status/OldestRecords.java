@@ -1,5 +1,7 @@
 package io.chronik.queues.status;
 
+import io.chronik.api.metrics.SeriesLimit;
+import io.chronik.base.Cap;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogDamaged;
@@ -17,8 +19,8 @@ import org.apache.kafka.common.TopicIdPartition;
 /// The age of a share partition's oldest unfinished record. It remembers the records that it has read, so a queue that
 /// is stalled costs no further read. Thread-safe.
 final class OldestRecords {
-    /// At this size, all are forgotten.
-    private static final int MAX_REMEMBERED = 20_000;
+    /// At this size, all are forgotten. It has room for all partitions of a scrape.
+    private static final Cap MAX_REMEMBERED = Cap.of("queues.oldest-records", 2 * SeriesLimit.PARTITIONS.count(), 1);
 
     private record Position(TopicIdPartition partition, long offset, Optional<String> dueHeader) {}
 
@@ -51,7 +53,7 @@ final class OldestRecords {
             return Optional.empty();
         }
         if (sinceMs.isEmpty()) return Optional.empty();
-        if (dueSinceMs.size() >= MAX_REMEMBERED) dueSinceMs.clear();
+        if (MAX_REMEMBERED.isReachedBy(dueSinceMs.size())) dueSinceMs.clear();
         if (sinceMs.getAsLong() != DueSince.NEVER) dueSinceMs.put(position, sinceMs.getAsLong());
         return Optional.of(sinceMs.getAsLong());
     }

@@ -1,5 +1,6 @@
 package io.chronik.security.authorization;
 
+import io.chronik.base.Cap;
 import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.net.ClientConnection;
 import io.chronik.security.acl.AuthorizationState;
@@ -12,7 +13,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// Thread-safe.
 final class DecisionCache {
     /// The cache is cleared at this size, which limits a client that keeps using new names to about 100 KB.
-    static final int MAX = 500;
+    static final Cap MAX = Cap.of("security.decisions", 500, 1);
 
     final AuthorizationState state;
     final KafkaPrincipal principal;
@@ -33,7 +34,7 @@ final class DecisionCache {
         Boolean before = decisions.get(requested);
         if (before != null) return before;
         boolean decided = decide.test(requested);
-        if (decisions.size() >= MAX) decisions.clear();
+        if (MAX.isReachedBy(decisions.size())) decisions.clear();
         decisions.put(requested, decided);
         return decided;
     }

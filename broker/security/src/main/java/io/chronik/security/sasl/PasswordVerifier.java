@@ -1,5 +1,6 @@
 package io.chronik.security.sasl;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Digests;
 import java.nio.charset.StandardCharsets;
 import java.security.InvalidKeyException;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// metadata. A failed check takes several milliseconds whether or not the user exists. Thread-safe.
 final class PasswordVerifier {
     private static final ScramMechanism[] MECHANISMS = {ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512};
-    private static final int MAX_CACHED = 1_000;
+    private static final Cap MAX_CACHED = Cap.of("security.passwords", 1_000, 1);
 
     /// Caches a password that matched `credential`, so that a thousand clients of one user can reconnect cheaply.
     @SuppressWarnings("ArrayRecordComponent") // Compared by their digests, in constant time.
@@ -61,7 +62,7 @@ final class PasswordVerifier {
             if (found.isEmpty()) continue;
             exists = true;
             if (isCached(before, found.get(), digest) || matches(mechanism, found.get(), password)) {
-                if (cache.size() >= MAX_CACHED) cache.clear();
+                if (MAX_CACHED.isReachedBy(cache.size())) cache.clear();
                 cache.put(user, new CacheEntry(found.get(), digest));
                 return Optional.of(known(user, false));
             }

@@ -1,12 +1,13 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.base.Cap;
 import java.util.ArrayList;
 import java.util.List;
 
 /// When a leader saw its log reach which offsets, as far as those are not copied yet. From that follow the age of the
 /// pending records, and the time up to which the copy is complete. Both err towards a larger lag.
 final class Backlog {
-    private static final int MAX_MARKS = 16;
+    private static final Cap MAX_MARKS = Cap.of("tiers.backlog-marks", 16, 3);
 
     private final List<Mark> marks = new ArrayList<>(2);
     private long copiedEnd = -1;
@@ -51,7 +52,7 @@ final class Backlog {
             Mark last = marks.removeLast();
             marks.add(new Mark(last.stableEnd, last.highWatermark, last.firstMs, confirmedMs));
         }
-        if (marks.size() == MAX_MARKS) mergeClosest();
+        if (MAX_MARKS.isReachedBy(marks.size())) mergeClosest();
         marks.add(mark);
     }
 

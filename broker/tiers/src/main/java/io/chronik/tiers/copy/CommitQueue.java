@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -13,7 +14,7 @@ import java.util.function.Function;
 /// holds at most one change for each partition, and is owned by the copier's lane.
 final class CommitQueue {
     /// For a request, where a change and each of its open transactions count as one.
-    private static final int MAX_ENTRIES = 1_000;
+    private static final Cap MAX_ENTRIES = Cap.of("tiers.commit-entries", 1_000, 1);
 
     private final Lane lane;
     private final Function<CopyCommit, CompletableFuture<CopyCommit.Results>> controller;
@@ -38,7 +39,7 @@ final class CommitQueue {
 
     private void send() {
         List<Waiting> batch = new ArrayList<>();
-        for (int entries = 0; entries < MAX_ENTRIES && !waiting.isEmpty(); ) {
+        for (int entries = 0; !MAX_ENTRIES.isReachedBy(entries) && !waiting.isEmpty(); ) {
             batch.add(waiting.remove());
             entries += 1 + batch.getLast().change.log().open().size();
         }

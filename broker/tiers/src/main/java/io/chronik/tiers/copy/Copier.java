@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.base.Cap;
 import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.ByteRateLimiter;
@@ -49,7 +50,7 @@ import org.slf4j.event.Level;
 /// most one entry for each partition.
 public final class Copier implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Copier.class);
-    private static final int PLANS_PER_TASK = 256;
+    private static final Cap PLANS_PER_TASK = Cap.of("tiers.plans-per-task", 256, 1);
     private static final long WARNING_PAUSE_MS = 30_000;
 
     private final int nodeId;
@@ -377,8 +378,7 @@ public final class Copier implements AutoCloseable {
     }
 
     private void startPlanning() {
-        for (int from = 0; from < toPlan.size(); from += PLANS_PER_TASK) {
-            List<Planning> some = List.copyOf(toPlan.subList(from, Math.min(from + PLANS_PER_TASK, toPlan.size())));
+        for (List<Planning> some : PLANS_PER_TASK.split(List.copyOf(toPlan))) {
             ports.disk().execute(() -> {
                 List<Runnable> results = some.stream().map(Copier::planned).toList();
                 lane.execute(() -> results.forEach(Runnable::run));

@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.base.Cap;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.SegmentInfo;
@@ -33,7 +34,7 @@ import java.util.function.LongUnaryOperator;
 /// nothing refers to.
 final class Upload {
     /// Bounds how long local retention waits for a commit when segments are small.
-    private static final int MAX_SEGMENTS = 64;
+    private static final Cap MAX_SEGMENTS = Cap.of("tiers.upload-segments", 64, 1);
 
     private static final long MAX_PAUSE_MS = 1_000;
 
@@ -179,7 +180,8 @@ final class Upload {
     private boolean wantsMore() {
         if (sources.isEmpty()) return false;
         if (segmentCount == 0 || step.extent() == Step.Extent.WHOLE) return true;
-        return segmentCount < MAX_SEGMENTS && sizeBytes + sources.getFirst().sizeBytes() <= sizes.objectBytes();
+        return !MAX_SEGMENTS.isReachedBy(segmentCount)
+                && sizeBytes + sources.getFirst().sizeBytes() <= sizes.objectBytes();
     }
 
     /// Returns false if the object is full before `limitOffset`.

@@ -1,5 +1,6 @@
 package io.chronik.tiers.read;
 
+import io.chronik.base.Cap;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.ByteRateLimiter;
@@ -33,7 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// starts if nobody waits for a turn, or is left out. A download is never cancelled.
 final class BlockCache {
     /// Read-ahead over small segments ends after so many.
-    private static final int MAX_SEGMENTS_AHEAD = 32;
+    private static final Cap MAX_SEGMENTS_AHEAD = Cap.of("tiers.segments-ahead", 32, 1);
 
     /// Read-ahead divides its window into so many requests, so that some are always in flight.
     private static final int REQUESTS_AHEAD = 4;
@@ -163,7 +164,7 @@ final class BlockCache {
             long windowBytes) {
         change(() -> {
             long leftBytes = windowBytes;
-            for (RemoteSegment segment : following.subList(0, Math.min(following.size(), MAX_SEGMENTS_AHEAD))) {
+            for (RemoteSegment segment : following.subList(0, MAX_SEGMENTS_AHEAD.limit(following.size()))) {
                 if (leftBytes <= 0 || segment.baseOffset() >= endOffset || !mayReadAhead()) return;
                 CachedSegment cached = entry(partition, segment);
                 if (cached.index != null) {

@@ -1,5 +1,6 @@
 package io.chronik.tiers.read;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.tiers.format.SegmentIndex;
 import java.util.LinkedHashMap;
@@ -8,7 +9,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// Recognizes sequential readers, and decides how far to read ahead of them. A reader is known by the offset at which
 /// its last whole block ended. Thread-safe.
 final class ReadStreaks {
-    private static final int MAX_COUNT = 10_000;
+    private static final Cap MAX_COUNT = Cap.of("tiers.read-streaks", 10_000, 1);
 
     /// The window is so many times what the reader has read in sequence.
     private static final int GROWTH = 4;
@@ -40,7 +41,7 @@ final class ReadStreaks {
             Streak other = streaks.remove(end);
             streaks.put(end, new Streak(other == null ? bytes : Math.max(bytes, other.bytes), nowMs));
         }
-        while (streaks.size() > MAX_COUNT
+        while (MAX_COUNT.isReachedBy(streaks.size() - 1L)
                 || (!streaks.isEmpty() && nowMs - streaks.firstEntry().getValue().lastMs > 2 * settings.protectMs()))
             streaks.pollFirstEntry();
         long shareBytes = settings.cacheBytes() / 2 / Math.max(1, streaks.size());

@@ -1,5 +1,6 @@
 package io.chronik.tiers.read;
 
+import io.chronik.base.Cap;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.tiers.format.RemoteSegment;
 import java.nio.ByteBuffer;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// Cuts the slice of one read out of consecutive blocks. It waits for the first block only.
 final class SliceCutter {
     /// Bounds the work of a read over very small segments.
-    private static final int MAX_BLOCKS = 64;
+    private static final Cap MAX_BLOCKS = Cap.of("tiers.slice-blocks", 64, 1);
 
     private final RemoteReads.Context context;
     private final TopicIdPartition partition;
@@ -46,7 +47,8 @@ final class SliceCutter {
         Part block = cache.pin(partition, segments.getFirst(), offset);
         while (block != null && take(block)) {
             if (offset >= segments.get(index).endOffset()) index++;
-            boolean goesOn = index < segments.size() && offset < localStartOffset && pieces.size() < MAX_BLOCKS;
+            boolean goesOn =
+                    index < segments.size() && offset < localStartOffset && !MAX_BLOCKS.isReachedBy(pieces.size());
             block = goesOn ? cache.pinIfLoaded(segments.get(index), offset) : null;
         }
         if (windowBytes > 0 && offset < localStartOffset)

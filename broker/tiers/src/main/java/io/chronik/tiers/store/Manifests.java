@@ -1,5 +1,6 @@
 package io.chronik.tiers.store;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.Uuid;
 /// leader commits the next. The two share their pages.
 public final class Manifests {
     private static final int KEPT = 2;
-    private static final int PARALLEL_PAGES = 16;
+    private static final Cap PARALLEL_PAGES = Cap.of("tiers.parallel-pages", 16, 1);
 
     private final Stores stores;
     private final Map<Key, List<Entry>> byPartition = new HashMap<>();
@@ -117,11 +118,7 @@ public final class Manifests {
         return get(address, ManifestCodec::decodeRoot).thenCompose(root -> {
             List<Manifest.Page> pages = new ArrayList<>();
             CompletableFuture<?> done = CompletableFuture.completedFuture(null);
-            for (int from = 0; from < root.pages().size(); from += PARALLEL_PAGES) {
-                List<ObjectAddress> some = root.pages()
-                        .subList(
-                                from,
-                                Math.min(from + PARALLEL_PAGES, root.pages().size()));
+            for (List<ObjectAddress> some : PARALLEL_PAGES.split(root.pages())) {
                 done = done.thenCompose(_ -> readPages(some, known)).thenAccept(pages::addAll);
             }
             return done.thenApply(_ -> root.with(pages));

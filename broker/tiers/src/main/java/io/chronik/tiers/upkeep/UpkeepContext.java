@@ -1,5 +1,6 @@
 package io.chronik.tiers.upkeep;
 
+import io.chronik.base.Cap;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.Content;
@@ -31,7 +32,7 @@ public record UpkeepContext(
         int blockBytes,
         BiFunction<Long, ObjectKey.Kind, ObjectKey> keys,
         BiFunction<String, Content, CompletableFuture<Void>> writer) {
-    private static final int MAX_WRITES = 64;
+    private static final Cap MAX_WRITES = Cap.of("tiers.upkeep-writes", 64, 1);
 
     String ownUrl() {
         return stores.of("").url();
@@ -53,7 +54,7 @@ public record UpkeepContext(
     /// As many of `segments` as may be written before the partition's uploads get their turn.
     static List<RemoteSegment> oneTurn(List<RemoteSegment> segments) {
         int count = 0;
-        for (long bytes = 0; count < Math.min(segments.size(), MAX_WRITES) && bytes < RemoteSegment.MAX_BYTES; count++)
+        for (long bytes = 0; count < MAX_WRITES.limit(segments.size()) && bytes < RemoteSegment.MAX_BYTES; count++)
             bytes += segments.get(count).dataBytes();
         return segments.subList(0, count);
     }

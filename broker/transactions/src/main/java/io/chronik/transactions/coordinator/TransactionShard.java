@@ -1,5 +1,6 @@
 package io.chronik.transactions.coordinator;
 
+import io.chronik.base.Cap;
 import io.chronik.api.records.CommitPause;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorTime;
@@ -47,7 +48,7 @@ import org.jspecify.annotations.Nullable;
 /// - Timers are never cancelled. Each one checks the current state when it fires.
 final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private static final String EXPIRY = "expiry";
-    private static final int EXPIRED_AT_ONCE = 1_000;
+    private static final Cap EXPIRED_AT_ONCE = Cap.of("transactions.expired-at-once", 1_000, 1);
     /// The tombstones of one check are one batch, which must not exceed `max.message.bytes`.
     private static final int EXPIRED_ID_BYTES = 512 << 10;
 
@@ -267,7 +268,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
             if (!idle || transaction.updatedMs() >= oldestMs) continue;
             forgotten.add(TransactionRecords.tombstone(entry.getKey()));
             idBytes += Utils.utf8Length(entry.getKey());
-            isFull = forgotten.size() >= EXPIRED_AT_ONCE || idBytes >= EXPIRED_ID_BYTES;
+            isFull = EXPIRED_AT_ONCE.isReachedBy(forgotten.size()) || idBytes >= EXPIRED_ID_BYTES;
             if (isFull) break;
         }
         expireLater(isFull ? NEXT_EXPIRED_MS : surroundings.settings.expiryCheckMs());

@@ -1,5 +1,6 @@
 package io.chronik.metadata.election;
 
+import io.chronik.base.Cap;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param reportedIndex a metadata index that it is known to have held
 public record FormerDirectory(Uuid id, int nodeId, long reportedIndex, List<Replica> replicas) {
-    private static final int MAX_REPLICAS_PER_PART = 10_000;
+    private static final Cap MAX_REPLICAS_PER_PART = Cap.of("metadata.former-replicas", 10_000, 1);
 
     /// The replica is complete as long as its partition stays in `leaderEpoch`, which has no leader.
     public record Replica(Uuid topicId, int partition, int leaderEpoch) {}
@@ -21,10 +22,7 @@ public record FormerDirectory(Uuid id, int nodeId, long reportedIndex, List<Repl
 
     /// Parts that each fit in one record of the metadata log. There is none without replicas.
     public List<FormerDirectory> parts() {
-        List<FormerDirectory> parts = new ArrayList<>();
-        for (int from = 0; from < replicas.size(); from += MAX_REPLICAS_PER_PART)
-            parts.add(with(replicas.subList(from, Math.min(replicas.size(), from + MAX_REPLICAS_PER_PART))));
-        return parts;
+        return MAX_REPLICAS_PER_PART.split(replicas).stream().map(this::with).toList();
     }
 
     public FormerDirectory plus(FormerDirectory part) {

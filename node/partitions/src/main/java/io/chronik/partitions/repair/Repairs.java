@@ -1,5 +1,6 @@
 package io.chronik.partitions.repair;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.log.read.LogView;
@@ -36,7 +37,7 @@ public final class Repairs {
     private static final Logger LOG = LoggerFactory.getLogger(Repairs.class);
 
     /// More would leave consumers no disk reader.
-    private static final int MAX_RUNNING = 2;
+    private static final Cap MAX_RUNNING = Cap.of("repair.running", 2, 1);
 
     /// The first pause between rounds is the timeout divided by this.
     private static final int FIRST_PAUSE_DIVISOR = 32;
@@ -196,7 +197,7 @@ public final class Repairs {
     }
 
     private void startRounds() {
-        for (var waiting = due.iterator(); waiting.hasNext() && running.size() < MAX_RUNNING; ) {
+        for (var waiting = due.iterator(); waiting.hasNext() && !MAX_RUNNING.isReachedBy(running.size()); ) {
             Entry entry = waiting.next();
             if (!running.add(entry.partition.id())) continue;
             waiting.remove();

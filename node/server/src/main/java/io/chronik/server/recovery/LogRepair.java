@@ -1,5 +1,6 @@
 package io.chronik.server.recovery;
 
+import io.chronik.base.Cap;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.log.PartitionLog;
@@ -46,7 +47,7 @@ import org.apache.kafka.common.utils.Utils;
 public final class LogRepair {
     static final int SCHEMA_ID_SKIP = 100_000;
 
-    private static final int RECORDS_PER_BATCH = 20;
+    private static final Cap RECORDS_PER_BATCH = Cap.of("recovery.records-per-batch", 20, 1);
 
     /// `transactionalId` is empty if the surviving coordinator state does not know the producer.
     public record EndedTransaction(
@@ -232,8 +233,8 @@ public final class LogRepair {
 
     private void append(RecoveredPartition partition, PartitionLog log, List<SimpleRecord> records) throws IOException {
         long nowMs = leader(partition).nowMs();
-        for (int from = 0; from < records.size(); from += RECORDS_PER_BATCH) {
-            SimpleRecord[] some = records.subList(from, Math.min(records.size(), from + RECORDS_PER_BATCH)).stream()
+        for (var part : RECORDS_PER_BATCH.split(records)) {
+            SimpleRecord[] some = part.stream()
                     .map(record -> new SimpleRecord(nowMs, record.key(), record.value()))
                     .toArray(SimpleRecord[]::new);
             MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, some);

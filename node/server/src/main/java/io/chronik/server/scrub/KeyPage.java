@@ -1,5 +1,6 @@
 package io.chronik.server.scrub;
 
+import io.chronik.base.Cap;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.read.LogSlice;
@@ -23,7 +24,7 @@ import java.util.Set;
 ///
 /// @param readBytes what it cost to read them
 record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) {
-    static final int MAX_KEYS = 50_000;
+    static final Cap MAX_KEYS = Cap.of("scrub.key-page", 50_000, 8);
 
     /// Of the replica.
     ///
@@ -47,7 +48,7 @@ record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) 
         }
         long next = batches.hasRemaining() ? BatchHeader.lastOffset(batches, BatchHeader.lastBatch(batches)) + 1 : to;
         List<Key> keys = keysOf(batches, from, log.aborted(from, next));
-        if (keys.size() == MAX_KEYS) next = keys.getLast().offset + 1;
+        if (MAX_KEYS.isReachedBy(keys.size())) next = keys.getLast().offset + 1;
         return new KeyPage(offsetsOf(view), next, batches.remaining(), keys);
     }
 
@@ -82,7 +83,9 @@ record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) 
 
     private static void addKeys(ByteBuffer batches, int at, long fromOffset, MessageDigest digest, List<Key> keys) {
         try (RecordCursor record = RecordCursor.over(batches, at, RecordCursor.Caps.NONE)) {
-            for (int left = BatchHeader.recordCount(batches, at); left > 0 && keys.size() < MAX_KEYS; left--) {
+            for (int left = BatchHeader.recordCount(batches, at);
+                    left > 0 && !MAX_KEYS.isReachedBy(keys.size());
+                    left--) {
                 record.next(digest::update);
                 long hash = ByteBuffer.wrap(digest.digest()).getLong();
                 long offset = BatchHeader.baseOffset(batches, at) + record.offsetDelta();

@@ -1,5 +1,6 @@
 package io.chronik.queues.partition.delay;
 
+import io.chronik.base.Cap;
 import io.chronik.queues.partition.stored.StoredSchedule;
 import java.util.ArrayList;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.List;
 /// A few ranges of offsets that together contain the delayed records of a schedule. They tell a new leader which
 /// parts of the log to read, and let the start offset advance. Old regions are merged as new ones are added.
 final class Regions {
-    private static final int MAX_REGIONS = 32;
+    private static final Cap MAX_REGIONS = Cap.of("queues.delay-regions", 32, 2);
 
     private final List<Region> regions = new ArrayList<>();
 
@@ -57,7 +58,7 @@ final class Regions {
         last.lastOffset = offset;
         last.earliestDueMs = Math.min(last.earliestDueMs, dueMs);
         last.indexed++;
-        if (regions.size() > MAX_REGIONS) mergeNarrowestPair();
+        if (MAX_REGIONS.isReachedBy(regions.size() - 1L)) mergeNarrowestPair();
     }
 
     /// The record at `offset` has left the heap.
@@ -94,7 +95,7 @@ final class Regions {
     private boolean extendsLast(long offset) {
         if (regions.isEmpty() || !regions.getLast().isRestored()) return false;
         long span = offset - regions.getFirst().firstOffset;
-        return offset - regions.getLast().firstOffset < span / (4 * MAX_REGIONS);
+        return offset - regions.getLast().firstOffset < span / (4L * MAX_REGIONS.value());
     }
 
     private void mergeNarrowestPair() {
@@ -115,6 +116,6 @@ final class Regions {
         lower.lastOffset = upper.lastOffset;
         lower.indexed += upper.indexed;
         lower.earliestDueMs = Math.min(lower.earliestDueMs, upper.earliestDueMs);
-        if (regions.size() > MAX_REGIONS) mergeNarrowestPair();
+        if (MAX_REGIONS.isReachedBy(regions.size() - 1L)) mergeNarrowestPair();
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.load;
 
+import io.chronik.base.Cap;
 import static io.chronik.tiers.backup.point.BackupPoints.await;
 
 import io.chronik.metadata.tier.ObjectAddress;
@@ -19,7 +20,7 @@ import java.util.concurrent.CompletableFuture;
 /// [StoreFailure].
 public record CopyReader(Stores stores) {
     static final int WINDOW_BYTES = 4 << 20;
-    private static final int MAX_REQUESTS = 16;
+    private static final Cap MAX_REQUESTS = Cap.of("tiers.restore-requests", 16, 1);
 
     public interface BlockSink {
         /// `batches` cover the offsets up to `endOffset`, and belong to the sink. Returns false to end the read.
@@ -57,7 +58,7 @@ public record CopyReader(Stores stores) {
 
     private static List<RemoteSegment> window(List<RemoteSegment> segments) {
         int count = 0;
-        for (long bytes = 0; count < Math.min(segments.size(), MAX_REQUESTS); count++) {
+        for (long bytes = 0; count < MAX_REQUESTS.limit(segments.size()); count++) {
             bytes += segments.get(count).objectBytes();
             if (bytes > WINDOW_BYTES) break;
         }

@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.load;
 
+import io.chronik.base.Cap;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
@@ -25,7 +26,7 @@ import org.slf4j.LoggerFactory;
 /// Fills the log of a loading leader from its backup. It begins at the log's end, so it resumes after a crash.
 record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLoad.class);
-    private static final int REPAIRS_PER_BATCH = 20;
+    private static final Cap REPAIRS_PER_BATCH = Cap.of("tiers.repairs-per-batch", 20, 1);
     private static final long POLL_NS = 5_000_000;
 
     /// Returns when the whole copy is in the log.
@@ -47,8 +48,8 @@ record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, 
         RestoreRepair.Result repair = RestoreRepair.of(
                 partition.id().topic(), log(), image, image.tiers().restores()::endOffset, nowMs);
         List<SimpleRecord> records = repair.records();
-        for (int from = 0; from < records.size(); from += REPAIRS_PER_BATCH) {
-            SimpleRecord[] some = records.subList(from, Math.min(records.size(), from + REPAIRS_PER_BATCH)).stream()
+        for (var part : REPAIRS_PER_BATCH.split(records)) {
+            SimpleRecord[] some = part.stream()
                     .map(record -> new SimpleRecord(nowMs, record.key(), record.value()))
                     .toArray(SimpleRecord[]::new);
             long offset = log().endOffset();

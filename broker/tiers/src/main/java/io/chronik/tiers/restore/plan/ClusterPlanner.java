@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.plan;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
@@ -45,7 +46,7 @@ import org.apache.kafka.common.internals.Topic;
 /// commands its predecessor has committed.
 public final class ClusterPlanner {
     /// Keeps one decision short, and its commands within one batch of the metadata log.
-    private static final int PARTITIONS_PER_STEP = 1_000;
+    private static final Cap PARTITIONS_PER_STEP = Cap.of("tiers.restore-step", 1_000, 1);
     private static final int NAMES_IN_NOTE = 10;
     /// The old CA has signed the keys of the old nodes only.
     private static final List<String> OF_THE_OLD_KEYS = List.of(SecurityMode.NAME, "chronik.tls.authorities");
@@ -147,7 +148,7 @@ public final class ClusterPlanner {
                 .toList();
         int count = 0;
         for (TopicImage topic : missing) {
-            if (count >= PARTITIONS_PER_STEP) break;
+            if (PARTITIONS_PER_STEP.isReachedBy(count)) break;
             // The other topics come back with the state of their groups.
             var awaited = GroupWaits.current(backup, topic.id(), source.point().timeMs())
                     .filter(mark -> source.point().timeMs() < mark.endMs())

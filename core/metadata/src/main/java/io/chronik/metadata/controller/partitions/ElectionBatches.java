@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.partitions;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Command.SetPartitionLeader.TopicElections;
 import java.util.ArrayList;
@@ -10,7 +11,7 @@ import org.apache.kafka.common.Uuid;
 
 /// Groups the elections of many partitions into commands that each fit in one record of the metadata log.
 final class ElectionBatches {
-    private static final int MAX_PARTITIONS_PER_COMMAND = 10_000;
+    private static final Cap MAX_PARTITIONS_PER_COMMAND = Cap.of("metadata.elections-per-command", 10_000, 1);
 
     private final Map<Uuid, List<Command.Election>> gathered = new LinkedHashMap<>();
     private final List<Command> commands = new ArrayList<>();
@@ -20,7 +21,7 @@ final class ElectionBatches {
     void add(Uuid topic, Command.Election election) {
         gathered.computeIfAbsent(topic, _ -> new ArrayList<>()).add(election);
         size++;
-        if (++count == MAX_PARTITIONS_PER_COMMAND) finishCommand();
+        if (MAX_PARTITIONS_PER_COMMAND.isReachedBy(++count)) finishCommand();
     }
 
     long size() {

@@ -46,7 +46,8 @@ class SecuritySyncTest {
     void aDenyIsAddedFirstAndRemovedLast() {
         AclBinding deny = acl(ResourceType.TOPIC, "orders", "eve", DENY);
         List<AclBinding> many = new ArrayList<>(List.of(deny));
-        for (int i = 0; i < SecurityCommand.MAX_ACLS; i++) many.add(acl(ResourceType.TOPIC, "t" + i, "*", ALLOW));
+        for (int i = 0; i < SecurityCommand.MAX_ACLS.value(); i++)
+            many.add(acl(ResourceType.TOPIC, "t" + i, "*", ALLOW));
 
         for (List<AclBinding> source : List.of(many, List.<AclBinding>of())) {
             for (Command command : AclSync.follow(cluster.image, NAME, source, cluster.settings)
