@@ -9,18 +9,17 @@ import org.pcollections.PMap;
 ///
 /// @param topicId the id that the topic had then; a restore under another name assigns a new one
 /// @param endEpoch greater than the leader epoch of every partition at that time. A restore starts with this epoch.
-/// @param outcomes by producer id, the first transaction of each producer that ended afterwards
+/// @param outcomes by producer id, the first transaction of each producer that ended afterwards. The memory limit of
+///     transactional ids bounds them. None may be left out, because a restore aborts a transaction without one.
 public record TopicDeletion(
         Uuid topicId, String name, long deletedMs, int endEpoch, PMap<Long, TransactionOutcome> outcomes) {
-    public static final int MAX_OUTCOMES = 10_000;
-
     public TopicDeletion(Uuid topicId, String name, long deletedMs, int endEpoch) {
         this(topicId, name, deletedMs, endEpoch, HashTreePMap.empty());
     }
 
     /// Only a producer's first outcome matters: its later transactions began when the topic was gone.
     public boolean awaitsOutcomeOf(long producerId) {
-        return !outcomes.containsKey(producerId) && outcomes.size() < MAX_OUTCOMES;
+        return !outcomes.containsKey(producerId);
     }
 
     TopicDeletion with(TransactionOutcome outcome) {

@@ -336,6 +336,21 @@ class TrashDecisionsTest {
     }
 
     @Test
+    void theCommitsOfAllProducersAreRecordedHoweverManyTheyAre() {
+        delete("orders", DELETED_MS);
+
+        for (int producerId = 0; producerId < 10_001; producerId++) {
+            var commit = new TransactionOutcome(producerId, (short) 1, 0, true, (short) 2);
+            var ended = new MissedMarkers.Ended(commit, DELETED_MS - 1, Set.of("orders"));
+            image = applied(image, new Decision<>(MissedMarkers.toRecord(ended, image.trash()), true));
+        }
+
+        assertThat(image.trash().deletionsNamed("orders"))
+                .map(deletion -> deletion.outcomes().size())
+                .containsExactly(10_001);
+    }
+
+    @Test
     void onlyTheFirstOutcomeOfATransactionFromBeforeTheDeletionIsRecorded() {
         delete("orders", DELETED_MS);
         TransactionOutcome outcome = new TransactionOutcome(7, (short) 1, 0, true, (short) 2);
