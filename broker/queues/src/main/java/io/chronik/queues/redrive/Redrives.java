@@ -123,9 +123,7 @@ public final class Redrives implements Redriven.Factory {
         try {
             store.sweep(id -> {
                 ClusterImage image = cluster.metadata().image();
-                return image.topic(id).isEmpty()
-                        && image.trash().oldestFirst().stream()
-                                .noneMatch(trashed -> trashed.id().equals(id));
+                return image.topic(id).isEmpty() && image.trash().topic(id).isEmpty();
             });
         } catch (ApiException busy) {
             // The next sweep tries again.

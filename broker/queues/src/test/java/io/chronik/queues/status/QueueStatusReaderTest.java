@@ -1,5 +1,6 @@
 package io.chronik.queues.status;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -99,6 +100,19 @@ class QueueStatusReaderTest {
 
         assertThat(report.queues()).hasSize(QueueMonitor.MAX_QUEUES);
         assertThat(report.omitted()).isEqualTo(7);
+    }
+
+    @Test
+    void aQueueWhosePartitionsDoNotFitIsCountedAsOmittedAndNotReportedInPart() {
+        int[] many = IntStream.range(0, QueueMonitor.MAX_PARTITIONS).toArray();
+        var partitions = Stream.of(jobs("a", 0), jobs("b", many), jobs("c", 0))
+                .flatMap(List::stream)
+                .toList();
+
+        var report = new QueueMonitor(_ -> new CoordinatedGroups(Map.of(), partitions), reader).report();
+
+        assertThat(report.queues()).map(QueueSummary::group).containsExactly("a", "c");
+        assertThat(report.omitted()).isOne();
     }
 
     @Test
