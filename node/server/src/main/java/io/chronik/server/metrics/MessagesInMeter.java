@@ -1,8 +1,8 @@
 package io.chronik.server.metrics;
 
+import io.chronik.base.Cap;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
-import io.chronik.api.metrics.SeriesLimit;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.replication.ReadOnlyReplica;
 import java.util.HashMap;
@@ -18,7 +18,8 @@ import org.apache.kafka.common.TopicIdPartition;
 /// high watermark grew while this node was its leader. That amount stays in the total when the topic is deleted or the
 /// leader changes. Called on the partitions' lanes and by scrapes.
 final class MessagesInMeter implements LeadershipListener {
-    private static final int MAX_ENDED_TOPICS = SeriesLimit.PARTITIONS.count();
+    /// Deleted topics are looked for once there are this many, and twice as many as after the last time.
+    private static final Cap UNCHECKED_TOPICS = Cap.of("metrics.ended-topics", 1_000, 1);
 
     /// `from` is the log end offset at the election.
     private record Leadership(long from, LongSupplier highWatermark) {
@@ -27,11 +28,19 @@ final class MessagesInMeter implements LeadershipListener {
         }
     }
 
+    private final Predicate<String> exists;
+
     /// This and the following fields are guarded by `this`, so that a scrape counts each record exactly once.
     private final Map<TopicIdPartition, Leadership> led = new HashMap<>();
 
     private final Map<String, Long> endedByTopic = new HashMap<>();
     private long ended;
+    private int checkedCount;
+
+    /// `exists` tells whether the cluster has a topic, and must not block.
+    MessagesInMeter(Predicate<String> exists) {
+        this.exists = exists;
+    }
 
     @Override
     public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
@@ -56,9 +65,12 @@ final class MessagesInMeter implements LeadershipListener {
         if (over == null) return;
         long messages = over.messages();
         ended += messages;
-        // Deleted topics are removed only by a scrape, which may never come.
-        if (endedByTopic.size() < MAX_ENDED_TOPICS || endedByTopic.containsKey(partition.topic()))
-            endedByTopic.merge(partition.topic(), messages, Long::sum);
+        endedByTopic.merge(partition.topic(), messages, Long::sum);
+        // A scrape removes deleted topics too, but may never come.
+        if (endedByTopic.size() > 2 * checkedCount && UNCHECKED_TOPICS.isReachedBy(endedByTopic.size())) {
+            endedByTopic.keySet().removeIf(exists.negate());
+            checkedCount = endedByTopic.size();
+        }
     }
 
     synchronized long messages() {

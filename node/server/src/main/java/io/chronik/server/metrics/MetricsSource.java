@@ -13,6 +13,11 @@ public interface MetricsSource {
     /// Empty before the node knows its cluster, and while it leaves it.
     Optional<State> state();
 
+    /// True while that is unknown. Does not block.
+    default boolean hasTopic(String name) {
+        return true;
+    }
+
     default BalancingImage balancing() {
         return BalancingImage.EMPTY;
     }

@@ -90,7 +90,7 @@ public final class NodeMetrics implements MetricRegistry {
         replication = new ReplicationMeters();
         sentinel = new SentinelMeters();
         certificates = new CertificateMeters();
-        led = new MessagesInMeter();
+        led = new MessagesInMeter(source::hasTopic);
         raftChannel = new RaftChannelMeters();
         collectors = new CopyOnWriteArrayList<>();
         handOver = new HandOverMeters();

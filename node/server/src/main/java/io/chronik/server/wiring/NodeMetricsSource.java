@@ -55,6 +55,11 @@ final class NodeMetricsSource implements MetricsSource {
         return now == null ? BalancingImage.EMPTY : now.metadata().image().balancing();
     }
 
+    @Override
+    public boolean hasTopic(String name) {
+        return image().map(image -> image.topic(name).isPresent()).orElse(true);
+    }
+
     private State state(JoinedNode now) {
         ClusterImage image = now.metadata().image();
         boolean controls = now.metadata().controllerId() == config.nodeId();

@@ -15,7 +15,7 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class MessagesInMeterTest {
-    private final MessagesInMeter led = new MessagesInMeter();
+    private final MessagesInMeter led = new MessagesInMeter(topic -> !topic.startsWith("deleted"));
     private final TopicIdPartition a0 = new TopicIdPartition(Uuid.randomUuid(), 0, "a");
     private final TopicIdPartition b0 = new TopicIdPartition(Uuid.randomUuid(), 0, "b");
     private final AtomicLong endOfA = new AtomicLong(1000);
@@ -45,6 +45,20 @@ class MessagesInMeterTest {
         assertThat(messages()).isEqualTo(Map.of("", 0L, "a", 0L));
         endOfA.set(1005);
         assertThat(messages()).isEqualTo(Map.of("", 5L, "a", 5L));
+    }
+
+    @Test
+    void withoutAScrapeDeletedTopicsAreForgottenAndTheOthersKeepTheirCounts() {
+        // When
+        for (int i = 0; i < 5_000; i++) {
+            var partition = new TopicIdPartition(a0.topicId(), 0, i % 4 == 0 ? "kept" + i : "deleted" + i);
+            led.onLeading(partition, 0, () -> 1);
+            led.onNotLeading(partition);
+        }
+
+        // Then
+        assertThat(messages()).hasSizeLessThan(2_500).containsEntry("", 5_000L);
+        assertThat(messages(topic -> topic.startsWith("kept"))).hasSize(1 + 1_250);
     }
 
     @Test
