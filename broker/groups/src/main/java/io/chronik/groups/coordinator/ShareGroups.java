@@ -22,12 +22,13 @@ import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 public final class ShareGroups {
     private final Groups groups;
     private final Supplier<ClusterImage> image;
-    private final StartOffsets starts = new StartOffsets();
+    private final StartOffsets starts;
     private final ShareHeartbeats heartbeats;
 
     /// `image` is the node's current one.
     public ShareGroups(Groups groups, Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, Lane timers) {
         this.groups = groups;
+        this.starts = new StartOffsets(Runtime.getRuntime().maxMemory(), timers::nowMs);
         this.image = image;
         this.heartbeats = new ShareHeartbeats(states, image, starts, timers);
     }
