@@ -97,7 +97,10 @@ public final class GroupsFeature implements Feature {
                 cluster.coordinators(),
                 cluster.metadata(),
                 new StreamsTopicCreator(
-                        cluster.metadata(), cluster.security()::permissionsOf, cluster.security()::audit));
+                        cluster.metadata(),
+                        cluster.security()::permissionsOf,
+                        cluster.security()::audit,
+                        Runtime.getRuntime().maxMemory()));
     }
 
     private static GroupApis build(ClusterContext cluster) {

@@ -29,6 +29,8 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
     private final GroupTimelines timelines;
     private final PartitionEnds partitions;
     private long interval;
+    /// At the last sample, including those without a timeline.
+    private int groupCount;
 
     public GroupMonitor(ClusterContext cluster, Groups groups, GroupTimelines timelines) {
         this.groups = groups;
@@ -39,11 +41,12 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
     /// Records each group's current members and total lag, and drops the timelines of groups that are gone.
     @Override
     public void sample() {
+        if (interval++ % (1 + groupCount / GROUPS_PER_INTERVAL) != 0) return;
         Set<String> gone = new HashSet<>(timelines.groups());
-        if (interval++ % (1 + gone.size() / GROUPS_PER_INTERVAL) != 0) return;
         long sampledMs = System.currentTimeMillis();
         List<GroupStatus> all = statuses().orElse(null);
         if (all == null) return;
+        groupCount = all.size();
         Map<TopicPartition, Long> ends = ends(all);
         for (GroupStatus group : all) {
             gone.remove(group.groupId());

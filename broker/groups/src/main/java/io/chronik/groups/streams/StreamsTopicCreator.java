@@ -31,13 +31,17 @@ import org.apache.kafka.common.protocol.Errors;
 public final class StreamsTopicCreator {
     private static final long RETRY_NS = TimeUnit.SECONDS.toNanos(5);
     private static final int TIMEOUT_MS = 30_000;
-    private static final int MAX_GROUPS = 1_000;
+    /// An attempt takes up to 3 KB.
+    private static final int HEAP_BYTES_PER_GROUP = 128 << 10;
+
     private static final int MAX_NAMED_TOPICS = 3;
     private static final int MAX_REASON_CHARS = 500;
 
     private final MetadataService metadata;
     private final Function<Caller, ClientPermissions> permissions;
     private final BiFunction<Caller, AdminChange, CompletableFuture<Void>> audit;
+    /// Beyond this the oldest attempt is forgotten, so its group tries again early.
+    private final long maxGroups;
     /// The groups whose last attempt is running or has failed, oldest first. An entry may outlive its group, so the
     /// key is a hash of the group's id, which can have 32 KiB. Guarded by `this`.
     private final SequencedMap<UUID, Attempt> attempts = new LinkedHashMap<>();
@@ -48,7 +52,9 @@ public final class StreamsTopicCreator {
     public StreamsTopicCreator(
             MetadataService metadata,
             Function<Caller, ClientPermissions> permissions,
-            BiFunction<Caller, AdminChange, CompletableFuture<Void>> audit) {
+            BiFunction<Caller, AdminChange, CompletableFuture<Void>> audit,
+            long heapBytes) {
+        this.maxGroups = heapBytes / HEAP_BYTES_PER_GROUP;
         this.metadata = metadata;
         this.permissions = permissions;
         this.audit = audit;
@@ -85,7 +91,7 @@ public final class StreamsTopicCreator {
         Attempt last = attempts.get(group);
         if (last != null && (last.running || nowNs - last.startedNs < RETRY_NS)) return false;
         attempts.putLast(group, new Attempt(nowNs, true, failure(group)));
-        if (attempts.size() > MAX_GROUPS) attempts.pollFirstEntry();
+        if (attempts.size() > maxGroups) attempts.pollFirstEntry();
         return true;
     }
 

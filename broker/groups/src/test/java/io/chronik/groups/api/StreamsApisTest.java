@@ -50,6 +50,8 @@ class StreamsApisTest {
             .setName("app-changelog")
             .setTopicConfigs(List.of(new KeyValue().setKey("cleanup.policy").setValue("compact")));
 
+    private static final long HEAP_FOR_TWO_GROUPS = 256 << 10;
+
     private final GroupServer server = new GroupServer(
             new InMemoryCoordinatorLog(),
             Map.of(
@@ -65,7 +67,7 @@ class StreamsApisTest {
         StreamsTopicCreator creator = new StreamsTopicCreator(server.metadata, Permissions::new, (_, change) -> {
             audited.add(change);
             return CompletableFuture.completedFuture(null);
-        });
+        }, HEAP_FOR_TWO_GROUPS);
         StreamsApis apis = new StreamsApis(
                 new GroupApis(server.groups, timelines, server.coordinators, server.metadata),
                 server.coordinators,
@@ -142,6 +144,23 @@ class StreamsApisTest {
                 .filteredOn(topic -> topic.name().equals("app-changelog"))
                 .hasSize(1);
         assertThat(audited).isEmpty();
+    }
+
+    @Test
+    void aGroupWhoseFailureHadNoRoomTriesAgain() {
+        // Given
+        TopicInfo threeReplicas = CHANGELOG.duplicate().setReplicationFactor((short) 3);
+        int epoch = send(1, join("app", "a", stateful("in", threeReplicas))).memberEpoch();
+        for (String other : List.of("second", "third")) send(1, join(other, "a", stateful("in", threeReplicas)));
+
+        // When
+        var response = send(1, heartbeat("app", "a", epoch));
+
+        // Then
+        assertThat(statusOf(response)).contains("Creation failed: app-changelog (");
+        assertThat(server.metadata.created())
+                .filteredOn(topic -> topic.name().equals("app-changelog"))
+                .hasSize(4);
     }
 
     static Stream<List<Subtopology>> invalidTopologies() {
