@@ -90,6 +90,34 @@ class TrashScrubTest {
     }
 
     @Test
+    void everyOneOfManyDamagedRangesIsReported() throws Exception {
+        try (TestCluster cluster = new TestCluster(directory, 1);
+                var producer = cluster.producer(Map.of("linger.ms", "0"));
+                ExtensionClient client = new ExtensionClient(cluster.properties())) {
+            // Given a flipped bit in the middle one of every three batches
+            cluster.createTopic(new NewTopic("orders", 1, (short) 1));
+            for (int i = 0; i < 330; i++)
+                producer.send(new ProducerRecord<>("orders", "value")).get();
+            var node = cluster.context(1).cluster();
+            Uuid id = node.metadata().image().topic("orders").orElseThrow().id();
+            cluster.admin().deleteTopics(List.of("orders")).all().get();
+            eventually(() -> assertThat(node.replicas().all().isEmpty()
+                            && node.replicas().settled().isDone())
+                    .isTrue());
+            byte[] bytes = Files.readAllBytes(segment(1, id));
+            int batchBytes = bytes.length / 330;
+            for (int end = 2 * batchBytes; end < bytes.length; end += 3 * batchBytes) bytes[end - 2] ^= 1;
+            Files.write(segment(1, id), bytes);
+
+            // When
+            var _ = client.send(ScrubRequest.EXTENSION, new ScrubRequest.StartScrub());
+
+            // Then
+            eventually(() -> assertThat(status(client).damage()).hasSize(110));
+        }
+    }
+
+    @Test
     void aReplicaThatIsPurgedWhileItIsReadIsNotLoggedAsDamaged() throws Exception {
         Logger logger = (Logger) LoggerFactory.getLogger(DamagedRanges.class);
         ListAppender<ILoggingEvent> logged = new ListAppender<>();

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.TopicIdPartition;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +31,6 @@ final class ScrubPass {
     static final int STEP_BYTES = ReplicaComparison.STEP_BYTES;
 
     private static final Logger LOG = LoggerFactory.getLogger(ScrubPass.class);
-    private static final int MAX_DISPUTES = 100;
     private static final int MAX_ATTEMPTS = 20;
 
     private final int nodeId;
@@ -41,7 +39,7 @@ final class ScrubPass {
     private final ReplicaKeys keys;
     private final TrashScrub trash;
     private final NavigableMap<String, TopicIdPartition> remaining = new TreeMap<>();
-    private final List<ScrubStatus.Damage> disputes = new CopyOnWriteArrayList<>();
+    private final DisputedRanges disputes = new DisputedRanges();
     private final Set<TopicIdPartition> unreadable = ConcurrentHashMap.newKeySet();
     private final AtomicLong doneBytes = new AtomicLong();
 
@@ -192,14 +190,12 @@ final class ScrubPass {
     }
 
     private void onDisputed(TopicIdPartition id, long first, long last) {
-        if (disputes.size() >= MAX_DISPUTES) return;
+        if (!disputes.add(nodeId, id.topic(), id.partition(), first, last)) return;
         LOG.atError()
                 .addKeyValue("partition", id)
                 .addKeyValue("firstOffset", first)
                 .addKeyValue("lastOffset", last)
                 .log("replicas have different committed records, and no majority tells which are right");
-        disputes.add(
-                new ScrubStatus.Damage(nodeId, id.topic(), id.partition(), first, last, ScrubStatus.Damage.DISPUTED));
     }
 
     long doneBytes() {
@@ -207,7 +203,7 @@ final class ScrubPass {
     }
 
     List<ScrubStatus.Damage> disputes() {
-        return List.copyOf(disputes);
+        return disputes.all();
     }
 
     TrashScrub trash() {

@@ -1,5 +1,6 @@
 package io.chronik.server.scrub;
 
+import java.util.Queue;
 import io.chronik.log.ClosedLogCheck;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
@@ -13,7 +14,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -25,7 +26,6 @@ import org.slf4j.LoggerFactory;
 /// so damage is reported, and repaired when the topic is restored. The pass's thread reads; any may use the findings.
 final class TrashScrub {
     private static final Logger LOG = LoggerFactory.getLogger(TrashScrub.class);
-    private static final int MAX_FINDINGS = 100;
 
     private record Reading(TopicIdPartition id, long deletedMs, ClosedLogCheck check) {}
 
@@ -34,7 +34,7 @@ final class TrashScrub {
     private final int nodeId;
     private final PartitionRegistry registry;
     private final Supplier<ClusterImage> image;
-    private final List<Finding> findings = new CopyOnWriteArrayList<>();
+    private final Queue<Finding> findings = new ConcurrentLinkedQueue<>();
     private @Nullable Reading reading;
 
     TrashScrub(int nodeId, PartitionRegistry registry, Supplier<ClusterImage> image) {
@@ -86,7 +86,7 @@ final class TrashScrub {
         // A full disk may have made the topic give up its uploaded segments meanwhile.
         long startOffset = registry.closed().check(done.id).startOffset();
         for (DamagedRange range : damage) {
-            if (range.toOffset() <= startOffset || findings.size() >= MAX_FINDINGS) continue;
+            if (range.toOffset() <= startOffset) continue;
             findings.add(new Finding(done.id, range));
             LOG.atError()
                     .addKeyValue("partition", done.id)
