@@ -16,6 +16,8 @@ import org.apache.kafka.common.internals.Topic;
 public interface CommitPause {
     /// The holder of a backup's pause. That of a query's is the id of its node.
     int BACKUP = -1;
+    /// Never pauses, so resuming for it only reads the state.
+    int NOBODY = -2;
 
     /// How long commits wait if the holder never resumes them.
     long PAUSE_MS = 2_000;

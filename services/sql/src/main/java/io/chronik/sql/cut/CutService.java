@@ -32,8 +32,8 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
     private final ServiceCluster cluster;
     private final CutPeers peers;
 
-    /// The pauses of a node have one holder, so it takes one cut at a time.
-    private final ReentrantLock taking = new ReentrantLock(true);
+    /// The pauses of a node have one holder, so the cuts that pause take turns. That also lets commits pass.
+    private final ReentrantLock pausing = new ReentrantLock(true);
 
     public CutService(ServiceCluster cluster) {
         this.cluster = cluster;
@@ -109,8 +109,8 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
 
     private CutCheck take(List<TopicImage> topics, boolean pauses) {
         ClusterImage image = cluster.metadata().image();
-        int holder = cluster.nodeId();
-        taking.lock();
+        int holder = pauses ? cluster.nodeId() : CommitPause.NOBODY;
+        if (pauses) pausing.lock();
         try {
             var before = peers.send(
                     leaders(CommitPause.coordinators(image).stream()),
@@ -127,7 +127,7 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
                             .toList(),
                     shards(after));
         } finally {
-            taking.unlock();
+            if (pauses) pausing.unlock();
         }
     }
 
