@@ -29,7 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Real replicas under holds with disks and a clock of their own. Node 1 leads partition 0, with 8 % of a disk, and
-/// node 2 leads partition 1, with 6 %. Node 3 only follows.
+/// node 2 leads partition 1, with 6 %. Node 3 only follows. Partition 2 is like 1, but led by node 1.
 @Tag("slow")
 class FollowerDisksTest implements HoldSource {
     private static final int RECORDS = 10;
@@ -39,17 +39,21 @@ class FollowerDisksTest implements HoldSource {
 
     private final List<Holds> holds = List.of(holdsOf(1), holdsOf(2), holdsOf(3));
     private long diskBytes = 1_000_000;
-    private int fullNode = 3;
+    private List<Integer> fullNodes = List.of(3);
+    private long freeBytes;
     private long heldOffset;
     private long nowMs;
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
         cluster = new TestCluster(directory, 3);
-        cluster.createTopic(new NewTopic("jobs", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1))));
+        cluster.createTopic(
+                new NewTopic("jobs", Map.of(0, List.of(1, 2, 3), 1, List.of(2, 3, 1), 2, List.of(1, 2, 3))));
         try (var producer = cluster.producer(Map.of())) {
             for (int i = 0; i < RECORDS; i++) {
                 producer.send(new ProducerRecord<>("jobs", 0, "", "x".repeat(8_000)))
+                        .get();
+                producer.send(new ProducerRecord<>("jobs", 2, "", "x".repeat(6_000)))
                         .get();
                 producer.send(new ProducerRecord<>("jobs", 1, "", "x".repeat(6_000)))
                         .get();
@@ -79,10 +83,42 @@ class FollowerDisksTest implements HoldSource {
 
     @Test
     void aLeaderCountsTheReplicasThatItFollows() {
-        fullNode = 1;
+        fullNodes = List.of(1);
         exchange(1, 2);
 
         assertThat(clear(1)).isEqualTo(RECORDS);
+    }
+
+    @Test
+    void onlyOneHoldYieldsWhenAllDisksFillTogether() {
+        // Given disks that are short, and on which each hold alone takes a tenth
+        diskBytes = 500_000;
+        fullNodes = List.of(1, 2, 3);
+        freeBytes = 60_000;
+        exchange(1, 2);
+
+        // When
+        freeBytes = 40_000;
+
+        // Then
+        assertThat(clear(2)).isZero();
+        assertThat(clear(1)).isEqualTo(RECORDS);
+    }
+
+    @Test
+    void recordsThatAnotherPartitionHasReleasedSinceTheResponseDoNotCount() {
+        // Given
+        Deletion wanted = Deletion.of(Deleter.LOCAL_RETENTION, 0, RECORDS);
+        assertThat(holds.getFirst().clear(replica(1, 2), wanted)).isCompletedWithValue(0L);
+        exchange(1);
+
+        // When
+        heldOffset = RECORDS;
+        assertThat(holds.getFirst().clear(replica(1, 2), wanted)).isCompletedWithValue((long) RECORDS);
+        heldOffset = 0;
+
+        // Then
+        assertThat(clear(1)).isZero();
     }
 
     @Test
@@ -128,7 +164,9 @@ class FollowerDisksTest implements HoldSource {
 
     private Holds holdsOf(int node) {
         Holds own = new Holds(
-                () -> nowMs, () -> new LogStore.Usage(node == fullNode ? 0 : diskBytes, diskBytes), Runnable::run);
+                () -> nowMs,
+                () -> new LogStore.Usage(fullNodes.contains(node) ? freeBytes : diskBytes, diskBytes),
+                Runnable::run);
         own.register(this);
         return own;
     }
@@ -154,9 +192,13 @@ class FollowerDisksTest implements HoldSource {
     }
 
     private static ReadOnlyReplica ledBy(int node) {
+        return replica(node, node - 1);
+    }
+
+    private static ReadOnlyReplica replica(int node, int partition) {
         return replicas(node).allReadOnly().stream()
                 .filter(replica ->
-                        replica.id().topic().equals("jobs") && replica.id().partition() == node - 1)
+                        replica.id().topic().equals("jobs") && replica.id().partition() == partition)
                 .findFirst()
                 .orElseThrow();
     }

@@ -1,5 +1,9 @@
 package io.chronik.partitions.holds;
 
+import io.chronik.replication.Assignment;
+import io.chronik.partitions.holds.HoldRanking.Share;
+import io.chronik.partitions.holds.HoldRanking.Held;
+import java.util.concurrent.atomic.AtomicLong;
 import io.chronik.log.LogStore;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
@@ -10,9 +14,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -46,16 +48,20 @@ public final class FollowerDisks {
 
     private record Measured(Range range, long startOffset, long sizeBytes) {}
 
-    /// @param yielding those that the leader was told fill this disk
-    private record Followed(Map<ReadOnlyReplica, Measured> replicas, Set<ReadOnlyReplica> yielding, long atMs) {}
+    private record Followed(Map<ReadOnlyReplica, Measured> replicas, long atMs) {}
 
-    private record Disk(long totalBytes, Map<TopicIdPartition, Weight> pressed, long atMs) {}
+    /// @param releasedBytes by the holders on this node, since the response
+    private record Disk(long totalBytes, Map<TopicIdPartition, Weight> pressed, AtomicLong releasedBytes, long atMs) {}
 
     private final Map<Integer, Followed> byLeader = new ConcurrentHashMap<>();
     private final Map<Integer, Disk> shortFollowers = new ConcurrentHashMap<>();
+    private final HoldRanking ranking = new HoldRanking();
     private final HoldReport report;
     private final WallClock clock;
     private final Supplier<LogStore.Usage> disk;
+
+    /// The sizes of the ranges in the last requests.
+    private volatile Map<TopicIdPartition, Long> sentBytes = Map.of();
 
     FollowerDisks(HoldReport report, WallClock clock, Supplier<LogStore.Usage> disk) {
         this.report = report;
@@ -65,8 +71,10 @@ public final class FollowerDisks {
 
     /// What this node has to send now, by follower. There is nothing while nothing is held.
     public Map<Integer, Request> requests(int nodeId) {
+        byLeader.values().removeIf(followed -> !isRecent(followed.atMs));
         shortFollowers.values().removeIf(known -> !isRecent(known.atMs));
         Map<Integer, List<Range>> held = new HashMap<>();
+        Map<TopicIdPartition, Long> sent = new HashMap<>();
         for (HoldReport.Stop stop : report.stops()) {
             PartitionView view = stop.partition().view();
             if (!decidesForFollowers(view, stop.wanted().deleter())) continue;
@@ -78,12 +86,15 @@ public final class FollowerDisks {
                     stop.leaderEpoch(),
                     stop.clearance().endOffset(),
                     stop.wanted().endOffset());
-            for (int follower : settledReplicas(view)) {
+            for (int follower : settledReplicas(view.assignment())) {
                 if (follower == nodeId) continue;
                 List<Range> ranges = held.computeIfAbsent(follower, _ -> new ArrayList<>());
-                if (shortFollowers.containsKey(follower)) ranges.add(range);
+                if (!shortFollowers.containsKey(follower)) continue;
+                ranges.add(range);
+                sent.put(id, stop.sizeBytes());
             }
         }
+        sentBytes = sent;
         // A last, empty request withdraws the ranges.
         for (int follower : List.copyOf(shortFollowers.keySet())) {
             if (held.putIfAbsent(follower, List.of()) == null) shortFollowers.remove(follower);
@@ -98,63 +109,49 @@ public final class FollowerDisks {
         Map<ReadOnlyReplica, Measured> measured = new HashMap<>();
         for (Range range : request.held)
             replicas.apply(range.id()).ifPresent(replica -> measured.put(replica, measure(replica.view(), range)));
-        Set<ReadOnlyReplica> yielding = ConcurrentHashMap.newKeySet();
-        byLeader.put(request.leaderId, new Followed(measured, yielding, clock.nowMs()));
-
+        byLeader.put(request.leaderId, new Followed(measured, clock.nowMs()));
         LogStore.Usage usage = disk.get();
-        var largestFirst = new ArrayList<>(heldBytes().entrySet());
-        // All followers break a tie in the same way, or each would have another partition yield.
-        largestFirst.sort(Map.Entry.<ReadOnlyReplica, Long>comparingByValue()
-                .reversed()
-                .thenComparing(held -> held.getKey().id().topic())
-                .thenComparingInt(held -> held.getKey().id().partition()));
-        long totalBytes = largestFirst.stream().mapToLong(Map.Entry::getValue).sum();
-        long usableBytes = usage.usableBytes();
-        int count = largestFirst.size();
+        Map<TopicIdPartition, Share> shares = rank(usage, Map.of());
         List<Weight> pressed = new ArrayList<>();
-        for (var held : largestFirst) {
-            long weighedBytes = weigh(held.getValue(), totalBytes, count);
-            Pressure pressure = Pressure.of(usage.totalBytes(), usableBytes, weighedBytes);
-            if (pressure == Pressure.NONE) break;
-            Measured asked = measured.get(held.getKey());
-            if (asked != null) pressed.add(new Weight(asked.range, asked.sizeBytes, weighedBytes, usableBytes));
-            // This one will yield, so it does not count against the smaller ones.
-            if (pressure == Pressure.FULL) {
-                if (asked != null) yielding.add(held.getKey());
-                totalBytes -= held.getValue();
-                usableBytes += held.getValue();
-                count--;
-            }
-        }
+        measured.forEach((replica, asked) -> {
+            Share share = shares.get(replica.id());
+            if (share != null)
+                pressed.add(new Weight(asked.range, asked.sizeBytes, share.weighedBytes(), share.usableBytes()));
+        });
         return new Response(usage.totalBytes(), usage.usableBytes(), pressed);
     }
 
     public void onResponse(int follower, Response response) {
-        boolean hasRoom = Pressure.of(response.totalBytes, response.usableBytes, response.totalBytes) == Pressure.NONE;
-        if (hasRoom || report.stops().isEmpty()) {
+        if (hasRoom(response.totalBytes, response.usableBytes) || report.stops().isEmpty()) {
             shortFollowers.remove(follower);
             return;
         }
         Map<TopicIdPartition, Weight> pressed = new HashMap<>();
-        for (Weight weight : response.pressed) pressed.put(weight.range.id(), weight);
-        shortFollowers.put(follower, new Disk(response.totalBytes, pressed, clock.nowMs()));
+        for (Weight weight : response.pressed) {
+            pressed.put(weight.range.id(), weight);
+            if (Pressure.of(response.totalBytes, weight.usableBytes, weight.weighedBytes) == Pressure.FULL)
+                ranking.prefer(weight.range.id(), clock.nowMs());
+        }
+        shortFollowers.put(follower, new Disk(response.totalBytes, pressed, new AtomicLong(), clock.nowMs()));
+    }
+
+    /// Call it before the report learns that holders need only `neededBytes`, whether or not they will yield.
+    void onNeeded(ReadOnlyReplica partition, Deleter deleter, long neededBytes) {
+        if (shortFollowers.isEmpty() || !decidesForFollowers(partition.view(), deleter)) return;
+        long releasedBytes = Math.max(0, report.heldBytes(partition, deleter) - neededBytes);
+        for (int follower : settledReplicas(partition.view().assignment())) {
+            Disk known = shortFollowers.get(follower);
+            if (known != null) known.releasedBytes.addAndGet(releasedBytes);
+        }
     }
 
     /// The worst among the disks that `deleter` would free, if holds keep `ownBytes` from `keptOffset` on.
     Shortage shortage(ReadOnlyReplica partition, Deleter deleter, long keptOffset, long ownBytes) {
-        Map<ReadOnlyReplica, Long> sizes = heldBytes();
-        long freedBytes = 0;
-        for (Followed followed : byLeader.values())
-            for (ReadOnlyReplica replica : followed.yielding)
-                freedBytes += Objects.requireNonNullElse(sizes.remove(replica), 0L);
-        sizes.put(partition, ownBytes);
-        long weighedBytes = weigh(
-                ownBytes, sizes.values().stream().mapToLong(Long::longValue).sum(), sizes.size());
-        LogStore.Usage usage = disk.get();
-        Shortage worst = new Shortage(
-                Pressure.of(usage.totalBytes(), usage.usableBytes() + freedBytes, weighedBytes), HoldReport.OWN_DISK);
+        Held own = own(partition, deleter, ownBytes);
+        Share share = rank(disk.get(), Map.of(own.id(), own)).get(own.id());
+        Shortage worst = new Shortage(share == null ? Pressure.NONE : share.pressure(), HoldReport.OWN_DISK);
         if (!decidesForFollowers(partition.view(), deleter)) return worst;
-        for (int follower : settledReplicas(partition.view())) {
+        for (int follower : settledReplicas(partition.view().assignment())) {
             Pressure pressure = pressureOf(follower, partition, keptOffset);
             if (pressure.compareTo(worst.pressure) > 0) worst = new Shortage(pressure, "the disk of node " + follower);
         }
@@ -172,6 +169,7 @@ public final class FollowerDisks {
                 || view.startOffset() > weight.range.fromOffset) return Pressure.NONE;
         long releasedBytes = HeldBytes.local(view, weight.range.fromOffset, keptOffset);
         if (2 * releasedBytes >= weight.sizeBytes) return Pressure.NONE;
+        releasedBytes += known.releasedBytes.get();
         return Pressure.of(known.totalBytes, weight.usableBytes + releasedBytes, weight.weighedBytes - releasedBytes);
     }
 
@@ -183,36 +181,53 @@ public final class FollowerDisks {
     }
 
     /// What is held on this node's disk, whichever node leads it.
-    private Map<ReadOnlyReplica, Long> heldBytes() {
-        Map<ReadOnlyReplica, Long> sizes = new HashMap<>();
+    private Map<TopicIdPartition, Held> heldHere() {
+        Map<TopicIdPartition, Held> all = new HashMap<>();
         for (HoldReport.Stop stop : report.stops()) {
             if (stop.wanted().deleter() != Deleter.STORE_RETENTION)
-                sizes.merge(stop.partition(), stop.sizeBytes(), Math::max);
+                keepLarger(all, own(stop.partition(), stop.wanted().deleter(), stop.sizeBytes()));
         }
-        byLeader.values().removeIf(followed -> !isRecent(followed.atMs));
         for (Followed followed : byLeader.values()) {
+            if (!isRecent(followed.atMs)) continue;
             followed.replicas.forEach((replica, held) -> {
                 PartitionView view = replica.view();
                 if (held.sizeBytes > 0
                         && view.role() != PartitionView.Role.IDLE
                         && view.leaderEpoch() == held.range.leaderEpoch
                         && view.log().startOffset() == held.startOffset)
-                    sizes.merge(replica, held.sizeBytes, Math::max);
+                    keepLarger(all, new Held(replica.id(), held.sizeBytes, held.sizeBytes, true));
             });
         }
-        return sizes;
+        return all;
     }
 
-    /// The held bytes of all replicas count against one, unless it is below their average. So large ones yield first.
-    private static long weigh(long ownBytes, long totalBytes, int count) {
-        return ownBytes >= totalBytes / count ? totalBytes : ownBytes;
+    private Held own(ReadOnlyReplica partition, Deleter deleter, long sizeBytes) {
+        long rankBytes = Math.min(sizeBytes, sentBytes.getOrDefault(partition.id(), sizeBytes));
+        return new Held(partition.id(), sizeBytes, rankBytes, decidesForFollowers(partition.view(), deleter));
+    }
+
+    private static void keepLarger(Map<TopicIdPartition, Held> all, Held held) {
+        all.merge(held.id(), held, (one, other) -> one.sizeBytes() >= other.sizeBytes() ? one : other);
+    }
+
+    /// It visits all holds, but only while the disk is short. `newer` replaces what the report has.
+    private Map<TopicIdPartition, Share> rank(LogStore.Usage usage, Map<TopicIdPartition, Held> newer) {
+        if (hasRoom(usage.totalBytes(), usage.usableBytes())) {
+            ranking.reset();
+            return Map.of();
+        }
+        Map<TopicIdPartition, Held> all = heldHere();
+        all.putAll(newer);
+        return ranking.rank(all, usage.totalBytes(), usage.usableBytes(), clock.nowMs());
+    }
+
+    private static boolean hasRoom(long totalBytes, long usableBytes) {
+        return Pressure.of(totalBytes, usableBytes, totalBytes) == Pressure.NONE;
     }
 
     /// A move to a full disk should stall, and cost no records.
-    private static List<Integer> settledReplicas(PartitionView view) {
-        return view.assignment().addingCount() > 0
-                ? view.assignment().isr()
-                : view.assignment().replicas();
+    static List<Integer> settledReplicas(Assignment assignment) {
+        return assignment.addingCount() > 0 ? assignment.isr() : assignment.replicas();
     }
 
     /// Each replica compacts by itself.

@@ -75,6 +75,11 @@ public final class HoldReport {
         return times;
     }
 
+    synchronized long heldBytes(ReadOnlyReplica partition, Deleter deleter) {
+        Seen last = stops.get(new Key(partition, deleter));
+        return last == null ? 0 : last.stop.sizeBytes;
+    }
+
     /// The deleter has nothing to delete, or nothing of it is held.
     public synchronized void onUnheld(ReadOnlyReplica partition, Deleter deleter) {
         if (!stops.isEmpty()) stops.remove(new Key(partition, deleter));

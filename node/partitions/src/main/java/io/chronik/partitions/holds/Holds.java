@@ -83,6 +83,7 @@ public final class Holds {
                 .thenCompose(holds -> {
                     if (!holds.isEmpty())
                         return CompletableFuture.supplyAsync(() -> decide(partition, wanted, holds), workers);
+                    disks.onNeeded(partition, wanted.deleter(), 0);
                     report.onUnheld(partition, wanted.deleter());
                     return CompletableFuture.completedFuture(wanted.endOffset());
                 })
@@ -153,8 +154,9 @@ public final class Holds {
         PartitionView view = partition.view();
         long keptOffset =
                 HoldPolicy.decide(wanted, bounded, Pressure.NONE, nowMs).endOffset();
-        FollowerDisks.Shortage shortage = disks.shortage(
-                partition, wanted.deleter(), keptOffset, HeldBytes.local(view, keptOffset, wanted.endOffset()));
+        long neededBytes = HeldBytes.local(view, keptOffset, wanted.endOffset());
+        FollowerDisks.Shortage shortage = disks.shortage(partition, wanted.deleter(), keptOffset, neededBytes);
+        disks.onNeeded(partition, wanted.deleter(), neededBytes);
         Pressure pressure = stall.kinds().contains(HoldKind.UNKNOWN) && nowMs - sinceMs < UNKNOWN_PATIENCE_MS
                 ? Pressure.NONE
                 : shortage.pressure();
