@@ -26,8 +26,9 @@ import org.apache.kafka.common.requests.ShareGroupDescribeResponse;
 ///
 /// @param members the number of members, by group
 /// @param partitions sorted by group and topic
-record CoordinatedGroups(Map<String, Integer> members, List<QueuePartition> partitions) {
-    static final CoordinatedGroups NONE = new CoordinatedGroups(Map.of(), List.of());
+/// @param isComplete false if some may be missing, because the coordinator did not respond in time
+record CoordinatedGroups(Map<String, Integer> members, List<QueuePartition> partitions, boolean isComplete) {
+    static final CoordinatedGroups NONE = new CoordinatedGroups(Map.of(), List.of(), true);
 
     /// DescribeShareGroupOffsets waits for the partitions' leaders.
     private static final int TIMEOUT_MS = 4_000;
@@ -45,13 +46,13 @@ record CoordinatedGroups(Map<String, Integer> members, List<QueuePartition> part
             try {
                 var offsets = ShareOffsets.of(client, self, members.keySet());
                 return new CoordinatedGroups(
-                        members, offsets.stream().map(ShareOffsets.Entry::id).toList());
+                        members, offsets.stream().map(ShareOffsets.Entry::id).toList(), true);
             } catch (Failure noOffsets) {
                 var known = before.partitions.stream().filter(id -> members.containsKey(id.group()));
-                return new CoordinatedGroups(members, known.toList());
+                return new CoordinatedGroups(members, known.toList(), false);
             }
         } catch (Failure notServing) {
-            return NONE;
+            return new CoordinatedGroups(Map.of(), List.of(), false);
         }
     }
 

@@ -23,6 +23,7 @@ final class QueueMetrics {
                 "chronik_share_omitted_queues",
                 "Pairs of share group and topic that have no series, because this node coordinates too many.");
         if (!report.members().isEmpty()) omitted.add(report.omitted());
+        families.omit("share_coordinator", report.isComplete() ? 0 : 1);
         collectQueues(families, report);
         Family counts = families.counter(
                 "chronik_share_outcomes",

@@ -23,8 +23,8 @@ final class QueueMonitor {
     private volatile CoordinatedGroups last = CoordinatedGroups.NONE;
 
     /// @param omitted the pairs of group and topic that are beyond the bounds
-    record Report(Map<String, Integer> members, List<QueueSummary> queues, int omitted) {
-        static final Report NONE = new Report(Map.of(), List.of(), 0);
+    record Report(Map<String, Integer> members, List<QueueSummary> queues, int omitted, boolean isComplete) {
+        static final Report NONE = new Report(Map.of(), List.of(), 0, true);
     }
 
     /// `groups` is given its previous result.
@@ -48,6 +48,9 @@ final class QueueMonitor {
             count++;
         }
         return new Report(
-                current.members(), QueueSummary.of(reported, reader.read(reported, 0)), queues.size() - count);
+                current.members(),
+                QueueSummary.of(reported, reader.read(reported, 0)),
+                queues.size() - count,
+                current.isComplete());
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.queues.status;
 
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.chronik.api.metrics.MetricFamilies;
 import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -84,7 +86,7 @@ class QueueStatusReaderTest {
 
     @Test
     void aQueueWithAnUnavailablePartitionHasNoTotalsInTheMetrics() {
-        var groups = new CoordinatedGroups(Map.of("g", 0), jobs("g", 0, 1));
+        var groups = new CoordinatedGroups(Map.of("g", 0), jobs("g", 0, 1), true);
 
         assertThat(new QueueMonitor(_ -> groups, reader).report().queues())
                 .containsExactly(new QueueSummary("g", "jobs", Optional.empty(), Optional.empty(), Map.of(), 1));
@@ -96,7 +98,7 @@ class QueueStatusReaderTest {
                 .mapToObj(i -> new QueuePartition("g" + i, "jobs", 0))
                 .toList();
 
-        var report = new QueueMonitor(_ -> new CoordinatedGroups(Map.of(), partitions), reader).report();
+        var report = new QueueMonitor(_ -> new CoordinatedGroups(Map.of(), partitions, true), reader).report();
 
         assertThat(report.queues()).hasSize(QueueMonitor.MAX_QUEUES);
         assertThat(report.omitted()).isEqualTo(7);
@@ -109,10 +111,24 @@ class QueueStatusReaderTest {
                 .flatMap(List::stream)
                 .toList();
 
-        var report = new QueueMonitor(_ -> new CoordinatedGroups(Map.of(), partitions), reader).report();
+        var report = new QueueMonitor(_ -> new CoordinatedGroups(Map.of(), partitions, true), reader).report();
 
         assertThat(report.queues()).map(QueueSummary::group).containsExactly("a", "c");
         assertThat(report.omitted()).isOne();
+    }
+
+    @Test
+    void aScrapeSaysThatTheCoordinatorDidNotListItsGroups() {
+        var report = new QueueMonitor(_ -> new CoordinatedGroups(Map.of(), List.of(), false), reader).report();
+        MetricFamilies families = new MetricFamilies();
+
+        QueueMetrics.collect(families, report, Map.of());
+        families.declareOmitted();
+
+        assertThat(families.build().stream().<Object>flatMap(family -> family.getDataPoints().stream()))
+                .anyMatch(point -> point instanceof GaugeSnapshot.GaugeDataPointSnapshot gauge
+                        && gauge.getLabels().toString().contains("share_coordinator")
+                        && gauge.getValue() == 1);
     }
 
     @Test
