@@ -5,6 +5,7 @@ import io.chronik.base.Wakeups;
 import io.chronik.base.Cap;
 import io.chronik.replication.PartitionView;
 import java.util.function.Predicate;
+import io.chronik.base.Cap;
 import io.chronik.api.records.HoldSource;
 import io.chronik.api.records.LocalReplicas;
 import io.chronik.base.Lane;
@@ -65,7 +66,7 @@ import org.slf4j.LoggerFactory;
 /// thread.
 public final class PartitionRegistry implements LocalReplicas, ImageListener, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionRegistry.class);
-    private static final int PARTITIONS_PER_STEP = 100;
+    private static final Cap PARTITIONS_PER_STEP = Cap.of("partitions.opened-per-step", 100, 1);
 
     /// Beyond this many changes, followers fetch only after the last. Their new leaders would reject them until then.
     private static final Cap PROMPT_ROLES = Cap.of("replicas.prompt.roles", 256, 1);
@@ -381,8 +382,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         List<CompletableFuture<Void>> running = new ArrayList<>();
         steps.opened.forEach((topic, indexes) -> {
             // Split a large topic, so that all workers open its logs.
-            for (int from = 0; from < indexes.size(); from += PARTITIONS_PER_STEP) {
-                List<Integer> part = indexes.subList(from, Math.min(from + PARTITIONS_PER_STEP, indexes.size()));
+            for (List<Integer> part : PARTITIONS_PER_STEP.split(indexes)) {
                 running.add(onWorker(() -> open(topic, part)));
             }
         });

@@ -1,5 +1,6 @@
 package io.chronik.log.file;
 
+import io.chronik.base.Cap;
 import io.chronik.log.disk.DirectWrites;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
@@ -29,7 +30,7 @@ public final class TailWriter {
     private static final Logger LOG = LoggerFactory.getLogger(TailWriter.class);
 
     /// The most files that are written with one system call.
-    private static final int FILES_AT_ONCE = 64;
+    private static final Cap FILES_AT_ONCE = Cap.of("log.files-per-write", 64, 1);
 
     /// How much is given to the device before waiting for it.
     public enum Pace {
@@ -77,7 +78,7 @@ public final class TailWriter {
     private @Nullable Direct openDirect(Disk disk) {
         try {
             ByteBuffer spares =
-                    disk.memory(directory, FILES_AT_ONCE * limits.blockBytes()).bytes();
+                    disk.memory(directory, FILES_AT_ONCE.value() * limits.blockBytes()).bytes();
             return new Direct(disk.directWrites(directory), spares);
         } catch (IOException e) {
             disable(e);
@@ -146,7 +147,8 @@ public final class TailWriter {
     private void writeNext(Direct to, Iterator<Tail> left, long maxBytes, boolean withLastBlock) throws IOException {
         List<Tail> tails = new ArrayList<>();
         List<DirectWrites.Write> writes = new ArrayList<>();
-        for (long bytes = 0; left.hasNext() && bytes < maxBytes && writes.size() < FILES_AT_ONCE; ) {
+        for (long bytes = 0;
+                    left.hasNext() && bytes < maxBytes && !FILES_AT_ONCE.isReachedBy(writes.size()); ) {
             Tail tail = left.next();
             ByteBuffer spare = to.spares.slice(writes.size() * limits.blockBytes(), limits.blockBytes());
             DirectWrites.Write write = tail.beginWrite(withLastBlock ? spare : null);

@@ -1,5 +1,6 @@
 package io.chronik.log.producer;
 
+import io.chronik.base.Cap;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -8,7 +9,7 @@ import java.util.function.UnaryOperator;
 /// The producer snapshots of a log's last few checkpoints, in memory. After a truncation, producer state is rebuilt
 /// from the newest one that is still valid instead of from the start of the log. Owned by the log's lane.
 final class RecentProducerSnapshots {
-    private static final int KEPT = 4;
+    private static final Cap KEPT = Cap.of("log.producer-snapshots", 4, 1);
     private static final ProducerSnapshot OF_NOTHING = new ProducerSnapshot(0, List.of());
 
     /// Sorted by offset.
@@ -17,7 +18,7 @@ final class RecentProducerSnapshots {
     void add(ProducerSnapshot snapshot) {
         if (!snapshots.isEmpty() && snapshots.getLast().offset() >= snapshot.offset()) return;
         snapshots.addLast(snapshot);
-        keepNewest(KEPT);
+        keepNewest(KEPT.limit(snapshots.size()));
     }
 
     void keepNewest(long count) {

@@ -1,5 +1,6 @@
 package io.chronik.log.segment;
 
+import io.chronik.base.Cap;
 import io.chronik.log.batch.EndMarker;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 ///     version int16 | producerId int64 | firstOffset int64 | lastOffset int64 | lastStableOffset int64
 public final class AbortedIndex {
     static final int ENTRY_BYTES = Short.BYTES + 4 * Long.BYTES;
-    static final int MAX_COUNT = 1 << 16;
+    static final Cap MAX_COUNT = Cap.of("log.aborted-per-segment", 1 << 16, 2);
     private static final short VERSION = 0;
     private static final int LONGS = 4;
     private static final int FIRST_CAPACITY = 8 * LONGS;

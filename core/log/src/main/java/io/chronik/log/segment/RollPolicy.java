@@ -52,7 +52,7 @@ public final class RollPolicy {
         return index != null
                 && (index.offsets().sizeBytes() + OffsetIndex.ENTRY_BYTES
                                 > settings.segment().indexBytes()
-                        || index.aborted().count() >= AbortedIndex.MAX_COUNT
+                        || AbortedIndex.MAX_COUNT.isReachedBy(index.aborted().count())
                         || index.times().sizeBytes() + TimeIndex.ENTRY_BYTES
                                 > settings.segment().indexBytes());
     }

@@ -1,5 +1,6 @@
 package io.chronik.partitions.replica;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.quorum.controller.ControllerChannel;
 import io.chronik.replication.Partition;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
 public final class IsrProposals {
     private static final Logger LOG = LoggerFactory.getLogger(IsrProposals.class);
     private static final int GATHER_MS = 2;
-    private static final int MAX_PARTITIONS = 1_000;
+    private static final Cap MAX_PARTITIONS = Cap.of("replication.isr-proposals", 1_000, 1);
     private static final int TIMEOUT_MS = 5_000;
 
     /// An unsuccessful outcome is delivered after this delay, so that the partition does not retry immediately.
@@ -100,7 +101,7 @@ public final class IsrProposals {
 
     private void gather() {
         if (gathering || inFlight || queue.isEmpty()) return;
-        if (queue.size() >= MAX_PARTITIONS) {
+        if (MAX_PARTITIONS.isReachedBy(queue.size())) {
             send();
             return;
         }
@@ -128,7 +129,7 @@ public final class IsrProposals {
     private Map<ReplicaKey, Pending> takeBatch() {
         Map<ReplicaKey, Pending> batch = new LinkedHashMap<>();
         List<Pending> later = new ArrayList<>();
-        while (!queue.isEmpty() && batch.size() < MAX_PARTITIONS) {
+        while (!queue.isEmpty() && !MAX_PARTITIONS.isReachedBy(batch.size())) {
             Pending next = queue.remove();
             if (batch.putIfAbsent(ReplicaKey.of(next.partition.id()), next) != null) later.add(next);
         }

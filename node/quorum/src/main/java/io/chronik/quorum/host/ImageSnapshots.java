@@ -1,5 +1,6 @@
 package io.chronik.quorum.host;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command.RaftEpoch;
 import io.chronik.metadata.ImageSnapshot;
@@ -21,7 +22,7 @@ import org.slf4j.LoggerFactory;
 /// Owned by the Raft thread, except for `written`.
 final class ImageSnapshots {
     private static final Logger LOG = LoggerFactory.getLogger(ImageSnapshots.class);
-    private static final int BYTES_PER_APPEND = 1 << 20;
+    private static final Cap BYTES_PER_APPEND = Cap.of("quorum.snapshot-append-bytes", 1 << 20, 64);
 
     private final KafkaRaftClient<RaftEntry> client;
     private final ChronikRaftLog log;
@@ -132,7 +133,7 @@ final class ImageSnapshots {
         void add(RaftEntry entry) {
             entries.add(entry);
             sizeBytes += entry.sizeBytes();
-            if (sizeBytes >= BYTES_PER_APPEND) flush();
+            if (BYTES_PER_APPEND.isReachedBy(sizeBytes)) flush();
         }
 
         void flush() {
