@@ -43,7 +43,7 @@ public final class PartitionMaintenance {
     private static final String RETENTION_FAILED = "retention failed; it is retried at the next check";
 
     /// Up to this many replicas, each ISR check visits all. Their followers' fetches do not go idle anyway.
-    private static final Cap FEW_REPLICAS = Cap.of("replicas.checked.always", 64, 0);
+    private static final Cap FEW_REPLICAS = Cap.of("partitions.always-checked", 64, 0);
 
     private final LogStore store;
     private final Collection<Partition> partitions;

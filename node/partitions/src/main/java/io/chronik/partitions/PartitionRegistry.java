@@ -69,7 +69,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     private static final Cap PARTITIONS_PER_STEP = Cap.of("partitions.opened-per-step", 100, 1);
 
     /// Beyond this many changes, followers fetch only after the last. Their new leaders would reject them until then.
-    private static final Cap PROMPT_ROLES = Cap.of("replicas.prompt.roles", 256, 1);
+    private static final Cap PROMPT_ROLES = Cap.of("partitions.prompt-roles", 256, 1);
 
     private final int nodeId;
     private final LogStore store;

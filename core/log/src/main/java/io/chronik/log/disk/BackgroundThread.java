@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
 public final class BackgroundThread implements BackgroundExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundThread.class);
 
-    private static final Cap QUEUED_ROUTINES = Cap.of("log.background.routines", 16, 1);
+    private static final Cap QUEUED_ROUTINES = Cap.of("log.queued-routines", 16, 1);
 
     private final String name;
     private final ScheduledThreadPoolExecutor thread;

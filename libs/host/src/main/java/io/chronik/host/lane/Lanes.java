@@ -27,6 +27,9 @@ import org.slf4j.LoggerFactory;
 public final class Lanes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Lanes.class);
     private static final long GRID_MS = 500;
+    /// Long timers end on multiples of this, so that those of thousands of waiting fetches share their wake-ups.
+    private static final long SLACK_NS = 4_000_000;
+
     private static final long PAUSE_CHECK_MS = 5_000;
     /// A pause of 0 must not keep a CPU busy.
     private static final long MIN_PAUSE_MS = 10;
@@ -125,7 +128,10 @@ public final class Lanes implements AutoCloseable {
 
     Lane.Timer schedule(long delayMs, Runnable event) {
         if (timer.isShutdown()) return () -> {};
-        Future<?> scheduled = timer.schedule(event, delayMs, TimeUnit.MILLISECONDS);
+        long delayNs = TimeUnit.MILLISECONDS.toNanos(delayMs);
+        if (delayNs >= 100 * SLACK_NS && delayNs < Long.MAX_VALUE - SLACK_NS)
+            delayNs += Math.floorMod(-(System.nanoTime() + delayNs), SLACK_NS);
+        Future<?> scheduled = timer.schedule(event, delayNs, TimeUnit.NANOSECONDS);
         return () -> scheduled.cancel(false);
     }
 

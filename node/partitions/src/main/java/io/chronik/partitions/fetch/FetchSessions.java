@@ -1,5 +1,6 @@
 package io.chronik.partitions.fetch;
 
+import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -7,11 +8,13 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.random.RandomGenerator;
 
-/// The incremental fetch sessions of this node, limited in number and memory. At the limit, a new session evicts the
+/// The incremental fetch sessions of this node, limited by their memory. At the limit, a new session evicts the
 /// least recently used one if that has been idle for two minutes. Otherwise the client continues without a session
 /// (KIP-227). Thread-safe.
 final class FetchSessions {
-    static final int MAX_SESSIONS = 1_000;
+    /// From this many on, a new session also evicts an idle one while there is memory.
+    private static final Cap KEPT_SESSIONS = Cap.of("fetch.kept-sessions", 1_000, 1);
+
     private static final long EVICTABLE_AFTER_MS = 120_000;
 
     private record Slot(FetchSession session, long lastUsedMs, long bytes) {}
@@ -26,10 +29,9 @@ final class FetchSessions {
         this.random = random;
     }
 
-    /// Adds the session that `withId` makes, which will take `bytes`. Empty if there is no free slot or not enough
-    /// memory.
+    /// Adds the session that `withId` makes, which will take `bytes`. Empty if there is not enough memory.
     synchronized Optional<FetchSession> create(IntFunction<FetchSession> withId, long bytes, long nowMs) {
-        if (slots.size() >= MAX_SESSIONS && !evictIdle(nowMs)) return Optional.empty();
+        if (KEPT_SESSIONS.isReachedBy(slots.size())) evictIdle(nowMs);
         if (!makeRoom(bytes, nowMs)) return Optional.empty();
         FetchSession session = withId.apply(freeId());
         slots.put(session.id(), new Slot(session, nowMs, bytes));

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// nothing until its partition changes, or the follower falls silent. Owned by the session's lane.
 final class IdleFetches {
     /// So few reports cost less than the timer that watches for silence.
-    private static final Cap REPORTED = Cap.of("replica.session.reported", 64, 0);
+    private static final Cap REPORTED = Cap.of("replication.reported-fetches", 64, 0);
 
     /// Twice as long as a request waits, and half of `replica.lag.time.max.ms`.
     private static final int SILENT_REFRESHES = 4;

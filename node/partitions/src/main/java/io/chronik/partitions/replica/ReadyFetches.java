@@ -28,7 +28,7 @@ final class ReadyFetches {
     private static final int CATCH_UP_SHARE = 4;
 
     /// The follower appends on an event loop, and may have to create a directory for each partition.
-    private static final Cap PARTITIONS_PER_RESPONSE = Cap.of("replica.response.partitions", 1_000, 1);
+    private static final Cap PARTITIONS_PER_RESPONSE = Cap.of("replication.response-partitions", 1_000, 1);
 
     /// How long news wait for the partition's next records, which make an entry of their own unnecessary. After that
     /// they join any response.

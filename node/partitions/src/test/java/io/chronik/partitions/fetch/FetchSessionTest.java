@@ -1,5 +1,6 @@
 package io.chronik.partitions.fetch;
 
+import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -181,5 +182,13 @@ class FetchSessionTest {
             FetchTarget target = FetchTarget.of(new FetchPartition().setCurrentLeaderEpoch(epoch));
             assertThat(target.currentLeaderEpoch()).isEqualTo(-1);
         }
+    }
+
+    @Test
+    void thousandsOfConsumersKeepTheirSessions() {
+        List<Integer> ids = Stream.generate(() -> fetch(BY_NAME, request(0, 0, "a")).sessionId()).limit(2_000).toList();
+
+        assertThat(ids).doesNotContain(0);
+        assertThat(error(fetch(BY_NAME, request(ids.getFirst(), 1)))).isEqualTo(Errors.NONE);
     }
 }

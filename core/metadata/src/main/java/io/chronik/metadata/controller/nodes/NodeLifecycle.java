@@ -37,7 +37,7 @@ import org.apache.kafka.common.protocol.Errors;
 /// The decisions in a node's lifecycle: registration, fencing, unfencing and controlled shutdown, with the leader
 /// elections and ISR changes that each one causes.
 public record NodeLifecycle(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
-    private static final Cap SHUTDOWN_STEP = Cap.of("controller.shutdown.step", 1_000, 1);
+    private static final Cap SHUTDOWN_STEP = Cap.of("metadata.shutdown-step", 1_000, 1);
 
     /// Each step looks at all of the node's partitions, so steps grow beyond this number.
     private static final int MAX_SHUTDOWN_STEPS = 40;

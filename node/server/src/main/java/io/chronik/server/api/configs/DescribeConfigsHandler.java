@@ -35,11 +35,11 @@ record DescribeConfigsHandler(
         ComputedDefaults defaults,
         Executor workers)
         implements ApiHandler {
-    /// Bounds the memory of a response. It is enough for all configs of 5,000 topics.
-    private static final int MAX_SETTINGS = 250_000;
+    /// Bounds the memory of a response. It is enough for all configs of 5,000 topics in each 512 MiB of heap.
+    private static final long MAX_SETTINGS = Math.max(250_000, Runtime.getRuntime().maxMemory() >> 11);
 
-    /// A repeated resource is charged as a whole broker, however few names it asks for: it takes as long to describe.
-    private static final int SETTINGS_PER_REPEAT = 500;
+    /// Allows 500 repeated resources, however few names they ask for: each takes as long to describe as a broker.
+    private static final long SETTINGS_PER_REPEAT = MAX_SETTINGS / 500;
 
     @Override
     public void handle(ClientRequest request) {
