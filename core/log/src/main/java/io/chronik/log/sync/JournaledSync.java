@@ -14,6 +14,9 @@ public final class JournaledSync implements SyncStrategy {
     /// The journal is created only after this many small group commits, so an idle node never creates it.
     public static final int ROUNDS_BEFORE = 256;
 
+    /// A group commit counts once more for each so many logs.
+    private static final int LOGS_PER_ROUND = 16;
+
     /// The duration of a larger write says more about its size than about the disk's latency.
     private static final int TIMED_BYTES = 128 << 10;
 
@@ -86,7 +89,7 @@ public final class JournaledSync implements SyncStrategy {
         if (route.prefersJournal()) return journal.isReady();
         if (!policy.isSmall(tasks.size(), bytes, isDirect(tasks.getFirst()))) return false;
         if (route.bypassesJournal(tasks.size(), bytes)) return false;
-        wanted = Math.min(wanted + 1, ROUNDS_BEFORE);
+        wanted = Math.min(wanted + 1 + tasks.size() / LOGS_PER_ROUND, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
     }
 
