@@ -41,8 +41,10 @@ class CapTest {
     void aSeedAppliesOnlyToItsThreadAndItsRun() {
         long seed = valuesOf(PAGE).indexOf(2);
 
-        int elsewhere = Cap.withSeed(seed, () -> CompletableFuture.supplyAsync(PAGE::value, Thread::startVirtualThread)
-                .join());
+        int elsewhere = Cap.withSeed(
+                seed,
+                () -> CompletableFuture.supplyAsync(PAGE::value, Thread::startVirtualThread)
+                        .join());
 
         assertThat(elsewhere).isEqualTo(100);
         assertThat(PAGE.value()).isEqualTo(100);

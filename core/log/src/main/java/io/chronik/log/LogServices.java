@@ -1,6 +1,5 @@
 package io.chronik.log;
 
-import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.DirectorySync;
@@ -8,11 +7,11 @@ import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.FsyncFailure;
+import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.sync.CommitJournal;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 

@@ -38,7 +38,8 @@ final class IsrProposer {
         if (inFlight.isPresent() || assignment.partitionEpoch() < awaitedPartitionEpoch) return Optional.empty();
         if (nowMs < retryAtMs) return Optional.empty();
         List<Integer> desired = progress.desiredIsr(maxLagMs, nowMs);
-        if (!assignment.hasElr() && desired.size() == assignment.isr().size() && desired.containsAll(assignment.isr())) return Optional.empty();
+        if (!assignment.hasElr() && desired.size() == assignment.isr().size() && desired.containsAll(assignment.isr()))
+            return Optional.empty();
         List<Integer> wanted =
                 desired.stream().filter(assignment.replicas()::contains).toList();
         // Proposing the same ISR drops the eligible leader replicas, which hold the high watermark back.

@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import java.util.function.LongConsumer;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
@@ -20,6 +19,7 @@ import io.chronik.replication.isr.IsrProposal;
 import io.chronik.replication.isr.IsrProposalResult;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongConsumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;

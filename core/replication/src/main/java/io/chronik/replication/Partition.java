@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import java.util.function.LongConsumer;
 import io.chronik.base.Lane;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
@@ -13,6 +12,7 @@ import io.chronik.replication.fetch.FetchResult;
 import io.chronik.replication.fetch.FollowerPosition;
 import io.chronik.replication.isr.IsrProposal;
 import io.chronik.replication.isr.IsrProposalResult;
+import java.util.function.LongConsumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;

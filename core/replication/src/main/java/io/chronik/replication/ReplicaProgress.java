@@ -1,6 +1,5 @@
 package io.chronik.replication;
 
-import java.util.function.LongConsumer;
 import io.chronik.base.Invariant;
 import io.chronik.replication.isr.IsrProposal;
 import java.util.ArrayList;
@@ -8,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 
 /// The leader's record of how far each replica has *durably* replicated, and the high watermark and desired ISR
 /// that follow from it. It does no I/O, is owned by the partition's lane, and is created anew for each leader

@@ -1,8 +1,7 @@
 package io.chronik.partitions;
 
-import java.util.LinkedHashSet;
-import io.chronik.base.Cap;
 import io.chronik.api.records.HoldSource;
+import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.Compaction;
@@ -16,6 +15,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -69,7 +69,12 @@ public final class PartitionMaintenance {
     private volatile List<Partition> lastCompacted = List.of();
 
     /// `partitions` is a live view of the open replicas.
-    PartitionMaintenance(LogStore store, Collection<Partition> partitions, ReplicaChanges changes, MemoryPool producers, Holds holds) {
+    PartitionMaintenance(
+            LogStore store,
+            Collection<Partition> partitions,
+            ReplicaChanges changes,
+            MemoryPool producers,
+            Holds holds) {
         this.changes = changes;
         this.changedSinceIsrCheck = changes.cursor();
         this.changedSinceCheckpoint = changes.cursor();
@@ -84,7 +89,8 @@ public final class PartitionMaintenance {
 
     /// Has each leader check for followers that have lagged for too long.
     public void checkIsrs() {
-        for (Partition partition : FEW_REPLICAS.isReachedBy(partitions.size()) ? changedSinceIsrCheck.get() : partitions) {
+        for (Partition partition :
+                FEW_REPLICAS.isReachedBy(partitions.size()) ? changedSinceIsrCheck.get() : partitions) {
             PartitionView view = partition.view();
             if (view.leading() && view.assignment().replicas().size() > 1) {
                 partition.lane().execute(partition::checkIsr);
@@ -107,7 +113,8 @@ public final class PartitionMaintenance {
     /// Writes the high watermark checkpoint.
     public synchronized void writeHighWatermarks() {
         for (Partition partition : changedSinceCheckpoint.get()) {
-            if (changes.isOpen(partition)) store.noteHighWatermark(partition.id(), partition.view().highWatermark());
+            if (changes.isOpen(partition))
+                store.noteHighWatermark(partition.id(), partition.view().highWatermark());
         }
         store.writeHighWatermarks();
     }
@@ -193,7 +200,9 @@ public final class PartitionMaintenance {
 
     /// Whether [#compact] may have anything to do. Does not block.
     public boolean hasCompactionWork() {
-        return !lastCompacted.isEmpty() || !preparing.isEmpty() || !compacted.get().isEmpty();
+        return !lastCompacted.isEmpty()
+                || !preparing.isEmpty()
+                || !compacted.get().isEmpty();
     }
 
     private Set<Partition> nextCompactionRound() {

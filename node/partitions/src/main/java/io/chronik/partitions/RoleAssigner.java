@@ -1,8 +1,8 @@
 package io.chronik.partitions;
 
-import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;

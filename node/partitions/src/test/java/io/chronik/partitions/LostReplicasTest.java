@@ -1,7 +1,5 @@
 package io.chronik.partitions;
 
-import java.nio.file.attribute.FileTime;
-import java.util.ArrayList;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -19,6 +17,8 @@ import io.chronik.replication.append.AppendOutcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
@@ -459,7 +459,8 @@ class LostReplicasTest {
     void aSelectionVisitsOnlyChangedAndSelectedReplicas() throws Exception {
         assign(List.of(SELF), List.of(SELF), SELF);
         List<Long> visitedEnds = new ArrayList<>();
-        var written = life.registry.selection(view -> visitedEnds.add(view.log().endOffset()) && view.log().endOffset() > 0);
+        var written = life.registry.selection(
+                view -> visitedEnds.add(view.log().endOffset()) && view.log().endOffset() > 0);
         var other = life.registry.selection(view -> view.log().endOffset() > 0);
         assertThat(written.get()).isEmpty();
         assertThat(other.get()).isEmpty();

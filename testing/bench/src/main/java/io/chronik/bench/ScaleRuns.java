@@ -38,7 +38,9 @@ final class ScaleRuns {
                 broker, _ -> new Testbed(scale.name() + " " + broker, recipe, work, scale.options()));
         try {
             testbed.resume();
-            Measured measured = scenarios.computeIfAbsent(broker, _ -> scale.setUp().apply(testbed)).measure();
+            Measured measured = scenarios
+                    .computeIfAbsent(broker, _ -> scale.setUp().apply(testbed))
+                    .measure();
             if (scale.runs() == Runs.ALTERNATING) testbed.pause();
             return measured;
         } catch (RuntimeException e) {

@@ -21,8 +21,8 @@ class RecoverySimulationTest {
         LongStream seeds = only == null ? LongStream.range(0, SEEDS) : LongStream.of(only);
 
         // When
-        List<RecoverySimulation.Result> results =
-                seeds.mapToObj(seed -> ShrunkCaps.call(seed, RecoverySimulation::run)).toList();
+        List<RecoverySimulation.Result> results = seeds.mapToObj(seed -> ShrunkCaps.call(seed, RecoverySimulation::run))
+                .toList();
 
         // Then the seeds have covered each case
         assumeTrue(only == null, "too few seeds to reach all cases");

@@ -1,7 +1,7 @@
 package io.chronik.simulator;
 
-import io.chronik.base.Cap;
 import io.chronik.api.request.ApiHandler;
+import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
 import io.chronik.base.Tags;
 import io.chronik.host.liveness.LoadMonitor;

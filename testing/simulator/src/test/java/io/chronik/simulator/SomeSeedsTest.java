@@ -16,7 +16,8 @@ class SomeSeedsTest {
     @Test
     void ofTheCluster() {
         long acked = LongStream.range(0, 6)
-                .map(seed -> ShrunkCaps.call(BadMachine.mixed(0, seed), Simulation::run).acked())
+                .map(seed -> ShrunkCaps.call(BadMachine.mixed(0, seed), Simulation::run)
+                        .acked())
                 .sum();
 
         assertThat(acked).isPositive();

@@ -34,8 +34,8 @@ class TierSimulationTest {
         LongStream.range(first, first + count).parallel().forEach(seed -> {
             try {
                 if (failures.size() < MAX_REPORTED)
-                    situations.addAll(
-                            ShrunkCaps.call(BadMachine.mixed(first, seed), TierSimulation::run).situations());
+                    situations.addAll(ShrunkCaps.call(BadMachine.mixed(first, seed), TierSimulation::run)
+                            .situations());
             } catch (AssertionError e) {
                 failures.add(String.valueOf(e.getMessage()));
             }

@@ -1,17 +1,17 @@
 package io.chronik.groups.sharestate;
 
-import java.util.function.LongSupplier;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.utils.Utils;
 import org.apache.kafka.server.share.SharePartitionKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Decides where a new share partition starts. `latest` means the end of the log at the first fetch. For a partition
 /// that appears while the group is subscribed to its topic, that would skip the records that were produced in between,

@@ -64,10 +64,14 @@ class StreamsApisTest {
     private volatile boolean mayCreate = true;
 
     StreamsApisTest() {
-        StreamsTopicCreator creator = new StreamsTopicCreator(server.metadata, Permissions::new, (_, change) -> {
-            audited.add(change);
-            return CompletableFuture.completedFuture(null);
-        }, HEAP_FOR_TWO_GROUPS);
+        StreamsTopicCreator creator = new StreamsTopicCreator(
+                server.metadata,
+                Permissions::new,
+                (_, change) -> {
+                    audited.add(change);
+                    return CompletableFuture.completedFuture(null);
+                },
+                HEAP_FOR_TWO_GROUPS);
         StreamsApis apis = new StreamsApis(
                 new GroupApis(server.groups, timelines, server.coordinators, server.metadata),
                 server.coordinators,

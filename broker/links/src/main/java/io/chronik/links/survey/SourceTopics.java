@@ -1,8 +1,8 @@
 package io.chronik.links.survey;
 
-import io.chronik.base.Cap;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
+import io.chronik.base.Cap;
 import io.chronik.links.survey.SourceProblem.Kind;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.controller.links.SourceTopic;

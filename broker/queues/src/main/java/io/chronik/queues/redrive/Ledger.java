@@ -1,7 +1,7 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.base.Cap;
 import io.chronik.admin.redrive.RedriveResponse.Outcome;
+import io.chronik.base.Cap;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
 import io.chronik.queues.redrive.LedgerRequest.Entry;
 import java.util.ArrayList;

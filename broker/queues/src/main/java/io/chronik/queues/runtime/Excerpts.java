@@ -1,7 +1,7 @@
 package io.chronik.queues.runtime;
 
-import io.chronik.base.Cap;
 import io.chronik.api.request.ErrorMapping;
+import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.NotLoaded;

@@ -1,8 +1,5 @@
 package io.chronik.queues.status;
 
-import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
-import io.chronik.api.metrics.MetricFamilies;
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -13,9 +10,11 @@ import io.chronik.admin.share.QueueStatus.Result;
 import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.errors.GroupAuthorizationException;

@@ -1,7 +1,7 @@
 package io.chronik.security.authorization;
 
-import io.chronik.base.Cap;
 import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.base.Cap;
 import io.chronik.net.ClientConnection;
 import io.chronik.security.acl.AuthorizationState;
 import java.util.Map;

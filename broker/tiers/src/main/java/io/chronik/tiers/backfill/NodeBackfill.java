@@ -107,7 +107,9 @@ public final class NodeBackfill implements TierPart {
                 cluster.node().config().settings().set());
         int percent =
                 Integer.parseInt(config.nodeValue(DISK_PERCENT).orElseThrow().strip());
-        long logBytes = cluster.replicas().allReadOnly().stream().mapToLong(each -> each.view().log().sizeBytes()).sum();
+        long logBytes = cluster.replicas().allReadOnly().stream()
+                .mapToLong(each -> each.view().log().sizeBytes())
+                .sum();
         LogStore.Usage disk = cluster.replicas().diskUsage();
         long reservedBytes = disk.totalBytes() / 100 * (100 - percent);
         boolean isHarmless = logBytes + sizeBytes <= disk.usableBytes() / 100;

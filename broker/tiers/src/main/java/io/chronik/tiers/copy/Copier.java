@@ -1,9 +1,9 @@
 package io.chronik.tiers.copy;
 
-import io.chronik.base.Cap;
 import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.ByteRateLimiter;
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;

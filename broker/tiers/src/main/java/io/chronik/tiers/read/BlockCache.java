@@ -1,9 +1,9 @@
 package io.chronik.tiers.read;
 
-import io.chronik.base.Cap;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.ByteRateLimiter;
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.segment.LogDamaged;

@@ -117,8 +117,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
             .apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS))
             .apply(claim(5));
     Manifests manifests = new Manifests(this);
-    final Holds holds =
-            new Holds(this::nowMs, () -> new LogStore.Usage(10_000 - diskUsedBytes, 10_000), Runnable::run);
+    final Holds holds = new Holds(this::nowMs, () -> new LogStore.Usage(10_000 - diskUsedBytes, 10_000), Runnable::run);
 
     private final Uuid topicId = new Uuid(3, 4);
     private final Random random = new Random(1);

@@ -1,7 +1,7 @@
 package io.chronik.transactions.coordinator;
 
-import io.chronik.base.Cap;
 import io.chronik.api.records.CommitPause;
+import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.transactions.coordinator.Decision.Answer;

@@ -1,7 +1,7 @@
 package io.chronik.log.checkpoint;
 
-import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.disk.CheckpointFile.Sync;
+import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.producer.ProducerEntry;
@@ -14,7 +14,6 @@ import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,6 +1,5 @@
 package io.chronik.log.disk;
 
-import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 
 /// Runs file work that no lane may wait for, one task at a time, in the order of submission.

@@ -1,8 +1,8 @@
 package io.chronik.log.disk;
 
+import io.chronik.base.Cap;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
-import io.chronik.base.Cap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;

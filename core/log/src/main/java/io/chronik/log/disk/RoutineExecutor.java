@@ -13,5 +13,4 @@ public interface RoutineExecutor extends Executor {
     default void executeAfterRoutine(Object owner, Runnable task) {
         execute(task);
     }
-
 }

@@ -77,8 +77,8 @@ public final class TailWriter {
 
     private @Nullable Direct openDirect(Disk disk) {
         try {
-            ByteBuffer spares =
-                    disk.memory(directory, FILES_AT_ONCE.value() * limits.blockBytes()).bytes();
+            ByteBuffer spares = disk.memory(directory, FILES_AT_ONCE.value() * limits.blockBytes())
+                    .bytes();
             return new Direct(disk.directWrites(directory), spares);
         } catch (IOException e) {
             disable(e);
@@ -147,8 +147,7 @@ public final class TailWriter {
     private void writeNext(Direct to, Iterator<Tail> left, long maxBytes, boolean withLastBlock) throws IOException {
         List<Tail> tails = new ArrayList<>();
         List<DirectWrites.Write> writes = new ArrayList<>();
-        for (long bytes = 0;
-                    left.hasNext() && bytes < maxBytes && !FILES_AT_ONCE.isReachedBy(writes.size()); ) {
+        for (long bytes = 0; left.hasNext() && bytes < maxBytes && !FILES_AT_ONCE.isReachedBy(writes.size()); ) {
             Tail tail = left.next();
             ByteBuffer spare = to.spares.slice(writes.size() * limits.blockBytes(), limits.blockBytes());
             DirectWrites.Write write = tail.beginWrite(withLastBlock ? spare : null);

@@ -1,12 +1,12 @@
 package io.chronik.log.disk;
 
-import java.util.concurrent.CompletableFuture;
-import java.util.stream.IntStream;
-import java.util.ArrayList;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class BackgroundThreadTest {
@@ -40,6 +40,9 @@ class BackgroundThreadTest {
         }
 
         assertThat(done.subList(0, 20)).containsSequence("new 900", "deletion");
-        assertThat(done).hasSizeLessThan(1_020).filteredOn(task -> task.startsWith("new")).hasSize(1_000);
+        assertThat(done)
+                .hasSizeLessThan(1_020)
+                .filteredOn(task -> task.startsWith("new"))
+                .hasSize(1_000);
     }
 }

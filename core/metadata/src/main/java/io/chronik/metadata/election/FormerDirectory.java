@@ -1,7 +1,6 @@
 package io.chronik.metadata.election;
 
 import io.chronik.base.Cap;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;

@@ -1,6 +1,5 @@
 package io.chronik.api.child;
 
-import io.chronik.host.startup.ReachedCaps;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import ch.qos.logback.classic.Level;
@@ -9,6 +8,7 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.AppenderBase;
 import io.chronik.host.isolation.Causes;
+import io.chronik.host.startup.ReachedCaps;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.RecordCodec;
 import java.io.BufferedInputStream;

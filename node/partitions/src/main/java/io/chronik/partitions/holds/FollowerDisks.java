@@ -1,10 +1,9 @@
 package io.chronik.partitions.holds;
 
-import io.chronik.replication.Assignment;
-import io.chronik.partitions.holds.HoldRanking.Share;
-import io.chronik.partitions.holds.HoldRanking.Held;
-import java.util.concurrent.atomic.AtomicLong;
 import io.chronik.log.LogStore;
+import io.chronik.partitions.holds.HoldRanking.Held;
+import io.chronik.partitions.holds.HoldRanking.Share;
+import io.chronik.replication.Assignment;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.WallClock;
@@ -16,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;

@@ -1,6 +1,5 @@
 package io.chronik.partitions.repair;
 
-import java.util.function.Supplier;
 import io.chronik.log.read.LogView;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.replication.Assignment;
@@ -12,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -1,7 +1,7 @@
 package io.chronik.partitions.repair;
 
-import io.chronik.base.Cap;
 import io.chronik.base.Backoff;
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.DamagedRange;

@@ -1,7 +1,7 @@
 package io.chronik.partitions.replica;
 
-import io.chronik.base.Cap;
 import io.chronik.api.request.ErrorMapping;
+import io.chronik.base.Cap;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -140,7 +140,9 @@ final class ReadyFetches {
 
         void readFrom(Deque<PartitionFetch> ready, int endBytes, boolean throttled) {
             int count = 0;
-            while (!ready.isEmpty() && (bytes < endBytes || bytes == 0) && !PARTITIONS_PER_RESPONSE.isReachedBy(count)) {
+            while (!ready.isEmpty()
+                    && (bytes < endBytes || bytes == 0)
+                    && !PARTITIONS_PER_RESPONSE.isReachedBy(count)) {
                 PartitionFetch fetch = ready.peek();
                 ReplicaKey key = fetch.watched.key();
                 if (throttled && isHeld(fetch, nowMs)) {
@@ -153,7 +155,7 @@ final class ReadyFetches {
                     boolean noRoom = size == 0 && bytes > 0 && omitsRecords(data, fetch);
                     if (noRoom) return;
                     bytes += size;
- count++;
+                    count++;
                     if (throttled) {
                         throttle.onCopied(key, size, nowMs);
                         throttle.moves().onCopied(key, fetch.position.replica(), size, nowMs);

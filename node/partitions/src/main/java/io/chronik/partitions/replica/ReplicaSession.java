@@ -189,7 +189,7 @@ final class ReplicaSession {
             case PartitionLookup.Found.Local(var partition) -> {
                 WatchedPartition entry = new WatchedPartition(key, partition, changed, idle);
                 watched.put(key, entry);
- idle.add(entry);
+                idle.add(entry);
                 yield entry;
             }
         };

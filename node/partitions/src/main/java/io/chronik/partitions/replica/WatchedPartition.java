@@ -1,11 +1,11 @@
 package io.chronik.partitions.replica;
 
-import java.util.function.LongConsumer;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.HighWatermarkListener;
 import io.chronik.replication.LogEndListener;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// Connects one partition to a follower's session: it listens to the partition and tells the session when the
@@ -33,7 +33,7 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
 
     /// A fetch is added to `session` when it is rejected, or has records or new offsets.
     WatchedPartition(ReplicaKey key, Partition partition, Inbox<PartitionFetch> session, IdleFetches idle) {
- this.idle = idle;
+        this.idle = idle;
         this.key = key;
         this.partition = partition;
         this.session = session;
@@ -80,8 +80,11 @@ final class WatchedPartition implements HighWatermarkListener, LogEndListener {
     void idle() {
         PartitionFetch fetch = validated;
         if (endIdle != null) return;
-        boolean isValid = fetch != null && fetch.isCurrent() && partition.onFollowerFetch(fetch.position) instanceof FollowerCheck.Serve;
-        if (fetch != null && isValid && fetch.mayIdle(partition.view())) endIdle = partition.onFollowerIdle(fetch.position.replica());
+        boolean isValid = fetch != null
+                && fetch.isCurrent()
+                && partition.onFollowerFetch(fetch.position) instanceof FollowerCheck.Serve;
+        if (fetch != null && isValid && fetch.mayIdle(partition.view()))
+            endIdle = partition.onFollowerIdle(fetch.position.replica());
         else idle.onWoken(this);
     }
 

@@ -1,6 +1,5 @@
 package io.chronik.partitions.fetch;
 
-import java.util.stream.Stream;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -17,6 +16,7 @@ import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -186,7 +186,10 @@ class FetchSessionTest {
 
     @Test
     void thousandsOfConsumersKeepTheirSessions() {
-        List<Integer> ids = Stream.generate(() -> fetch(BY_NAME, request(0, 0, "a")).sessionId()).limit(2_000).toList();
+        List<Integer> ids = Stream.generate(
+                        () -> fetch(BY_NAME, request(0, 0, "a")).sessionId())
+                .limit(2_000)
+                .toList();
 
         assertThat(ids).doesNotContain(0);
         assertThat(error(fetch(BY_NAME, request(ids.getFirst(), 1)))).isEqualTo(Errors.NONE);

@@ -1,9 +1,5 @@
 package io.chronik.partitions.replica;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.stream.IntStream;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Wakeups;
@@ -22,6 +18,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -36,6 +34,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ReplicaSessionTest {
     private static final int FOLLOWER = OneNode.OTHER;
@@ -698,7 +698,8 @@ class ReplicaSessionTest {
 
     /// A session whose fetches have been idle for longer than a follower may lag.
     private List<Partition> idleSession(AtomicInteger changes) {
-        List<Partition> partitions = IntStream.range(0, 100).mapToObj(index -> node.leader(index, 1)).toList();
+        List<Partition> partitions =
+                IntStream.range(0, 100).mapToObj(index -> node.leader(index, 1)).toList();
         partitions.forEach(partition -> partition.onChange(changes::incrementAndGet));
         openSession(IntStream.range(0, 100).mapToObj(index -> at(index, 0)).toArray(FetchPartition[]::new));
         keepFetching(3 * OneNode.MAX_LAG_MS);

@@ -1,21 +1,21 @@
 package io.chronik.quorum.controller;
 
-import io.chronik.metadata.controller.partitions.DrainPlan;
-import java.util.OptionalLong;
-import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
 import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.Rebalance;
+import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.Balancer;
 import io.chronik.metadata.controller.balancing.DiskReport;
+import io.chronik.metadata.controller.partitions.DrainPlan;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -66,7 +66,8 @@ final class BalancerTask {
         return (nodeId, topicId, partition) -> {
             DiskReport report = reports.get(nodeId);
             if (report == null) return OptionalLong.empty();
-            return OptionalLong.of(report.largest().getOrDefault(new PartitionKey(topicId, partition), report.otherBytes()));
+            return OptionalLong.of(
+                    report.largest().getOrDefault(new PartitionKey(topicId, partition), report.otherBytes()));
         };
     }
 

@@ -207,7 +207,8 @@ final class NodeSupervision {
             var _ = decisions
                     .decide(newest -> lifecycle(newest).continueShutdown(node.id(), node.epoch()))
                     .thenAccept(hasChanged -> {
-                        if (hasChanged) continueShutdown(node, Math.min(MAX_STEP_PAUSE_MS, 2 * (lane.nowMs() - beganMs)));
+                        if (hasChanged)
+                            continueShutdown(node, Math.min(MAX_STEP_PAUSE_MS, 2 * (lane.nowMs() - beganMs)));
                     });
         });
     }

@@ -1,13 +1,11 @@
 package io.chronik.server.balancing;
 
-import java.util.function.BooleanSupplier;
-import io.chronik.partitions.SweepPace;
-import org.jspecify.annotations.Nullable;
 import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.SweepPace;
 import io.chronik.quorum.controller.DiskReportField;
 import io.chronik.quorum.membership.ControllerSession;
 import io.chronik.replication.ReadOnlyReplica;
@@ -18,7 +16,9 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -62,7 +62,8 @@ final class DiskReporter {
             DiskReport sizes = last;
             if (pace.isDue(replicas.allReadOnly().size()) || sizes == null) sizes = measureReplicas();
             else if (Math.abs(usage.usableBytes() - sizes.usableBytes()) < usage.totalBytes() / STEPS_PER_DISK) return;
-            last = new DiskReport(fileSystem, usage.totalBytes(), usage.usableBytes(), sizes.largest(), sizes.otherBytes());
+            last = new DiskReport(
+                    fileSystem, usage.totalBytes(), usage.usableBytes(), sizes.largest(), sizes.otherBytes());
             session.attach(DiskReportField.of(last.withReclaimable(trashBytes.getAsLong())));
         } catch (LogFailure failure) {
             LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");
@@ -70,7 +71,9 @@ final class DiskReporter {
     }
 
     private DiskReport measureReplicas() {
-        if (!hasChanged.getAsBoolean() && last != null && count == replicas.allReadOnly().size()) return last;
+        if (!hasChanged.getAsBoolean()
+                && last != null
+                && count == replicas.allReadOnly().size()) return last;
         Map<PartitionKey, Long> sizes = new HashMap<>();
         count = 0;
         for (ReadOnlyReplica partition : replicas.allReadOnly()) {

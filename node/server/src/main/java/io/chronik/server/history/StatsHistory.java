@@ -1,6 +1,5 @@
 package io.chronik.server.history;
 
-import java.util.function.Supplier;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.log.LogStore;
 import io.chronik.net.DelegatingRequest;
@@ -11,6 +10,7 @@ import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.metrics.NodeMetrics;
 import io.chronik.server.metrics.TrafficTotals;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.requests.AbstractResponse;
 
@@ -26,7 +26,8 @@ public final class StatsHistory implements Sampler.Probe {
     public StatsHistory(NodeMetrics metrics, LogStore store, PartitionRegistry registry) {
         this.metrics = metrics;
         this.store = store;
-        this.underReplicated = registry.selection(view -> view.leading() && view.assignment().isr().size() < view.assignment().replicas().size());
+        this.underReplicated = registry.selection(view -> view.leading()
+                && view.assignment().isr().size() < view.assignment().replicas().size());
         this.previous = metrics.traffic();
     }
 

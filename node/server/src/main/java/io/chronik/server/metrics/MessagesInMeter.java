@@ -1,8 +1,8 @@
 package io.chronik.server.metrics;
 
-import io.chronik.base.Cap;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.base.Cap;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.replication.ReadOnlyReplica;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.chronik.server.recovery;
 
-import io.chronik.base.Cap;
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.Cap;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;

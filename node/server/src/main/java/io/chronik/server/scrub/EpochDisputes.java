@@ -1,7 +1,5 @@
 package io.chronik.server.scrub;
 
-import java.util.function.Supplier;
-import java.util.List;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
@@ -9,7 +7,9 @@ import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.fetch.Dispute;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

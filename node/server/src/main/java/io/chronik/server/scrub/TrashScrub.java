@@ -1,6 +1,5 @@
 package io.chronik.server.scrub;
 
-import java.util.Queue;
 import io.chronik.log.ClosedLogCheck;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
@@ -14,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;

@@ -1,13 +1,13 @@
 package io.chronik.server.wiring;
 
-import io.chronik.base.Cap;
-import io.chronik.host.startup.ReachedCaps;
 import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.Lifecycle;
+import io.chronik.base.Cap;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.host.lane.Lanes;
+import io.chronik.host.startup.ReachedCaps;
 import io.chronik.net.transport.ReservedPort;
 import io.chronik.quorum.startup.FirstStart;
 import io.chronik.quorum.startup.IsrReadiness;

@@ -155,7 +155,10 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
         fitness.check().stop();
         boolean alone = quorum.controller().image().nodes().size() <= 1;
         if (resources.config().cluster().controlledShutdown() && !alone) {
-            long replicas = quorum.controller().image().replicas().replicasOn(resources.config().nodeId());
+            long replicas = quorum.controller()
+                    .image()
+                    .replicas()
+                    .replicasOn(resources.config().nodeId());
             long timeoutMs = Math.min(MAX_CONTROLLED_SHUTDOWN_MS, CONTROLLED_SHUTDOWN_MS + replicas);
             try {
                 member.session().shutDown().get(timeoutMs, TimeUnit.MILLISECONDS);

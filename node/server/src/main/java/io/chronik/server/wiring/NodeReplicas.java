@@ -1,6 +1,5 @@
 package io.chronik.server.wiring;
 
-import io.chronik.partitions.SweepPace;
 import io.chronik.api.Lifecycle;
 import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
@@ -9,6 +8,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.partitions.LateTransactions;
 import io.chronik.partitions.PartitionMaintenance;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.SweepPace;
 import io.chronik.partitions.repair.Repairs;
 import io.chronik.partitions.replica.ReplicaFetchSettings;
 import io.chronik.partitions.replica.ReplicaFetchers;

@@ -26,7 +26,11 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
         readiness.dependsOn(() -> check.obstacle().or(() -> Optional.of("opening the client listeners")));
         readiness.remind(resources.lanes().lane("start"));
         CompletableFuture.anyOf(
-                        joined.membership().member().register(joined.replicas().registry()).thenCompose(_ -> rolesApplied(joined)), resources.fenced())
+                        joined.membership()
+                                .member()
+                                .register(joined.replicas().registry())
+                                .thenCompose(_ -> rolesApplied(joined)),
+                        resources.fenced())
                 .join();
         var _ = resources.fenced().exceptionally(fenced -> {
             resources.node().fatal().fail("the cluster was recovered without this node", fenced);
@@ -41,7 +45,10 @@ public record RegisteredNode(InstalledNode installed, ReadinessCheck check) {
     /// The controller's response can overtake the elections that came with it.
     private static CompletableFuture<Void> rolesApplied(JoinedNode joined) {
         int nodeId = joined.resources().config().nodeId();
-        return joined.quorum().image().published(image -> image.node(nodeId).filter(node -> !node.fenced()).isPresent());
+        return joined.quorum()
+                .image()
+                .published(image ->
+                        image.node(nodeId).filter(node -> !node.fenced()).isPresent());
     }
 
     /// Opens the client listeners, starts the features, and reports the node as ready.

@@ -21,7 +21,8 @@ public final class BrokerProcess implements Brokers {
     private static final int PORT_PAIRS = 5_000;
 
     /// Starts anywhere and moves on, so that a port is not handed out again before its node has bound it.
-    private static final AtomicInteger NEXT_PAIR = new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_PAIRS));
+    private static final AtomicInteger NEXT_PAIR =
+            new AtomicInteger(ThreadLocalRandom.current().nextInt(PORT_PAIRS));
 
     private final Recipe recipe;
     private final Path directory;

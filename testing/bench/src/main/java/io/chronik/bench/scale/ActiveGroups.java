@@ -29,8 +29,10 @@ public final class ActiveGroups implements Scenario {
 
     public ActiveGroups(Testbed testbed, int groups) {
         this.testbed = testbed;
-        testbed.start(1, 1024, Map.of(
-                "max.connections", Integer.toString(2 * groups + 1000), "socket.listen.backlog.size", "1024"));
+        testbed.start(
+                1,
+                1024,
+                Map.of("max.connections", Integer.toString(2 * groups + 1000), "socket.listen.backlog.size", "1024"));
         PartitionSet partitions = PartitionSet.create(testbed, "groups", PARTITIONS, 1, Map.of());
         writer = new PartitionWriter(partitions);
         clients = new ClientThreads(testbed);
@@ -66,9 +68,11 @@ public final class ActiveGroups implements Scenario {
         testbed.phase("verify", () -> awaitCommits(endOffsetBefore));
         if (!testbed.isChronik()) return measured;
         Set<String> missing = members.stream().map(RawMember::group).collect(Collectors.toCollection(HashSet::new));
-        testbed.phase("scrape", () -> LAG.matcher(testbed.http(1).text("/metrics"))
-                .results()
-                .forEach(lag -> missing.remove(lag.group(1))));
+        testbed.phase(
+                "scrape",
+                () -> LAG.matcher(testbed.http(1).text("/metrics"))
+                        .results()
+                        .forEach(lag -> missing.remove(lag.group(1))));
         return measured.with(MISSING_LAGS, missing.size());
     }
 
@@ -84,7 +88,9 @@ public final class ActiveGroups implements Scenario {
     private void awaitCommits(int offset) {
         testbed.awaitNone("of " + members.size() + " groups to commit offset " + offset, () -> {
             clients.requireNoFailure();
-            return (int) members.stream().filter(member -> member.committedOffset() < offset).count();
+            return (int) members.stream()
+                    .filter(member -> member.committedOffset() < offset)
+                    .count();
         });
     }
 }

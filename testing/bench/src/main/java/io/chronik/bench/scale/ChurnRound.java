@@ -28,7 +28,9 @@ record ChurnRound(Testbed testbed, String lastingTopic, int number) {
     private static final Duration POLL = Duration.ofMillis(200);
 
     void run() {
-        Testbed.get(testbed.admin().createTopics(List.of(new NewTopic(name(), PARTITIONS, (short) 3))).all());
+        Testbed.get(testbed.admin()
+                .createTopics(List.of(new NewTopic(name(), PARTITIONS, (short) 3)))
+                .all());
         produce(number % 2 == 0);
         switch (number % 3) {
             case 0 -> consume("classic");
@@ -69,10 +71,14 @@ record ChurnRound(Testbed testbed, String lastingTopic, int number) {
 
     private void consume(String protocol) {
         var settings = settings(Map.of(
-                "group.id", name(),
-                "group.protocol", protocol,
-                "isolation.level", "read_committed",
-                "auto.offset.reset", "earliest"));
+                "group.id",
+                name(),
+                "group.protocol",
+                protocol,
+                "isolation.level",
+                "read_committed",
+                "auto.offset.reset",
+                "earliest"));
         try (var consumer = new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
             consumer.subscribe(List.of(name()));
             receiveAll(() -> consumer.poll(POLL).count());
@@ -87,7 +93,8 @@ record ChurnRound(Testbed testbed, String lastingTopic, int number) {
         try (var consumer = new ShareGroup(testbed.cluster().target(), name()).join()) {
             receiveAll(() -> consumer.poll(POLL).count());
         }
-        retry(() -> Testbed.get(testbed.admin().deleteShareGroups(List.of(name())).all()));
+        retry(() ->
+                Testbed.get(testbed.admin().deleteShareGroups(List.of(name())).all()));
         testbed.configure(ConfigResource.Type.GROUP, name(), reset, null);
     }
 
@@ -105,7 +112,10 @@ record ChurnRound(Testbed testbed, String lastingTopic, int number) {
     private void abandonFetches() {
         for (int i = 0; i < CONNECTIONS; i++) {
             try (RawConnection connection = new RawConnection(testbed.cluster().node(i % 3 + 1))) {
-                var request = PartitionReader.request().setSessionEpoch(0).setMinBytes(1 << 20).setMaxWaitMs(30_000);
+                var request = PartitionReader.request()
+                        .setSessionEpoch(0)
+                        .setMinBytes(1 << 20)
+                        .setMaxWaitMs(30_000);
                 PartitionReader.add(request, new TopicPartition(name(), i / 3 % PARTITIONS), 0);
                 connection.send(request);
             }
@@ -117,7 +127,8 @@ record ChurnRound(Testbed testbed, String lastingTopic, int number) {
             var _ = http.text("/metrics");
             var _ = http.get("/v1/topics/" + name());
             var _ = http.get("/v1/topics/" + name() + "/records");
-            var rows = http.post("/v1/sql", "{\"query\": \"SELECT count(n) FROM " + name() + "\"}").required("rows");
+            var rows = http.post("/v1/sql", "{\"query\": \"SELECT count(n) FROM " + name() + "\"}")
+                    .required("rows");
             if (rows.path(0).path(0).asInt() != RECORDS)
                 throw new IllegalStateException("SQL counted " + rows + " records in " + name());
         });

@@ -19,7 +19,11 @@ record Footprint(double heapMb, int threads, int descriptors, double diskMb) {
     @Override
     public String toString() {
         return String.format(
-                Locale.ROOT, "heap %.1f MB, %d threads, %d descriptors, disk %.2f MB",
-                heapMb, threads, descriptors, diskMb);
+                Locale.ROOT,
+                "heap %.1f MB, %d threads, %d descriptors, disk %.2f MB",
+                heapMb,
+                threads,
+                descriptors,
+                diskMb);
     }
 }

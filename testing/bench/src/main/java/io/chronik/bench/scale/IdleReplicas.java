@@ -31,11 +31,16 @@ public final class IdleReplicas implements Scenario {
     @Override
     public Measured measure() {
         List<BrokerProcess> nodes = testbed.cluster().nodes();
-        double[] before = nodes.stream().mapToDouble(node -> node.figures().cpuSeconds()).toArray();
+        double[] before =
+                nodes.stream().mapToDouble(node -> node.figures().cpuSeconds()).toArray();
         double seconds = testbed.phase("idle", () -> Testbed.sleep(testbed.runSeconds()));
         double most = 0;
-        for (int i = 0; i < before.length; i++) most = Math.max(most, nodes.get(i).figures().cpuSeconds() - before[i]);
-        if (partitions.refresh().stream().filter(each -> each.isrNodes().size() == 3).count() < partitions.count())
+        for (int i = 0; i < before.length; i++)
+            most = Math.max(most, nodes.get(i).figures().cpuSeconds() - before[i]);
+        if (partitions.refresh().stream()
+                        .filter(each -> each.isrNodes().size() == 3)
+                        .count()
+                < partitions.count())
             throw new IllegalStateException("replicas left the ISR while the cluster was idle");
         return Measured.of(Metric.CPU_PERCENT, 100 * most / seconds)
                 .with(HEAP_MB, testbed.liveHeapMb())

@@ -119,7 +119,10 @@ public final class KeyCompaction implements Scenario {
                 if (offset >= records) continue;
                 int key = keyAt(offset);
                 boolean outdated = offset < keys && key % UPDATE_STEP == 0;
-                if (outdated || seen.get(key) || record.key().getLong() != key || record.value().getLong() != offset)
+                if (outdated
+                        || seen.get(key)
+                        || record.key().getLong() != key
+                        || record.value().getLong() != offset)
                     throw new IllegalStateException("compaction left an outdated or wrong record at " + offset);
                 seen.set(key);
             }

@@ -81,10 +81,13 @@ public final class NodeOutages implements Scenario {
         testbed.restart();
         partitions.awaitInSync(3);
         testbed.awaitNone("preferred leaders", () -> {
-            Testbed.get(testbed.admin().electLeaders(ElectionType.PREFERRED, null).partitions());
-            return partitions.count() - (int) partitions.refresh().stream()
-                    .filter(each -> each.leaderId() == each.replicaNodes().getFirst())
-                    .count();
+            Testbed.get(
+                    testbed.admin().electLeaders(ElectionType.PREFERRED, null).partitions());
+            return partitions.count()
+                    - (int) partitions.refresh().stream()
+                            .filter(each ->
+                                    each.leaderId() == each.replicaNodes().getFirst())
+                            .count();
         });
     }
 

@@ -33,7 +33,9 @@ final class PartitionSet {
     /// Of topics that exist.
     PartitionSet(Testbed testbed, String name, int count) {
         this.testbed = testbed;
-        topics = IntStream.range(0, Math.ceilDiv(count, PER_TOPIC)).mapToObj(i -> name + "-" + i).toList();
+        topics = IntStream.range(0, Math.ceilDiv(count, PER_TOPIC))
+                .mapToObj(i -> name + "-" + i)
+                .toList();
         connections = testbed.cluster().nodes().stream().map(RawConnection::new).toList();
         leaders = new int[count];
         testbed.onClose(() -> connections.forEach(RawConnection::close));
@@ -41,7 +43,8 @@ final class PartitionSet {
 
     /// Each partition has a replica on each of the nodes 1 to `replicas`, which lead in turn.
     static PartitionSet create(Testbed testbed, String name, int count, int replicas, Map<String, String> configs) {
-        long maxOpenFiles = ProcessFigures.maxOpenFiles(testbed.cluster().node(1).pid());
+        long maxOpenFiles =
+                ProcessFigures.maxOpenFiles(testbed.cluster().node(1).pid());
         if (!testbed.isChronik() && count + 500 > maxOpenFiles)
             throw new IllegalStateException("Kafka keeps a file open for each of " + count + " partitions, but may"
                     + " open only " + maxOpenFiles + " in all. Raise `ulimit -n`, or lower --scale-size.");
@@ -50,7 +53,8 @@ final class PartitionSet {
             for (int first = 0; first < count; first += PER_TOPIC) {
                 Map<Integer, List<Integer>> placement = new HashMap<>();
                 for (int partition = 0; partition < Math.min(PER_TOPIC, count - first); partition++) {
-                    List<Integer> nodes = new ArrayList<>(IntStream.rangeClosed(1, replicas).boxed().toList());
+                    List<Integer> nodes = new ArrayList<>(
+                            IntStream.rangeClosed(1, replicas).boxed().toList());
                     Collections.rotate(nodes, partition);
                     placement.put(partition, nodes);
                 }
@@ -106,9 +110,12 @@ final class PartitionSet {
 
     /// Until each partition has a leader and meets the condition.
     void await(String what, Predicate<MetadataResponsePartition> condition) {
-        testbed.awaitNone(what, () -> count() - (int) refresh().stream()
-                .filter(partition -> partition.leaderId() > 0 && condition.test(partition))
-                .count());
+        testbed.awaitNone(
+                what,
+                () -> count()
+                        - (int) refresh().stream()
+                                .filter(partition -> partition.leaderId() > 0 && condition.test(partition))
+                                .count());
     }
 
     /// Updates the leaders. Returns nothing if the node is down, and then asks another next time.
@@ -117,7 +124,9 @@ final class PartitionSet {
         for (String topic : topics) request.topics().add(new MetadataRequestTopic().setName(topic));
         List<MetadataResponsePartition> found = new ArrayList<>();
         try {
-            for (var topic : connection(metadataNode).call(request, new MetadataResponseData()).topics()) {
+            for (var topic : connection(metadataNode)
+                    .call(request, new MetadataResponseData())
+                    .topics()) {
                 int first = firstIndex(topic.name());
                 for (var each : topic.partitions()) leaders[first + each.partitionIndex()] = each.leaderId();
                 found.addAll(topic.partitions());

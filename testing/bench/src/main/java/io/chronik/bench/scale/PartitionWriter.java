@@ -110,7 +110,9 @@ final class PartitionWriter {
             var topic = new TopicProduceData().setName(name);
             for (int index : ofTopic)
                 topic.partitionData()
-                        .add(new PartitionProduceData().setIndex(index % PartitionSet.PER_TOPIC).setRecords(batch));
+                        .add(new PartitionProduceData()
+                                .setIndex(index % PartitionSet.PER_TOPIC)
+                                .setRecords(batch));
             request.topicData().add(topic);
         });
         return request;

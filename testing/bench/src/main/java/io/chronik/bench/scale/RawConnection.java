@@ -66,11 +66,14 @@ final class RawConnection implements AutoCloseable {
         received.clear();
         readTo(4);
         int end = 4 + received.getInt(0);
-        if (end > received.capacity()) received = ByteBuffer.allocateDirect(end + end / 2).put(received.flip());
+        if (end > received.capacity())
+            received = ByteBuffer.allocateDirect(end + end / 2).put(received.flip());
         readTo(end);
         received.flip().position(4);
         ApiKeys api = ApiKeys.forId(response.apiKey());
-        if (ResponseHeader.parse(received, api.responseHeaderVersion(version(api))).correlationId() != correlationId)
+        if (ResponseHeader.parse(received, api.responseHeaderVersion(version(api)))
+                        .correlationId()
+                != correlationId)
             throw new IllegalStateException("a response to " + api + " has the wrong correlation id");
         response.read(new ByteBufferAccessor(received), version(api));
         return response;

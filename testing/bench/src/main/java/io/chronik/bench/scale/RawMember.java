@@ -68,7 +68,10 @@ final class RawMember {
             for (int second = (int) Testbed.secondsSince(beginNs) + 1; ; second++) {
                 if (second % 3 != 0 && second % 5 != 0) continue;
                 Testbed.sleep(second - Testbed.secondsSince(beginNs));
-                if (second % 3 == 0) onResponse(connection.call(heartbeat, new HeartbeatResponseData()).errorCode());
+                if (second % 3 == 0)
+                    onResponse(connection
+                            .call(heartbeat, new HeartbeatResponseData())
+                            .errorCode());
                 if (second % 5 == 0) commit(connection, joined);
             }
         }
@@ -76,8 +79,8 @@ final class RawMember {
 
     private JoinGroupResponseData join(RawConnection connection) {
         var find = new FindCoordinatorRequestData().setKey(group);
-        while (!RawConnection.succeeded(connection.call(find, new FindCoordinatorResponseData()).errorCode()))
-            Testbed.sleep(0.5);
+        while (!RawConnection.succeeded(
+                connection.call(find, new FindCoordinatorResponseData()).errorCode())) Testbed.sleep(0.5);
         var request = new JoinGroupRequestData()
                 .setGroupId(group)
                 .setProtocolType("consumer")
@@ -113,7 +116,8 @@ final class RawMember {
                 .setGroupId(group)
                 .setMemberId(joined.memberId())
                 .setGenerationIdOrMemberEpoch(joined.generationId());
-        request.topics().add(new OffsetCommitRequestTopic().setName(partition.topic()).setPartitions(List.of(offset)));
+        request.topics()
+                .add(new OffsetCommitRequestTopic().setName(partition.topic()).setPartitions(List.of(offset)));
         var response = connection.call(request, new OffsetCommitResponseData());
         onResponse(response.topics().getFirst().partitions().getFirst().errorCode());
         committedOffset = offset.committedOffset();

@@ -18,7 +18,8 @@ public final class SegmentReplay implements Scenario {
     public SegmentReplay(Testbed testbed, int count) {
         this.testbed = testbed;
         testbed.start(1, 1024, Map.of());
-        int segmentBytes = SEGMENT_BATCHES * PartitionWriter.batch(1, VALUE_BYTES).sizeInBytes();
+        int segmentBytes =
+                SEGMENT_BATCHES * PartitionWriter.batch(1, VALUE_BYTES).sizeInBytes();
         partitions = PartitionSet.create(
                 testbed, "replay", count, 1, Map.of("segment.bytes", Integer.toString(segmentBytes)));
         PartitionWriter writer = new PartitionWriter(partitions);

@@ -73,7 +73,9 @@ public final class Testbed implements AutoCloseable {
         onClose(() -> admin().close(Duration.ZERO));
         phase(
                 "start, pids " + cluster().target().pids(),
-                () -> awaitNone("nodes", () -> nodes - get(admin().describeCluster().nodes()).size()));
+                () -> awaitNone(
+                        "nodes",
+                        () -> nodes - get(admin().describeCluster().nodes()).size()));
     }
 
     public void pause() {
@@ -144,7 +146,8 @@ public final class Testbed implements AutoCloseable {
     void configure(ConfigResource.Type type, String name, String key, @Nullable String value) {
         var change = new AlterConfigOp(
                 new ConfigEntry(key, value), value == null ? AlterConfigOp.OpType.DELETE : AlterConfigOp.OpType.SET);
-        get(admin().incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(change))).all());
+        get(admin().incrementalAlterConfigs(Map.of(new ConfigResource(type, name), List.of(change)))
+                .all());
     }
 
     /// Returns the seconds that it took.
@@ -190,7 +193,8 @@ public final class Testbed implements AutoCloseable {
             for (int second = 0; second < runSeconds(); second++) {
                 double before = cpuSeconds();
                 sleep(1);
-                if (cpuSeconds() - before < QUIET_CORES_PER_NODE * cluster().nodes().size()) return;
+                if (cpuSeconds() - before
+                        < QUIET_CORES_PER_NODE * cluster().nodes().size()) return;
             }
         });
     }

@@ -1,8 +1,8 @@
 package io.chronik.tiers.restore.load;
 
-import io.chronik.base.Cap;
 import static io.chronik.tiers.backup.point.BackupPoints.await;
 
+import io.chronik.base.Cap;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;

@@ -1,7 +1,5 @@
 package io.chronik.metadata.controller.partitions;
 
-import org.apache.kafka.common.Uuid;
-import java.util.OptionalLong;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.NodeImage;
@@ -10,6 +8,8 @@ import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.kafka.common.Uuid;
 
 /// Drains a node by reassigning a few of its partitions at a time. Each replica goes to the node with the fewest
 /// replicas, preferably in a rack that has no replica of that partition.

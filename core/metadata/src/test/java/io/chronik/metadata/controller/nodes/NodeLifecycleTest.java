@@ -545,7 +545,9 @@ class NodeLifecycleTest {
 
         image = applied(image, membership(image).beginShutdown(2, 2));
         for (int left : List.of(1_500, 500)) {
-            assertThat(image.topic("orders").orElseThrow().partitions()).filteredOn(state -> state.isr().contains(2)).hasSize(left);
+            assertThat(image.topic("orders").orElseThrow().partitions())
+                    .filteredOn(state -> state.isr().contains(2))
+                    .hasSize(left);
             assertThat(membership(image).mayStop(2)).isFalse();
             image = applied(image, membership(image).continueShutdown(2, 2));
         }

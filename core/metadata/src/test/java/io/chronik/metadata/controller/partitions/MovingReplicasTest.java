@@ -1,6 +1,5 @@
 package io.chronik.metadata.controller.partitions;
 
-import java.util.OptionalLong;
 import static io.chronik.metadata.controller.Images.disk;
 import static io.chronik.metadata.controller.Images.node;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,6 +13,7 @@ import io.chronik.metadata.controller.Images;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -291,8 +291,10 @@ class MovingReplicasTest {
         DrainPlan.Sizes medium = (_, _, _) -> OptionalLong.of(8 << 20);
 
         assertThat(DrainPlan.next(image, 20, (_, _, _) -> OptionalLong.of(100))).hasSize(2_048);
-        assertThat(DrainPlan.next(image, 20, (_, _, _) -> OptionalLong.of(1L << 40))).hasSize(20);
+        assertThat(DrainPlan.next(image, 20, (_, _, _) -> OptionalLong.of(1L << 40)))
+                .hasSize(20);
         assertThat(DrainPlan.next(image, 20, medium)).hasSize(128);
-        assertThat(DrainPlan.next(applied(image, DrainPlan.next(image, 20, medium)), 20, medium)).isEmpty();
+        assertThat(DrainPlan.next(applied(image, DrainPlan.next(image, 20, medium)), 20, medium))
+                .isEmpty();
     }
 }

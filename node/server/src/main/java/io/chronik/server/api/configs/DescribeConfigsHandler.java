@@ -36,7 +36,8 @@ record DescribeConfigsHandler(
         Executor workers)
         implements ApiHandler {
     /// Bounds the memory of a response. It is enough for all configs of 5,000 topics in each 512 MiB of heap.
-    private static final long MAX_SETTINGS = Math.max(250_000, Runtime.getRuntime().maxMemory() >> 11);
+    private static final long MAX_SETTINGS =
+            Math.max(250_000, Runtime.getRuntime().maxMemory() >> 11);
 
     /// Allows 500 repeated resources, however few names they ask for: each takes as long to describe as a broker.
     private static final long SETTINGS_PER_REPEAT = MAX_SETTINGS / 500;
