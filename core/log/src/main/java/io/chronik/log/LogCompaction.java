@@ -25,9 +25,9 @@ import org.slf4j.LoggerFactory;
 /// is called on a background thread.
 ///
 /// A compaction covers only sealed segments that are fsynced and below the last stable offset, so their records and
-/// transaction outcomes are final. Retention waits while it runs, but may remove one of them before that, and a
-/// truncation at any time. [#complete] therefore checks that the sources are still the first segments of the log, and
-/// discards the result otherwise. A damaged log is not compacted. [CompactionSwap] makes the replacement crash-safe.
+/// transaction outcomes are final. Retention may delete the first of them at any time, and a truncation the last.
+/// [#complete] therefore checks that the remaining sources are still the first segments of the log, and discards the
+/// result otherwise. A damaged log is not compacted. [CompactionSwap] makes the replacement crash-safe.
 public final class LogCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompaction.class);
 
@@ -43,6 +43,8 @@ public final class LogCompaction {
 
     /// The last compaction could not remove all expired tombstones, so the next is due at once.
     private boolean hasExpiredLeft;
+    /// Retention has deleted segments during the last compaction, and may do so during the next.
+    private boolean wasOvertaken;
 
     /// Null unless a compaction has violated an invariant, and none has succeeded since.
     private volatile @Nullable Abandoned abandoned;
@@ -76,11 +78,6 @@ public final class LogCompaction {
         limit = next;
     }
 
-    /// Whether deleting a segment would discard work.
-    boolean hasStarted() {
-        return running != null && running.hasStarted();
-    }
-
     /// The invariant that keeps this log from being compacted. Any thread.
     public Optional<String> violation() {
         return Optional.ofNullable(abandoned).filter(_ -> isEnabled()).map(Abandoned::violation);
@@ -108,6 +105,7 @@ public final class LogCompaction {
         int maxKeys = log.context.services().options().compactionKeys();
         running = new SegmentCompaction(
                 log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys, state);
+        if (wasOvertaken) running.mergeNothing();
         return Optional.of(running);
     }
 
@@ -156,13 +154,17 @@ public final class LogCompaction {
         SegmentCompaction finished = (SegmentCompaction) done;
         running = null;
         Optional<CompactionSwap> swap = finished.result(state);
-        boolean applies = !log.isBroken() && !log.view().damaged() && log.segments.beginWith(finished.sources());
+        List<Segment> sources = finished.sources();
+        wasOvertaken = finished.isOvertaken();
+        boolean applies =
+                !log.isBroken() && !log.view().damaged() && !sources.isEmpty() && log.segments.beginWith(sources);
         // A compaction that has read a changing log proves nothing.
         if (applies) finished.violation().ifPresent(violation -> abandon(finished, violation));
         long savedBytes = 0;
         try {
             if (swap.isPresent() && applies) {
-                savedBytes = replace(finished.sources(), swap.get());
+                savedBytes = replace(sources, swap.get());
+                if (wasOvertaken) discardLater(finished);
                 hasExpiredLeft = finished.hasLeftExpired();
                 abandoned = null;
                 if (finished.hasPurged())

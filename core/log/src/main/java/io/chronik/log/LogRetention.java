@@ -48,7 +48,7 @@ public final class LogRetention {
 
     /// Deletes the segments that exceed time or size retention or are below the start offset, but never one with
     /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
-    /// freed, which are none while a compaction runs.
+    /// freed.
     public long deleteOldSegments(long highWatermark, long nowMs) {
         log.segments.rollWhenOld(log.settings(), nowMs);
         log.countIndex();
@@ -73,8 +73,7 @@ public final class LogRetention {
     }
 
     long removeOldest(int count, long limitOffset) {
-        // A compaction that takes longer than the time between two deletions could otherwise never finish.
-        if (count == 0 || log.compaction().hasStarted()) return 0;
+        if (count == 0) return 0;
         List<Segment> removed = log.segments.all().subList(0, count);
         long endOffset = removed.getLast().nextOffset();
         Invariant.check(

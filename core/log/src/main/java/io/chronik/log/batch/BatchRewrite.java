@@ -5,7 +5,6 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
-import java.nio.channels.WritableByteChannel;
 import java.util.BitSet;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -32,10 +31,11 @@ public final class BatchRewrite {
                 DataOutputStream target = new DataOutputStream(
                         Compression.of(type).build().wrapForOutput(output, BatchHeader.CURRENT_MAGIC))) {
             long shift = BatchHeader.baseTimestamp(batch, 0) - baseTimestamp;
+            RecordBytes.Sink sink = Channels.newChannel(target)::write;
             int count = BatchHeader.recordCount(batch, 0);
             for (int i = 0; i < count; i++) {
                 int length = records.varint();
-                if (kept.get(i)) copy(records, length, shift, target);
+                if (kept.get(i)) copy(records, length, shift, target, sink);
                 else records.skip(length);
             }
         }
@@ -47,7 +47,9 @@ public final class BatchRewrite {
         return written;
     }
 
-    private static void copy(RecordBytes records, int length, long shift, DataOutputStream target) throws IOException {
+    private static void copy(
+            RecordBytes records, int length, long shift, DataOutputStream target, RecordBytes.Sink sink)
+            throws IOException {
         long start = records.position();
         byte attributes = records.next();
         long timestampDelta = records.varlong() + shift;
@@ -55,8 +57,7 @@ public final class BatchRewrite {
         ByteUtils.writeVarint(1 + ByteUtils.sizeOfVarlong(timestampDelta) + rest, target);
         target.writeByte(attributes);
         ByteUtils.writeVarlong(timestampDelta, target);
-        WritableByteChannel channel = Channels.newChannel(target);
-        records.copy(rest, channel::write);
+        records.copy(rest, sink);
     }
 
     /// The batch without its records. The header still carries the offsets and sequence numbers.

@@ -15,7 +15,7 @@ public interface Compaction {
         run(() -> false);
     }
 
-    /// The size of the segments that it rewrites.
+    /// The size of the segments that it reads.
     long sourceBytes();
 
     /// Whether it has run, and has left records for the next one because it could not map more keys.

@@ -14,15 +14,16 @@ import java.util.OptionalLong;
 import java.util.Set;
 
 /// The invariants of a compaction. It compares each batch with the bytes that are about to replace it, and needs a
-/// reason for all that is missing. It shares the key map and the policy with the [CompactionFilter], but none of its
+/// reason for all that is missing. It shares the [KeyScan] and the policy with the [CompactionFilter], but none of its
 /// decisions. The records of an unchanged batch are not read. Not thread-safe.
 final class CompactionCheck {
     private final KeyOffsets newest;
+    private final ReplacedOffsets replaced;
     private final TransactionSweep transactions;
     private final Map<Long, Long> lastOffsetOfProducer;
     private final CompactionPolicy policy;
 
-    /// The keys from here on are not in `newest`.
+    /// The keys from here on were not scanned.
     private final long mappedEndOffset;
 
     /// The producers of which the output has transactional records after their last marker.
@@ -32,12 +33,13 @@ final class CompactionCheck {
     private long purgedEndOffset;
 
     CompactionCheck(
-            KeyOffsets newest,
+            KeyScan keys,
             TransactionSweep transactions,
             Map<Long, Long> lastOffsetOfProducer,
             CompactionPolicy policy,
             long mappedEndOffset) {
-        this.newest = newest;
+        this.newest = keys.newest;
+        this.replaced = keys.replaced;
         this.transactions = transactions;
         this.lastOffsetOfProducer = lastOffsetOfProducer;
         this.policy = policy;
@@ -157,7 +159,7 @@ final class CompactionCheck {
                 long offset = BatchHeader.baseOffset(batch, 0) + record.offsetDelta();
                 boolean isNewest = newest.offsetIn(slot) == offset;
                 require(!isAborted || !isNewest, "let an aborted record replace others", batch);
-                if (isAborted || newest.offsetIn(slot) > offset) tally.needless++;
+                if (isAborted || newest.offsetIn(slot) > offset || replaced.contains(offset)) tally.needless++;
                 else if (!record.hasValue() && hasExpired && isNewest) tally.expired++;
                 else {
                     tally.neededSum += mix(mix(mix(offset) + record.timestamp()) + slot);

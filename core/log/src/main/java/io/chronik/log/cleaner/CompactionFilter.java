@@ -32,6 +32,7 @@ final class CompactionFilter {
     private static final long LATEST_HORIZON_MS = Long.MAX_VALUE / 2;
 
     private final KeyOffsets newest;
+    private final ReplacedOffsets replaced;
 
     /// By slot of [#newest], the keys of which this compaction has removed a value.
     private final BitSet lostAValue = new BitSet();
@@ -48,12 +49,13 @@ final class CompactionFilter {
     private long purgedEndOffset;
 
     CompactionFilter(
-            KeyOffsets newest,
+            KeyScan keys,
             TransactionSweep transactions,
             Map<Long, Long> lastOffsetOfProducer,
             CompactionPolicy policy,
             long dedupedEndOffset) {
-        this.newest = newest;
+        this.newest = keys.newest;
+        this.replaced = keys.replaced;
         this.transactions = transactions;
         this.lastOffsetOfProducer = lastOffsetOfProducer;
         this.policy = policy;
@@ -149,7 +151,7 @@ final class CompactionFilter {
                 if (!cursor.hasKey()) continue;
                 int slot = newest.find();
                 if (!stays(cursor, batch, slot)) {
-                    if (cursor.hasValue()) lostAValue.set(slot);
+                    if (cursor.hasValue() && newest.offsetIn(slot) >= 0) lostAValue.set(slot);
                     continue;
                 }
                 records.set(i);
@@ -166,7 +168,7 @@ final class CompactionFilter {
     private boolean stays(RecordCursor record, ByteBuffer batch, int slot) {
         long offset = BatchHeader.baseOffset(batch, 0) + record.offsetDelta();
         long newestOffset = newest.offsetIn(slot);
-        if (newestOffset > offset) return false;
+        if (newestOffset > offset || replaced.contains(offset)) return false;
         if (record.hasValue() || newestOffset < offset || lostAValue.get(slot) || !hasExpired(batch, policy))
             return true;
         purgedEndOffset = Math.max(purgedEndOffset, endOffset(batch));

@@ -28,7 +28,7 @@ import java.util.Optional;
 /// 3. [#finish] writes a checkpoint that knows the new segments, and only then deletes the swap file.
 ///
 /// Steps 2 and 3 are idempotent. `sourcesEndOffset` is the offset at which the sources end. The log
-/// then has the state `cleaner`.
+/// then has the state `cleaner`. An unchanged source is its own output: it has no new file, as if step 2 were done.
 public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long sourcesEndOffset, CleanerState cleaner) {
     public static final String FILE = "compaction-swap";
     private static final String CLEANED_SUFFIX = ".log.cleaned";
@@ -46,6 +46,16 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
 
     public static Path cleaned(PartitionDirectory directory, long baseOffset) {
         return directory.file(baseOffset, CLEANED_SUFFIX);
+    }
+
+    /// Deletes an output and its indexes, if they exist.
+    static void deleteCleaned(LogFiles files, long baseOffset) throws IOException {
+        for (String suffix : List.of(
+                PartitionDirectory.LOG_SUFFIX,
+                PartitionDirectory.INDEX_SUFFIX,
+                PartitionDirectory.TIME_INDEX_SUFFIX,
+                PartitionDirectory.ABORTED_INDEX_SUFFIX))
+            files.disk().delete(files.directory().file(baseOffset, suffix + IndexFiles.CLEANED_SUFFIX));
     }
 
     public static boolean isLeftOver(String name) {

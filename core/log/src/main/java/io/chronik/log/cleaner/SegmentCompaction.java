@@ -2,14 +2,10 @@ package io.chronik.log.cleaner;
 
 import io.chronik.base.Invariant;
 import io.chronik.log.batch.BatchHeader;
-import io.chronik.log.batch.RecordCursor;
-import io.chronik.log.batch.RecordCursor.Caps;
 import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
-import io.chronik.log.segment.BatchCursor;
-import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.Segment.Metadata;
@@ -20,24 +16,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The background part of a compaction. The first pass reads the dirty segments and collects the newest offset of
-/// each key, and also the keys of expired tombstones before them. The second pass copies the source segments, without
-/// superseded records, into fewer and smaller files (`<base>.log.cleaned`) and fsyncs them.
+/// The background part of a compaction. The [KeyScan] finds the replaced records. Then the source segments that change
+/// or are merged are copied into new files (`<base>.log.cleaned`), which are fsynced.
 ///
 /// Each batch passes the [CompactionCheck] before it is written. A violation ends the compaction without a result.
 ///
 /// It reads only sealed segments and writes only new files, so it needs no locks, and neither a failure nor a crash
-/// affects the log. Memory is bounded: if there are too many keys, the first pass stops early, the batches from
+/// affects the log. Memory is bounded: if there are too many keys, the scan stops early, the batches from
 /// there on stay as they are, and the next compaction continues with them.
 public final class SegmentCompaction implements Compaction {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentCompaction.class);
-    private static final int LOAD_BYTES = 1 << 20;
 
     private final LogFiles files;
     private final LogView log;
@@ -46,15 +40,13 @@ public final class SegmentCompaction implements Compaction {
     private final CompactionPolicy policy;
     private final Map<Long, Long> lastOffsetOfProducer;
     private final CleanerState before;
-    private final KeyOffsets newest;
-    private final TransactionSweep transactions;
+    private final int maxKeys;
     private final List<Metadata> outputs = new ArrayList<>();
     private long cleanEndOffset;
-    private boolean hasMappedDirty;
+    private boolean merges = true;
     private boolean hasLeftExpired;
     private boolean hasPurged;
     private BooleanSupplier isUrgent = () -> false;
-    private volatile boolean hasStarted;
 
     /// Publishes the results from the background thread to the log's lane.
     private volatile @Nullable CleanerState after;
@@ -83,13 +75,17 @@ public final class SegmentCompaction implements Compaction {
         this.policy = policy;
         this.lastOffsetOfProducer = lastOffsetOfProducer;
         this.before = before;
-        this.newest = new KeyOffsets(maxKeys);
-        this.transactions = new TransactionSweep(log);
+        this.maxKeys = maxKeys;
         this.cleanEndOffset = sources.getLast().nextOffset();
     }
 
-    /// The segments that it replaces: after it has run, only those with mapped keys.
+    /// The segments that it replaces: after it has run, only those with mapped keys, and none that retention has
+    /// deleted. Called on the log's lane.
     public List<Segment> sources() {
+        return mapped().stream().dropWhile(Segment::isDeleted).toList();
+    }
+
+    private List<Segment> mapped() {
         return sources.stream().filter(source -> !isLeftOut(source)).toList();
     }
 
@@ -99,13 +95,17 @@ public final class SegmentCompaction implements Compaction {
     }
 
     /// The swap that replaces the sources. Empty if the compaction failed or has not run, or if the log no longer has
-    /// the state that it began with.
+    /// the state that it began with, or if retention has deleted all sources, or a part of those of one output.
     public Optional<CompactionSwap> result(CleanerState now) {
         CleanerState next = after;
         if (next == null || !now.equals(before)) return Optional.empty();
         List<Long> bases = sources().stream().map(Segment::baseOffset).toList();
-        return Optional.of(
-                new CompactionSwap(bases, outputs, sources().getLast().nextOffset(), next));
+        if (bases.isEmpty()) return Optional.empty();
+        List<Metadata> left = outputs.stream()
+                .dropWhile(output -> output.baseOffset() != bases.getFirst())
+                .toList();
+        if (left.isEmpty()) return Optional.empty();
+        return Optional.of(new CompactionSwap(bases, left, sources().getLast().nextOffset(), next));
     }
 
     /// The invariant that has ended this compaction.
@@ -128,8 +128,14 @@ public final class SegmentCompaction implements Compaction {
         return hasPurged;
     }
 
-    public boolean hasStarted() {
-        return hasStarted;
+    /// Whether the log has deleted its first source.
+    public boolean isOvertaken() {
+        return sources.getFirst().isDeleted();
+    }
+
+    /// Gives each source its own output, so that retention cannot spoil the result. Call it before it runs.
+    public void mergeNothing() {
+        merges = false;
     }
 
     @Override
@@ -144,7 +150,6 @@ public final class SegmentCompaction implements Compaction {
 
     @Override
     public void run(BooleanSupplier urgency) {
-        hasStarted = true;
         isUrgent = urgency;
         runWith(UnaryOperator.identity());
     }
@@ -152,14 +157,16 @@ public final class SegmentCompaction implements Compaction {
     /// Whatever `aroundFilter` makes of the filter's output is checked in the same way.
     void runWith(UnaryOperator<BatchFilter> aroundFilter) {
         try {
-            collectKeys();
+            SourceReader reader = new SourceReader(files, log, isUrgent);
+            KeyScan keys = scan(reader);
             long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
             var filter = new CompactionFilter(
-                    newest, new TransactionSweep(log), lastOffsetOfProducer, policy, dedupedEndOffset);
+                    keys, new TransactionSweep(log), lastOffsetOfProducer, policy, dedupedEndOffset);
             var check = new CompactionCheck(
-                    newest, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
+                    keys, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
             BatchFilter batches = aroundFilter.apply(batch -> isMapped(batch) ? filter.apply(batch) : batch);
-            for (List<Segment> group : groups()) copy(group, filter, batches, check);
+            for (List<Segment> group : MergePolicy.groups(mapped(), merges ? settings.segment().bytes() : 0))
+                copy(reader, group, filter, batches, check);
             long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
             CompactionLevel level = new CompactionLevel(purgedEndOffset, dedupedEndOffset);
             check.checkLevel(level);
@@ -175,11 +182,10 @@ public final class SegmentCompaction implements Compaction {
         }
     }
 
-    /// Deletes the output files of a compaction that will not be applied.
+    /// Deletes the output files that no swap has taken or will take.
     public void discard() {
         try {
-            for (Segment source : sources)
-                files.disk().delete(CompactionSwap.cleaned(files.directory(), source.baseOffset()));
+            for (Segment source : sources) CompactionSwap.deleteCleaned(files, source.baseOffset());
         } catch (IOException e) {
             LOG.atWarn()
                     .addKeyValue("directory", files.directory().path())
@@ -188,115 +194,34 @@ public final class SegmentCompaction implements Compaction {
         }
     }
 
-    private interface BatchVisitor {
-        /// Returns false to stop.
-        boolean visit(ByteBuffer batch) throws IOException;
+    private KeyScan scan(SourceReader reader) throws IOException {
+        long offsets = sources.getLast().nextOffset() - sources.getFirst().baseOffset();
+        KeyScan keys = new KeyScan(reader, sources, policy, KeyBudget.keys(maxKeys, offsets, KeyBudget::freeHeapBytes));
+        keys.run(policy.nowMs() >= before.firstExpiry().horizonMs());
+        cleanEndOffset = keys.endOffset();
+        hasLeftExpired = keys.hasLeftExpired();
+        return keys;
     }
 
-    private void collectKeys() throws IOException {
-        boolean mayHaveExpiredTombstones =
-                policy.nowMs() >= before.firstExpiry().horizonMs();
-        for (Segment source : sources) {
-            if (source.nextOffset() <= policy.firstDirtyOffset() && !mayHaveExpiredTombstones) continue;
-            transactions.enter(source);
-            if (!walk(source, this::collect)) return;
-        }
-    }
-
-    private boolean collect(ByteBuffer batch) {
-        if (BatchHeader.isControl(batch, 0)) {
-            transactions.endsNothing(batch);
-            return true;
-        }
-        if (transactions.isAborted(batch)) return true;
-        int count = BatchHeader.recordCount(batch, 0);
-        if (BatchHeader.lastOffset(batch, 0) < policy.firstDirtyOffset()) {
-            if (!CompactionFilter.hasExpired(batch, policy)) return true;
-            // They may take half of the map, so that the dirty part advances too.
-            if (newest.isAtMostHalfFull()) map(batch, record -> !record.hasValue());
-            else hasLeftExpired = true;
-            return true;
-        }
-        if (hasMappedDirty && !newest.hasRoomFor(count)) {
-            cleanEndOffset = BatchHeader.baseOffset(batch, 0);
-            return false;
-        }
-        hasMappedDirty = true;
-        map(batch, _ -> true);
-        return true;
-    }
-
-    private void map(ByteBuffer batch, Predicate<RecordCursor> isWanted) {
-        try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
-            for (int i = BatchHeader.recordCount(batch, 0); i > 0; i--) {
-                cursor.next(newest::add);
-                if (!cursor.hasKey()) continue;
-                if (isWanted.test(cursor)) newest.put(BatchHeader.baseOffset(batch, 0) + cursor.offsetDelta());
-                else newest.skip();
-            }
-        }
-    }
-
-    private boolean walk(Segment source, BatchVisitor visitor) throws IOException {
-        try (BatchCursor cursor = files.cursor(source, log.epochs())) {
-            long loaded = load(source, 0);
-            while (cursor.next()) {
-                while (loaded - LOAD_BYTES < cursor.nextPosition()) loaded = load(source, loaded);
-                DamagedRange hole = cursor.hole();
-                if (hole != null && (hole.toOffset() > log.startOffset() || hole.toOffset() == source.nextOffset()))
-                    throw files.damage().failure(hole);
-                if (hole == null && !visitor.visit(cursor.batch())) return false;
-            }
-            return true;
-        }
-    }
-
-    /// Returns the position at which the next load begins.
-    private long load(Segment source, long from) {
-        if (files.pacer().isPacing() && !isUrgent.getAsBoolean())
-            files.pacer().load(files.disk(), source.file().path(), from, from + LOAD_BYTES, source.sizeBytes());
-        return from + LOAD_BYTES;
-    }
-
-    /// Merges adjacent small segments into one output.
-    private List<List<Segment>> groups() {
-        List<List<Segment>> groups = new ArrayList<>();
-        int first = 0;
-        int count = sources().size();
-        while (first < count) {
-            int end = first + 1;
-            long size = sources.get(first).sizeBytes();
-            while (end < count && fits(first, end, size))
-                size += sources.get(end++).sizeBytes();
-            groups.add(sources.subList(first, end));
-            first = end;
-        }
-        return groups;
-    }
-
-    private boolean fits(int first, int next, long size) {
-        return size + sources.get(next).sizeBytes() <= settings.segment().bytes()
-                && sources.get(next).nextOffset() - sources.get(first).baseOffset() <= Integer.MAX_VALUE;
-    }
-
-    private void copy(List<Segment> group, CompactionFilter filter, BatchFilter batches, CompactionCheck check)
+    private void copy(
+            SourceReader reader,
+            List<Segment> group,
+            CompactionFilter filter,
+            BatchFilter batches,
+            CompactionCheck check)
             throws IOException {
         long endOffset = group.getLast().nextOffset();
         filter.keepBatchEndingAt(endOffset - 1);
-        try (SegmentOutput output = new SegmentOutput(files, group.getFirst().baseOffset(), group, settings)) {
-            for (Segment source : group) {
-                filter.enter(source);
-                check.enter(source, endOffset);
-                walk(source, batch -> {
-                    ByteBuffer left = batches.apply(batch);
-                    check.check(batch, left);
-                    output.add(left);
-                    output.yieldToCommits(isUrgent);
-                    return true;
-                });
-            }
-            outputs.add(output.finish());
-        }
+        Consumer<Segment> onEntered = source -> {
+            filter.enter(source);
+            check.enter(source, endOffset);
+        };
+        BatchFilter checked = batch -> {
+            ByteBuffer left = batches.apply(batch);
+            check.check(batch, left);
+            return left;
+        };
+        outputs.add(new GroupRewrite(reader, group, onEntered, checked).run(settings));
     }
 
     /// The older values of a key that was not mapped are still in the log, so its tombstone must not begin to expire.

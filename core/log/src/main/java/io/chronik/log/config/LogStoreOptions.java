@@ -12,7 +12,7 @@ package io.chronik.log.config;
 /// @param quarantineMs how long a quarantined partition is kept
 /// @param idleFileMs an unused segment file is closed after at most twice this time
 /// @param journalHalfBytes the size of each half of the commit journal; 0 disables it
-/// @param compactionKeys how many keys one compaction maps; further ones wait for the next
+/// @param compactionKeys how many keys a compaction maps at once, at most
 /// @param tails how the newest records of the logs are kept in memory
 public record LogStoreOptions(
         int maxOpenFiles,
@@ -27,8 +27,8 @@ public record LogStoreOptions(
         int journalHalfBytes,
         int compactionKeys,
         TailOptions tails) {
-    /// What a key takes in a full key map.
-    private static final int KEY_BYTES = 30;
+    /// What a key takes in a full key map, with its share of the marks for replaced offsets.
+    public static final int KEY_BYTES = 35;
 
     public static LogStoreOptions defaults() {
         long heapBytes = Runtime.getRuntime().maxMemory();

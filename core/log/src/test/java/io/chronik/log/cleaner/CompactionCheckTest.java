@@ -202,10 +202,10 @@ class CompactionCheckTest {
         appendTransaction("a", true);
         seal();
         LogState view = (LogState) log.view();
-        KeyOffsets newest = new KeyOffsets(10);
-        newest.add(ByteBuffer.wrap(new byte[] {'a'}));
-        newest.put(0);
-        var check = new CompactionCheck(newest, new TransactionSweep(view), Map.of(), policy(2), 2);
+        KeyScan keys = new KeyScan(new SourceReader(view.files(), view, () -> false), view.segments(), policy(2), 10);
+        keys.newest.add(ByteBuffer.wrap(new byte[] {'a'}));
+        keys.newest.put(0);
+        var check = new CompactionCheck(keys, new TransactionSweep(view), Map.of(), policy(2), 2);
         check.enter(view.segments().getFirst(), 2);
         ByteBuffer aborted = Batches.transactional(PRODUCER, 0, 0, put("a")).buffer();
 
@@ -217,10 +217,10 @@ class CompactionCheckTest {
     @Test
     void aBatchWhoseKeysWereNotMappedIsCopiedAsItIs() throws IOException {
         log = logs.with(TestLogs.compacting(1)).open(SETTINGS);
-        append(put("a"));
+        for (int i = 0; i < KeyScan.MAX_PASSES; i++) append(put("a" + i));
         append(put("b"), put("c"));
 
-        assertAbandoned(NOW_MS, 1, keeping(0b01, 0), "unmapped keys");
+        assertAbandoned(NOW_MS, KeyScan.MAX_PASSES, keeping(0b01, 0), "unmapped keys");
     }
 
     private static CompactionPolicy policy(long limitOffset) {

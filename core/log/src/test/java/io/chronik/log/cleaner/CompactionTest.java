@@ -24,12 +24,10 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.StreamSupport;
@@ -245,8 +243,8 @@ class CompactionTest {
 
     @Test
     void aTombstoneBeyondTheMappedKeysOutlivesTheOldValueOfItsKey() throws IOException {
-        // Given: a compaction maps a tenth of the keys between a value and its tombstone.
-        log = logs.with(TestLogs.compacting(20)).open(SETTINGS);
+        // Given: a compaction maps an eighth of the keys between a value and its tombstone.
+        log = logs.with(TestLogs.compacting(3)).open(SETTINGS);
         put("deleted", "old");
         for (int i = 0; i < 200; i++) put("other" + i, "value");
         delete("deleted");
@@ -256,22 +254,6 @@ class CompactionTest {
         for (long nowMs = 2000; compact(nowMs) >= 0; nowMs += 2 * DAY_MS)
             assertThat(table(log.view())).isEqualTo(expected);
         assertThat(log.view().cleanEndOffset()).isGreaterThan(201);
-    }
-
-    @Test
-    void segmentsBeyondTheMappedKeysAreNotWrittenAgain() throws IOException {
-        log = logs.with(TestLogs.compacting(20)).open(SETTINGS);
-        for (int i = 0; i < 2_000; i++) put("key" + i, "value");
-        TestLogs.sync(log);
-        Set<Path> written = new HashSet<>();
-        disk.faults((_, path) -> {
-            if (path.toString().endsWith(".log.cleaned")) written.add(path);
-        });
-
-        compact(2000);
-
-        assertThat(written).hasSizeBetween(1, 2);
-        assertThat(table(log.view())).isEqualTo(expected);
     }
 
     @Test
@@ -295,7 +277,7 @@ class CompactionTest {
 
     @Test
     void aCompactionSaysWhetherItHasLeftKeysForTheNext() throws IOException {
-        log = logs.with(TestLogs.compacting(20))
+        log = logs.with(TestLogs.compacting(2))
                 .open(SETTINGS.withCompaction(
                         new LogSettings.CompactionSettings(true, 0, Long.MAX_VALUE, 0.01, DAY_MS)));
         for (int i = 0; i < 30; i++) put("key" + i, "value");
@@ -456,7 +438,9 @@ class CompactionTest {
                 CompactionTest run = new CompactionTest();
                 SimulatedDisk fresh = run.disk;
                 run.setUp();
-                run.putMany(120);
+                // The first segment stays as it is.
+                for (int i = 0; i < 30; i++) run.put("once" + i, "value");
+                run.putMany(90);
                 if (seed % 2 == 1) {
                     run.logs.stop(run.log);
                     run.log = run.logs.open(SETTINGS);

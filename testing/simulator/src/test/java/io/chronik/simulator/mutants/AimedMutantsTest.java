@@ -192,7 +192,7 @@ class AimedMutantsTest {
                 aimed(
                         mutant(
                                 "compaction steps over damage",
-                                "SegmentCompaction",
+                                "SourceReader",
                                 "throw files.damage().failure(hole);",
                                 "files.damage().onRewritten(source.baseOffset(), List.of());"),
                         REPAIR,
