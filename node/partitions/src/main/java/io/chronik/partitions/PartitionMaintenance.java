@@ -62,8 +62,6 @@ public final class PartitionMaintenance {
     /// The same for compaction.
     private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
 
-    /// Their logs delete no segment until the compaction has ended.
-    private final Map<Partition, RunningCompaction> compacting = new ConcurrentHashMap<>();
 
     /// A replica that is no longer compacted gets one more round, to clear what its holds have reported.
     private volatile List<Partition> lastCompacted = List.of();
@@ -137,7 +135,6 @@ public final class PartitionMaintenance {
     /// Holds are asked only about records that would leave the partition. A follower leaves that to its leader,
     /// whose start offset it does not pass.
     private void expire(Partition partition) {
-        if (defersRetention(partition)) return;
         PartitionView view = partition.view();
         boolean needsLocalLog = view.remote().isServed() && holds.needLocalLog();
         if (!view.leading() && view.assignment().replicas().size() != 1 && !needsLocalLog) {
@@ -167,20 +164,12 @@ public final class PartitionMaintenance {
             if (cleared.isDone()) freeOffset = Math.max(freeOffset, cleared.resultNow());
             else {
                 var _ = cleared.thenAccept(offset -> onLane(partition, RETENTION_FAILED, () -> {
-                    if (partition.view().leaderEpoch() == view.leaderEpoch() && !defersRetention(partition))
+                    if (partition.view().leaderEpoch() == view.leaderEpoch())
                         partition.retention().deleteOldSegments(offset);
                 }));
             }
         }
         partition.retention().deleteOldSegments(freeOffset);
-    }
-
-    private boolean defersRetention(Partition partition) {
-        RunningCompaction running = compacting.get(partition);
-        if (running == null) return false;
-        running.onRetentionDeferred(partition.retention().reach().bySizeOffset()
-                > partition.view().log().startOffset());
-        return true;
     }
 
     /// Frees the pruned segments of the share groups' state. A follower would otherwise keep them until its next
@@ -192,8 +181,7 @@ public final class PartitionMaintenance {
         }
     }
 
-    /// Applies retention to one partition, but keeps all records from `keptOffset` on. During a compaction, the
-    /// files go only after it.
+    /// Applies retention to one partition, but keeps all records from `keptOffset` on.
     public static void deleteOldSegments(Partition partition, long keptOffset) {
         onLane(partition, RETENTION_FAILED, () -> partition.retention().deleteOldSegments(keptOffset));
     }
@@ -263,9 +251,7 @@ public final class PartitionMaintenance {
     }
 
     private void compact(Partition partition, Compaction compaction) {
-        long startOffset = partition.view().log().startOffset();
         RunningCompaction running = new RunningCompaction(compaction.sourceBytes(), this::compactedBytes);
-        compacting.put(partition, running);
         Runnable afterwards = () -> {};
         try {
             compaction.run(running::isUrgent);
@@ -273,10 +259,6 @@ public final class PartitionMaintenance {
                     .join();
         } finally {
             complete(partition, compaction, afterwards);
-            onLane(partition, RETENTION_FAILED, () -> {
-                compacting.remove(partition, running);
-                if (running.isAwaited() || partition.view().log().startOffset() > startOffset) expire(partition);
-            });
         }
     }
 

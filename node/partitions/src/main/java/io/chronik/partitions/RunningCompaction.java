@@ -2,8 +2,7 @@ package io.chronik.partitions;
 
 import java.util.function.LongSupplier;
 
-/// What waits for a compaction, and whether it may therefore no longer yield to the commits on a slow disk
-/// (`docs/design/log.md`).
+/// Decides whether a compaction may no longer yield to the commits on a slow disk (`docs/design/log.md`).
 final class RunningCompaction {
     /// By default, half of the sources are new records. The logs may grow by half as much, so that a backlog shrinks.
     private static final int GROWTH_DIVISOR = 4;
@@ -13,23 +12,12 @@ final class RunningCompaction {
     private final long sourceBytes;
     private final LongSupplier compactedBytes;
     private long firstBytes = UNKNOWN;
-    private volatile boolean isAwaited;
-    private volatile boolean isUrgent;
+    private boolean isUrgent;
 
     /// `compactedBytes` is the size of all compacted replicas, because they share one thread.
     RunningCompaction(long sourceBytes, LongSupplier compactedBytes) {
         this.sourceBytes = sourceBytes;
         this.compactedBytes = compactedBytes;
-    }
-
-    /// A retention check has been put off. Any thread.
-    void onRetentionDeferred(boolean exceedsSize) {
-        isAwaited = true;
-        if (exceedsSize) isUrgent = true;
-    }
-
-    boolean isAwaited() {
-        return isAwaited;
     }
 
     /// Called by the compaction's thread, from the time that it is paced.

@@ -64,7 +64,7 @@ class PartitionMaintenanceTest {
     }
 
     @Test
-    void aRetentionCheckDuringACompactionRunsAfterIt() throws Exception {
+    void aRetentionCheckDoesNotWaitForACompaction() throws Exception {
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {
             // Given
@@ -85,15 +85,14 @@ class PartitionMaintenanceTest {
             });
 
             // Then
-            assertThat(startMeanwhile).isCompletedWithValue(0L);
-            await().until(() -> partition.view().startOffset() > 0);
+            assertThat(startMeanwhile.join()).isPositive();
         }
         assertThat(failures).isEmpty();
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    void otherDeletionsDoNotDiscardACompactionAndFreeTheirFilesAfterIt(boolean onRequest) throws Exception {
+    void otherDeletionsDoNotDiscardACompaction(boolean onRequest) throws Exception {
         Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
         try (RealReplicas node = new RealReplicas(1, dataDir, COMPACT_AND_DELETE, failures)) {
             // Given
@@ -101,7 +100,7 @@ class PartitionMaintenanceTest {
             CompletableFuture<Void> deleted = new CompletableFuture<>();
             node.registry.addHoldSource(new DuringCompaction(() -> {
                 if (onRequest)
-                    partition.lane().execute(() -> partition.retention().deleteRecordsBefore(10));
+                    partition.lane().execute(() -> partition.retention().deleteRecordsBefore(4));
                 else PartitionMaintenance.deleteOldSegments(partition, 4);
                 deleted.complete(null);
             }));
@@ -114,25 +113,22 @@ class PartitionMaintenanceTest {
 
             // Then
             await().until(() -> partition.view().log().cleanEndOffset() > 0);
-            if (onRequest) await().until(() -> partition.view().log().sizeBytes() < 1_500);
+            assertThat(partition.view().startOffset()).isEqualTo(4);
         }
         assertThat(failures).isEmpty();
     }
 
     @Test
-    void aCompactionBecomesUrgentWhenTheLogsOutgrowItOrASizeLimitWaits() {
+    void aCompactionBecomesUrgentWhenTheLogsOutgrowIt() {
         AtomicLong compactedBytes = new AtomicLong(5_000);
         RunningCompaction outgrown = new RunningCompaction(1_000, compactedBytes::get);
-        RunningCompaction awaited = new RunningCompaction(1_000_000, compactedBytes::get);
         assertThat(outgrown.isUrgent()).isFalse();
 
         compactedBytes.addAndGet(250);
-        awaited.onRetentionDeferred(false);
-        assertThat(outgrown.isUrgent() || awaited.isUrgent()).isFalse();
+        assertThat(outgrown.isUrgent()).isFalse();
 
         compactedBytes.incrementAndGet();
-        awaited.onRetentionDeferred(true);
-        assertThat(outgrown.isUrgent() && awaited.isUrgent()).isTrue();
+        assertThat(outgrown.isUrgent()).isTrue();
     }
 
     @Test
