@@ -26,6 +26,7 @@ import io.chronik.log.sync.DiskSyncer;
 import io.chronik.log.sync.JournalReplay;
 import io.chronik.log.sync.JournaledSync;
 import io.chronik.log.sync.ParallelSync;
+import io.chronik.log.sync.RouteSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class FileLogStore implements LogStore {
     private final Uuid directoryId;
     private final BackgroundExecutor background;
     private final DiskSyncer syncer;
+    private final RouteSetting route;
     private final LogServices services;
     private final Semaphore recoveries;
     private final HighWatermarks highWatermarks;
@@ -124,6 +126,7 @@ public final class FileLogStore implements LogStore {
                 failure,
                 listener::onSyncFailed);
         this.closed = new ClosedPartitions(services, highWatermarks);
+        this.route = new RouteSetting(listener::onRouted);
         this.syncer = threads.syncer(
                 new JournaledSync(
                         journal,
@@ -135,7 +138,9 @@ public final class FileLogStore implements LogStore {
                                         Thread.ofPlatform()
                                                 .name("log-sync-", 0)
                                                 .daemon()
-                                                .factory())),
+                                                .factory()),
+                                route),
+                        route,
                         services.pacer(),
                         System::nanoTime),
                 listener);
@@ -396,6 +401,10 @@ public final class FileLogStore implements LogStore {
     @Override
     public void allowOverlappedCommits() {
         services.journal().allowOverlap();
+    }
+
+    public RouteSetting commitRoute() {
+        return route;
     }
 
     int openFileCount() {

@@ -5,12 +5,16 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.BackgroundExecutor;
+import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailLimits;
 import io.chronik.log.file.Tails;
 import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
+import io.chronik.log.sync.JournaledSync;
+import io.chronik.log.sync.ParallelSync;
 import io.chronik.log.sync.RandomRoutes;
+import io.chronik.log.sync.RouteSetting;
 import io.chronik.log.sync.SimulatedSyncer;
 import io.chronik.log.sync.SyncCoverage;
 import io.chronik.log.sync.SyncCoverage.Case;
@@ -71,6 +75,8 @@ final class CrashSimulation {
 
     private final boolean overlaps;
     private final SyncCoverage coverage;
+    /// Null if the routes change at random.
+    private final @Nullable RouteSetting route;
 
     /// How often a step is followed by the end of a write.
     private final int finishPercent;
@@ -148,7 +154,8 @@ final class CrashSimulation {
         public void close() {}
     }
 
-    private CrashSimulation(long seed, SyncCoverage coverage) {
+    private CrashSimulation(long seed, SyncCoverage coverage, @Nullable RouteSetting route) {
+        this.route = route;
         this.overlaps = seed >= FIRST_OVERLAPPING_SEED;
         this.coverage = coverage;
         this.seed = seed;
@@ -201,6 +208,11 @@ final class CrashSimulation {
     }
 
     private SimulatedSyncer newSyncer() {
+        if (route != null) {
+            var files = new AdaptiveSync(disk, DATA, new ParallelSync(1, Thread::new), route);
+            var strategy = new JournaledSync(logs.journal(), files, route, DiskPacer.none(), () -> 0);
+            return new SimulatedSyncer(disk, strategy, random, coverage);
+        }
         return new SimulatedSyncer(
                 disk, new RandomRoutes(logs.journal(), this::syncFiles, random, coverage), random, coverage);
     }
@@ -210,7 +222,12 @@ final class CrashSimulation {
     }
 
     static void run(long seed, SyncCoverage coverage) {
-        new CrashSimulation(seed, coverage).run();
+        new CrashSimulation(seed, coverage, null).run();
+    }
+
+    /// With a node's own strategies, for a seed from [#FIRST_OVERLAPPING_SEED] on.
+    static void runOn(RouteSetting route, long seed) {
+        new CrashSimulation(seed, new SyncCoverage(), route).run();
     }
 
     public static void main(String[] arguments) {

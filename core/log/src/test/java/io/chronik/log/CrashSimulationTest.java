@@ -2,9 +2,16 @@ package io.chronik.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.log.config.SyncRoute;
+import io.chronik.log.sync.RouteSetting;
 import io.chronik.log.sync.SyncCoverage;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 @Tag("essential")
 class CrashSimulationTest {
@@ -23,6 +30,23 @@ class CrashSimulationTest {
     @Tag("simulation")
     void keepsEverythingDurableThroughCrashes() {
         for (int seed = 0; seed < SEEDS; seed++) CrashSimulation.run(seed);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    @Tag("simulation")
+    void keepsEverythingDurableOnAFixedRoute(SyncRoute route) {
+        List<SyncRoute> taken = new ArrayList<>();
+        RouteSetting setting = new RouteSetting(taken::add);
+        setting.fix(route);
+
+        for (int i = 0; i < SEEDS / 10; i++) CrashSimulation.runOn(setting, CrashSimulation.FIRST_OVERLAPPING_SEED + i);
+
+        // New segments bypass the journal, and these logs have many.
+        boolean isJournaled = route == SyncRoute.JOURNAL || route == SyncRoute.OVERLAPPED;
+        assertThat(Collections.frequency(taken, route)).isGreaterThan(taken.size() / 3);
+        if (!isJournaled) assertThat(taken).containsOnly(route);
+        if (route == SyncRoute.JOURNAL) assertThat(taken).doesNotContain(SyncRoute.OVERLAPPED);
     }
 
     @Test

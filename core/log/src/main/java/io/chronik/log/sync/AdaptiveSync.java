@@ -1,5 +1,6 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.config.SyncRoute;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.file.Tail;
 import io.chronik.log.file.TailWriter;
@@ -15,6 +16,7 @@ public final class AdaptiveSync implements SyncStrategy {
     private final Disk disk;
     private final Path directory;
     private final ParallelSync each;
+    private final RouteSetting setting;
     private final SyncfsPolicy policy = new SyncfsPolicy();
 
     /// Looked up by the first group commit that could use it, because linking the native call takes tens of
@@ -24,7 +26,8 @@ public final class AdaptiveSync implements SyncStrategy {
 
     private boolean looked;
 
-    public AdaptiveSync(Disk disk, Path directory, ParallelSync each) {
+    public AdaptiveSync(Disk disk, Path directory, ParallelSync each, RouteSetting setting) {
+        this.setting = setting;
         this.disk = disk;
         this.directory = directory;
         this.each = each;
@@ -33,7 +36,9 @@ public final class AdaptiveSync implements SyncStrategy {
     @Override
     public void sync(List<SyncTask> tasks) throws IOException {
         long bytes = SyncTask.bytesOf(tasks);
-        boolean together = policy.together(tasks.size()) && fileSystem().isPresent();
+        boolean together = wantsSyncfs(tasks.size()) && fileSystem().isPresent();
+        if (!together) setting.onImpossible(SyncRoute.SYNCFS, "Linux 5.8 with ext4, XFS or btrfs", SyncRoute.SEGMENTS);
+        setting.onTaken(together ? SyncRoute.SYNCFS : SyncRoute.SEGMENTS);
         long beginNs = System.nanoTime();
         if (together) {
             syncTogether(fileSystem().get(), tasks);
@@ -42,6 +47,10 @@ public final class AdaptiveSync implements SyncStrategy {
             each.sync(tasks);
             policy.onEach(tasks.size(), bytes, System.nanoTime() - beginNs);
         }
+    }
+
+    private boolean wantsSyncfs(int files) {
+        return setting.is(SyncRoute.SYNCFS) || (!setting.is(SyncRoute.SEGMENTS) && policy.together(files));
     }
 
     private Optional<Disk.FileSystemSync> fileSystem() throws IOException {

@@ -1,5 +1,7 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.config.SyncRoute;
+
 /// Group commit: makes the appends of all partitions in a data directory durable. It takes every client that has
 /// requested a sync, syncs them together, and notifies each one. The next group forms while the current one is
 /// being synced, so the disk's latency sizes it. A failed fsync is fatal; see [Listener#onSyncFailed].
@@ -33,6 +35,9 @@ public interface DiskSyncer extends AutoCloseable {
         default void onAppendFailed() {}
 
         default void onGroupCommitBegun(long nowNs) {}
+
+        /// For metrics: the route of a group commit that has bytes.
+        default void onRouted(SyncRoute route) {}
 
         /// For metrics: how many partitions and bytes a group commit had, and how long it took.
         default void onGroupCommit(int clients, long bytes, long durationNs) {}

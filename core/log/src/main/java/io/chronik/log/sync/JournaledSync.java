@@ -1,5 +1,6 @@
 package io.chronik.log.sync;
 
+import io.chronik.log.config.SyncRoute;
 import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.file.Tail;
 import java.io.IOException;
@@ -25,11 +26,14 @@ public final class JournaledSync implements SyncStrategy {
     private final JournalPolicy policy = new JournalPolicy();
     private final OverlapPolicy overlap = new OverlapPolicy();
     private final CommitRoute route = new CommitRoute();
+    private final RouteSetting setting;
     private final DiskPacer pacer;
     private final LongSupplier clockNs;
     private int wanted;
 
-    public JournaledSync(CommitJournal journal, SyncStrategy files, DiskPacer pacer, LongSupplier clockNs) {
+    public JournaledSync(
+            CommitJournal journal, SyncStrategy files, RouteSetting setting, DiskPacer pacer, LongSupplier clockNs) {
+        this.setting = setting;
         this.pacer = pacer;
         this.clockNs = clockNs;
         this.journal = journal;
@@ -38,7 +42,8 @@ public final class JournaledSync implements SyncStrategy {
 
     @Override
     public int overlap() {
-        return journal.canOverlap() ? overlap.writes() : 1;
+        if (!journal.canOverlap()) return 1;
+        return setting.is(SyncRoute.OVERLAPPED) ? OverlapPolicy.MAX_WRITES : overlap.writes();
     }
 
     @Override
@@ -53,7 +58,9 @@ public final class JournaledSync implements SyncStrategy {
         if (tasks.isEmpty()) return Optional.of(() -> {});
         long bytes = SyncTask.bytesOf(tasks);
         if (route.bypassesJournal(tasks.size(), bytes)) return Optional.empty();
-        return journal.begin(tasks).map(write -> () -> {
+        Optional<Write> begun = journal.begin(tasks);
+        if (begun.isPresent()) setting.onTaken(SyncRoute.OVERLAPPED);
+        return begun.map(write -> () -> {
             long beginNs = clockNs.getAsLong();
             write.run();
             onWritten(tasks.size(), bytes, true, beginNs);
@@ -67,7 +74,8 @@ public final class JournaledSync implements SyncStrategy {
         long bytes = SyncTask.bytesOf(tasks);
         long beginNs = clockNs.getAsLong();
         List<SyncTask> others = isForJournal(tasks, bytes) ? journal.sync(tasks) : tasks;
-        if (!others.isEmpty()) files.sync(others);
+        if (others.isEmpty()) setting.onTaken(SyncRoute.JOURNAL);
+        else files.sync(others);
         onWritten(tasks.size(), bytes, others.isEmpty(), beginNs);
     }
 
@@ -80,17 +88,27 @@ public final class JournaledSync implements SyncStrategy {
 
     private void onWritten(int logs, long bytes, boolean isJournaled, long beginNs) {
         long nowNs = clockNs.getAsLong();
-        if (isJournaled && bytes <= TIMED_BYTES) overlap.onWritten(nowNs - beginNs);
         pacer.onCommit(bytes, isJournaled, nowNs - beginNs, nowNs);
+        if (!setting.isAdaptive()) return; // Without measurements, neither policy changes anything.
+        if (isJournaled && bytes <= TIMED_BYTES) overlap.onWritten(nowNs - beginNs);
         route.onCommit(logs, bytes, isJournaled, nowNs - beginNs, nowNs);
     }
 
     private boolean isForJournal(List<SyncTask> tasks, long bytes) {
+        if (!setting.isAdaptive()) return isFixedToJournal();
         if (route.prefersJournal()) return journal.isReady();
         if (!policy.isSmall(tasks.size(), bytes, isDirect(tasks.getFirst()))) return false;
         if (route.bypassesJournal(tasks.size(), bytes)) return false;
         wanted = Math.min(wanted + 1 + tasks.size() / LOGS_PER_ROUND, ROUNDS_BEFORE);
         return wanted == ROUNDS_BEFORE && journal.isReady();
+    }
+
+    /// A journal that cannot be created says so itself.
+    private boolean isFixedToJournal() {
+        if (setting.is(SyncRoute.SEGMENTS) || setting.is(SyncRoute.SYNCFS) || !journal.isReady()) return false;
+        if (!journal.canOverlap())
+            setting.onImpossible(SyncRoute.OVERLAPPED, "direct I/O and metadata version 8", SyncRoute.JOURNAL);
+        return true;
     }
 
     private static boolean isDirect(SyncTask task) {

@@ -32,7 +32,7 @@ class AdaptiveSyncTest {
     private final Map<SimulatedDisk.Operation, Integer> operations = new EnumMap<>(SimulatedDisk.Operation.class);
     private final TestLogs logs = new TestLogs(disk, DATA);
     private final AdaptiveSync round = new AdaptiveSync(
-            disk, DATA, new ParallelSync(1, Thread.ofPlatform().daemon().factory()));
+            disk, DATA, new ParallelSync(1, Thread.ofPlatform().daemon().factory()), new RouteSetting(_ -> {}));
 
     private List<PartitionLog> written(int count) throws IOException {
         disk.createDirectories(DATA.resolve("partitions"));

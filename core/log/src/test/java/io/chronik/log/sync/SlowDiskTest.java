@@ -40,7 +40,10 @@ class SlowDiskTest {
     private long nowNs;
     private int bypassedCount;
     private final SimulatedSyncer syncer = new SimulatedSyncer(
-            disk, new JournaledSync(logs.journal(), new Files(), DiskPacer.none(), () -> nowNs), random, coverage);
+            disk,
+            new JournaledSync(logs.journal(), new Files(), new RouteSetting(_ -> {}), DiskPacer.none(), () -> nowNs),
+            random,
+            coverage);
 
     private final class Files implements SyncStrategy {
         @Override

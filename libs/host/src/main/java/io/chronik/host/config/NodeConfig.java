@@ -1,5 +1,6 @@
 package io.chronik.host.config;
 
+import io.chronik.log.config.SyncRoute;
 import io.chronik.log.config.TailOptions;
 import io.chronik.metadata.controller.ControllerSettings;
 import java.nio.file.Path;
@@ -47,7 +48,13 @@ public record NodeConfig(
             int maxFetchBytes,
             int maxDescribedPartitions) {}
 
-    public record Storage(Path directory, long retentionCheckMs, long producerIdExpirationMs, TailOptions tails) {}
+    /// @param commitRoute null if the syncer chooses
+    public record Storage(
+            Path directory,
+            long retentionCheckMs,
+            long producerIdExpirationMs,
+            TailOptions tails,
+            @Nullable SyncRoute commitRoute) {}
 
     /// The defaults of new topics. A replication factor of 0 means the number of nodes, at most 3.
     public record Topics(int partitions, int replicationFactor, boolean autoCreate, boolean deletable) {}

@@ -9,6 +9,7 @@ import io.chronik.api.metrics.MetricRegistry;
 import io.chronik.api.metrics.SeriesLimit;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.log.LogStore;
+import io.chronik.log.config.SyncRoute;
 import io.chronik.net.NetworkMeter;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.partitions.api.records.FetchMeter;
@@ -191,6 +192,10 @@ public final class NodeMetrics implements MetricRegistry {
     /// Records a group commit; see [io.chronik.log.sync.DiskSyncer.Listener]. Any thread.
     public void onSyncRound(int clients, long bytes, long durationNs) {
         storage.onGroupCommit(clients, bytes, durationNs);
+    }
+
+    public void onCommitRouted(SyncRoute route) {
+        storage.onRouted(route);
     }
 
     public void onSyncFailed() {

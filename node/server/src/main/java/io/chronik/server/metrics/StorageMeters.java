@@ -2,6 +2,10 @@ package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.Distribution;
 import io.chronik.api.metrics.MetricFamilies;
+import io.chronik.log.config.SyncRoute;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
 
 /// The duration and size of group commits, each of which makes the appends to several partitions durable.
@@ -13,6 +17,15 @@ final class StorageMeters {
 
     private final Distribution partitions = Distribution.exponential(1, 2, 13);
     private final LongAdder failures = new LongAdder();
+    private final Map<SyncRoute, LongAdder> commits = new EnumMap<>(SyncRoute.class);
+
+    StorageMeters() {
+        for (SyncRoute route : SyncRoute.values()) commits.put(route, new LongAdder());
+    }
+
+    void onRouted(SyncRoute route) {
+        Objects.requireNonNull(commits.get(route)).increment();
+    }
 
     void onGroupCommit(int partitionCount, long bytes, long durationNs) {
         fsyncNs.observe(durationNs);
@@ -34,6 +47,9 @@ final class StorageMeters {
                 "chronik_group_commit_batch_bytes", "Bytes made durable by one group commit.", batchBytes, 1);
         families.histogram(
                 "chronik_group_commit_partitions", "Partitions made durable by one group commit.", partitions, 1);
+        var byRoute = families.counter(
+                "chronik_group_commits", "Group commits by route: journal, overlapped, segments or syncfs.", "route");
+        commits.forEach((route, count) -> byRoute.add(count.sum(), route.label()));
         families.counter("chronik_wal_fsync_failures", "Failed group commits. The first one stops the process.")
                 .add(failures.sum());
     }

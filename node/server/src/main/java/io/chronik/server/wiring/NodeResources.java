@@ -10,6 +10,7 @@ import io.chronik.host.lane.Lanes;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.SyncRoute;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.sync.DiskSyncer;
 import io.chronik.net.peer.TaggedFields;
@@ -120,13 +121,15 @@ public record NodeResources(
 
     private static LogStore openStore(ConfiguredNode node, DataDisk disk) throws Exception {
         NodeConfig.Storage storage = node.context().config().storage();
-        return FileLogStore.open(
+        FileLogStore store = FileLogStore.open(
                 new FileDisk(),
                 storage.directory(),
                 LogStoreOptions.defaults()
                         .withProducerIdExpirationMs(storage.producerIdExpirationMs())
                         .withTails(storage.tails()),
                 new SyncListener(node.context().metrics(), node.fatal(), disk));
+        store.commitRoute().fix(storage.commitRoute());
+        return store;
     }
 
     /// Handles DescribeCluster from peers until this node has a cluster, and later that of a [PeerClusterQuery]. A peer
@@ -183,6 +186,11 @@ public record NodeResources(
         public void onSyncFailed(Throwable cause) {
             metrics.onSyncFailed();
             fatal.fail(Invariant.violationIn(cause).isPresent() ? "a group commit failed" : "fsync failed", cause);
+        }
+
+        @Override
+        public void onRouted(SyncRoute route) {
+            metrics.onCommitRouted(route);
         }
 
         @Override

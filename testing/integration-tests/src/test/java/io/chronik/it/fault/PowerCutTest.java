@@ -19,6 +19,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.CloseOptions;
@@ -39,7 +40,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Tag("fault")
 @Tag("safety")
 class PowerCutTest {
-    private static final int CUTS = Soak.length(3, 30);
+    private static final int CUTS = Soak.length(6, 30);
+    /// Each process has the next one. The third is killed, and the others lose their power.
+    private static final List<String> ROUTES =
+            List.of("adaptive", "journal", "adaptive", "overlapped", "segments", "syncfs");
+
     private static final long SEED = Long.getLong("it.seed", System.nanoTime());
     private static final int PARTITIONS = 2;
     private static final int MAX_RECORD_BYTES = 100_000;
@@ -76,14 +81,16 @@ class PowerCutTest {
                         .name();
             }
 
-            // When: large rounds go to the files, small ones to the commit journal.
+            // When: unless the route is fixed, large commits go to the files, small ones to the commit journal.
             for (int cut = 0; cut < CUTS; cut++) {
-                boolean ofPower = cut % 3 != 2;
-                endUnderLoad(node, topic, cut % 2 == 0 ? 32 : 2, () -> {
+                boolean ofPower = cut % ROUTES.size() != 2;
+                String route = ROUTES.get(cut % ROUTES.size());
+                endUnderLoad(node, topic, route, cut % 2 == 0 ? 32 : 2, () -> {
                     if (ofPower) disk.cutPower();
                     node.kill();
                 });
                 if (ofPower) disk.mountAgain();
+                node.set("chronik.commit.route", ROUTES.get((cut + 1) % ROUTES.size()));
                 node.start();
             }
 
@@ -106,7 +113,8 @@ class PowerCutTest {
         }
     }
 
-    private void endUnderLoad(NodeProcess node, String topic, int inFlight, Runnable end) throws InterruptedException {
+    private void endUnderLoad(NodeProcess node, String topic, String route, int inFlight, Runnable end)
+            throws InterruptedException {
         int enough = acknowledged.size() + 700 + random.nextInt(300);
         int consumedBefore = consumed.size();
         long first = random.nextLong();
@@ -122,7 +130,8 @@ class PowerCutTest {
                     .until(() -> acknowledged.size() >= enough
                             && consumed.size() > consumedBefore
                             && hasRoomAhead(node)
-                            && hasTails(node));
+                            && hasTails(node)
+                            && (route.equals("adaptive") || mostlyTakes(node, route)));
             assertThat(node.logLines().stream().skip(linesBefore))
                     .noneMatch(line -> line.contains("direct I/O") || line.contains("not kept in memory"));
             end.run();
@@ -155,6 +164,17 @@ class PowerCutTest {
         } finally {
             consumer.close(CloseOptions.timeout(Duration.ZERO));
         }
+    }
+
+    private static boolean mostlyTakes(NodeProcess node, String route) {
+        Map<Boolean, Double> commits = Pages.get(node.httpAddress(), "/metrics")
+                .body()
+                .lines()
+                .filter(line -> line.startsWith("chronik_group_commits_total{"))
+                .collect(Collectors.partitioningBy(
+                        line -> line.contains("route=\"" + route + "\""),
+                        Collectors.summingDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' '))))));
+        return commits.getOrDefault(true, 0.0) > 2 * commits.getOrDefault(false, 0.0);
     }
 
     private static boolean hasTails(NodeProcess node) {

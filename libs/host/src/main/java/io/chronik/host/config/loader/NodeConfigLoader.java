@@ -15,6 +15,7 @@ import io.chronik.host.config.validation.ClusterConfigParser;
 import io.chronik.host.config.validation.GroupConfigValidator;
 import io.chronik.host.config.validation.ListenerConfigParser;
 import io.chronik.host.config.validation.ZooKeeperConfigValidator;
+import io.chronik.log.config.SyncRoute;
 import io.chronik.log.config.TailOptions;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.Printable;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BiConsumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds a [NodeConfig] from these sources, where later ones override earlier ones: defaults, server.properties,
@@ -153,12 +155,17 @@ public final class NodeConfigLoader {
         if (directories.size() != 1)
             problems.add("log.dirs must name one directory in this release, not " + directories.size()
                     + "; keep one, and combine several disks with RAID or LVM");
+        String route = settings.text("chronik.commit.route").orElse("").strip();
         return new Storage(
                 path(directories.isEmpty() ? "" : directories.getFirst(), problems),
                 settings.longNumber("log.retention.check.interval.ms"),
                 settings.longNumber("producer.id.expiration.ms"),
                 TailOptions.of(
-                        settings.number("chronik.tail.memory.bytes"), settings.flag("chronik.direct.writes.enable")));
+                        settings.number("chronik.tail.memory.bytes"), settings.flag("chronik.direct.writes.enable")),
+                Stream.of(SyncRoute.values())
+                        .filter(each -> each.label().equalsIgnoreCase(route))
+                        .findAny()
+                        .orElse(null));
     }
 
     private static Path path(String text, List<String> problems) {
