@@ -23,6 +23,11 @@ public final class BoundedCache<K, V> {
         return entry == null ? null : entry.value();
     }
 
+    public synchronized void remove(K key) {
+        Sized<V> removed = entries.remove(key);
+        if (removed != null) totalSize -= removed.size();
+    }
+
     public synchronized void put(K key, V value, long size) {
         Sized<V> replaced = entries.put(key, new Sized<>(value, size));
         totalSize += size - (replaced == null ? 0 : replaced.size());

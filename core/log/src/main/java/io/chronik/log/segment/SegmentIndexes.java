@@ -35,14 +35,14 @@ public final class SegmentIndexes {
     /// Empty if the index would have to be read from the disk.
     public Optional<SegmentIndex> inMemory(Segment segment) {
         SegmentIndex growing = segment.index();
-        return growing != null ? Optional.of(growing) : cache.indexes().find(segment);
+        return growing != null ? Optional.of(growing) : cache.index(segment);
     }
 
     public SegmentIndex of(Segment segment) throws IOException {
         Optional<SegmentIndex> present = inMemory(segment);
         if (present.isPresent()) return present.get();
         SegmentIndex loaded = load(segment);
-        cache.indexes().put(segment, loaded);
+        cache.put(segment, loaded);
         return loaded;
     }
 
@@ -50,8 +50,7 @@ public final class SegmentIndexes {
     /// aborted transactions, but may lack anything else.
     public SegmentIndex near(Segment segment, long offset, long bytes) throws IOException {
         Optional<SegmentIndex> found = inMemory(segment)
-                .or(() -> cache.outlines()
-                        .find(segment)
+                .or(() -> cache.outline(segment)
                         .filter(outline ->
                                 outline.describes(segment) && damage.of(segment).isEmpty())
                         .flatMap(outline -> outline.load(files, offset, bytes)));
@@ -64,12 +63,11 @@ public final class SegmentIndexes {
     }
 
     public void onSealed(Segment segment, SegmentIndex complete) {
-        cache.indexes().put(segment, complete);
+        cache.put(segment, complete);
     }
 
     public void onRemoved(Segment segment) {
-        cache.indexes().remove(segment);
-        cache.outlines().remove(segment);
+        cache.remove(segment);
     }
 
     private SegmentIndex load(Segment segment) throws IOException {
@@ -77,7 +75,7 @@ public final class SegmentIndexes {
         if (seal != null) {
             Optional<SegmentIndex> stored = files.read(segment.baseOffset(), seal);
             if (stored.isPresent()) {
-                cache.outlines().put(segment, new IndexOutline(segment.baseOffset(), stored.get(), seal));
+                cache.put(segment, new IndexOutline(segment.baseOffset(), stored.get(), seal));
                 return stored.get();
             }
         }
