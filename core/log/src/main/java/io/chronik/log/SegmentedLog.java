@@ -489,7 +489,7 @@ final class SegmentedLog implements PartitionLog {
         synced.onTruncated(extent.end());
         compaction.forgetFrom(extent.end());
         // Producers expire from this time on, so it must not be before any of their appends.
-        producers.onTruncated(extent.end(), headers(), Math.max(openedMs, lastAppendMs));
+        producers.onTruncated(extent.end(), compaction.cleanEndOffset(), headers(), Math.max(openedMs, lastAppendMs));
         mirror.closeDeletedTransactions();
         repair.forgetMissedProducers();
         publish();

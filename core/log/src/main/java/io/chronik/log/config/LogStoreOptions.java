@@ -5,7 +5,7 @@ package io.chronik.log.config;
 /// @param maxOpenFiles how many segment files are kept open
 /// @param indexCacheBytes the memory for the indexes of sealed segments
 /// @param producerIdExpirationMs how long a producer id is kept after its last append (`producer.id.expiration.ms`)
-/// @param maxProducersPerPartition above this number, a partition forgets its least recently active producers
+/// @param maxProducersPerPartition above this number, a replay that exceeds the memory limit forgets idle producers
 /// @param syncThreads how many threads fsync the files of one group commit
 /// @param recoveryThreads how many partitions are recovered at once
 /// @param checkpointBytes roughly the most that recovery has to read of each partition after a crash

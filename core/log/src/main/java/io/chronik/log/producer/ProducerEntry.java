@@ -157,6 +157,11 @@ public record ProducerEntry(
         return batches.isEmpty() ? -1 : batches.getLast().lastOffset;
     }
 
+    /// Of its last batch or marker, or -1.
+    long lastOffset() {
+        return Math.max(transactions.endedAt, lastBatchOffset());
+    }
+
     long lastTimestampMs() {
         return batches.isEmpty() ? RecordBatch.NO_TIMESTAMP : batches.getLast().timestampMs;
     }

@@ -34,6 +34,20 @@ final class ProducerMemory {
         return Optional.of(new AppendResult.Rejected(Errors.POLICY_VIOLATION, String.valueOf(message)));
     }
 
+    boolean hasRoom() {
+        return pool.fits(ENTRY_BYTES);
+    }
+
+    /// Whether the node has more than it would admit, which only replaying and copying logs can bring about.
+    boolean isOverdrawn() {
+        return !pool.fitsInReserve(1, 1);
+    }
+
+    /// The same for a log that is being recovered, and has no pool yet.
+    static boolean isOverdrawnBy(int producers) {
+        return bytesOf(producers) > Runtime.getRuntime().maxMemory() / 4;
+    }
+
     /// How many older copies of its state a log with `producers` may keep, so that those of all logs together take
     /// about the limit at most.
     long affordableSnapshots(int producers) {

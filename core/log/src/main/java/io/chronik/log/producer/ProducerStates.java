@@ -13,7 +13,6 @@ import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.segment.HeaderReplay;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 /// truncation rebuilds it from an earlier snapshot. Only the log's lane changes it. Entries are immutable, so
 /// [#active()] and [#isInTransaction] may be called on any thread.
 ///
-/// The number of producers is bounded. Above the limit, the least recently active ones are forgotten, but never one
-/// with an open transaction. The producers of a mirror's source never send a request here, so they have state only
-/// during a transaction.
+/// The node's memory limit bounds the number of producers, by rejecting new ones. The producers of a mirror's source
+/// never send a request here, so they have state only during a transaction.
 public final class ProducerStates {
     private static final String BEHIND_REJECTED = "an earlier batch was rejected, and must be retried first";
+    private static final String BEHIND_DROPPED = "an earlier batch may have been rejected, and must be retried first";
     /// How long a producer is idle before a node that is short of memory forgets it.
     private static final long MIN_IDLE_MS = 300_000;
 
@@ -54,7 +53,7 @@ public final class ProducerStates {
     /// Null unless [#countIn] was called.
     private @Nullable ProducerMemory memory;
 
-    /// The eviction threshold. It is `limit`, unless too many producers have open transactions.
+    /// [#forgetReplayed] does nothing up to this many producers. It is at least `limit`.
     private int most;
 
     public ProducerStates(int limit) {
@@ -101,6 +100,7 @@ public final class ProducerStates {
         if (rejectedBatches.isBehindLatest(buffer, at)) return retryLater(buffer, at, BEHIND_REJECTED);
         if (firstSequence == expected) return Optional.empty();
         boolean skips = !sameEpoch || BatchHeader.precedes(expected, firstSequence);
+        if (skips && rejectedBatches.mayHaveDropped(buffer, at)) return retryLater(buffer, at, BEHIND_DROPPED);
         return skips && mayLackLaterBatches(entry, settings, nowMs)
                 ? checkFirst(buffer, at, () -> true)
                 : rejected(
@@ -127,6 +127,7 @@ public final class ProducerStates {
         if (BatchHeader.baseSequence(buffer, at) == 0) return Optional.empty();
         if (verified.startSequences(buffer, at))
             return rejected(Errors.OUT_OF_ORDER_SEQUENCE_NUMBER, buffer, at, "a transaction begins with sequence 0");
+        if (rejectedBatches.mayHaveDropped(buffer, at)) return retryLater(buffer, at, BEHIND_DROPPED);
         return rejectedBatches.hasAny(buffer, at) || !complete.getAsBoolean()
                 ? Optional.empty()
                 : retryLater(buffer, at, "the partition lacks the batch before it; it accepts a retry");
@@ -140,7 +141,7 @@ public final class ProducerStates {
 
     /// Every client retries this error.
     private Optional<AppendResult> retryLater(ByteBuffer buffer, int at, String why) {
-        rejectedBatches.add(buffer, at);
+        addRejected(buffer, at);
         return rejected(Errors.NOT_ENOUGH_REPLICAS, buffer, at, why);
     }
 
@@ -189,8 +190,12 @@ public final class ProducerStates {
 
     /// Remembers that the batch at `at` will be retried; see [RejectedBatches].
     public void onRetriableRejection(ByteBuffer buffer, int at) {
-        if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at))
-            rejectedBatches.add(buffer, at);
+        if (BatchHeader.hasProducerId(buffer, at) && !BatchHeader.isControl(buffer, at)) addRejected(buffer, at);
+    }
+
+    private void addRejected(ByteBuffer buffer, int at) {
+        rejectedBatches.add(buffer, at, memory != null && memory.hasRoom());
+        recount();
     }
 
     /// Drops all verifications, because those transactions may have ended under another leader.
@@ -293,6 +298,7 @@ public final class ProducerStates {
         if (mirrored && !BatchHeader.isTransactional(buffer, at) && !BatchHeader.isControl(buffer, at)) return;
         short epoch = BatchHeader.producerEpoch(buffer, at);
         ProducerEntry known = entries.get(producerId);
+        if (known == null) forgetReplayed(nowMs);
         if (known == null || (restoredEndOffset > 0 && isRestored(known))) known = ProducerEntry.of(producerId, epoch);
         verified.remove(producerId);
         rejectedBatches.onAppended(buffer, at);
@@ -370,7 +376,6 @@ public final class ProducerStates {
 
     private void keep(ProducerEntry entry) {
         entries.put(entry);
-        if (entries.size() > most) forgetIdlest();
         recount();
     }
 
@@ -386,7 +391,7 @@ public final class ProducerStates {
     }
 
     private void recount() {
-        if (memory != null) memory.onChanged(entries.size());
+        if (memory != null) memory.onChanged(entries.size() + rejectedBatches.excess());
     }
 
     /// Forgets idle producers to free memory. The most recent one stays, because the first producer is not counted.
@@ -408,7 +413,7 @@ public final class ProducerStates {
     }
 
     private boolean isRestored(ProducerEntry entry) {
-        long lastOffset = Math.max(entry.transactions().endedAt(), entry.lastBatchOffset());
+        long lastOffset = entry.lastOffset();
         return entry.open() == null && lastOffset >= 0 && lastOffset < restoredEndOffset;
     }
 
@@ -420,21 +425,27 @@ public final class ProducerStates {
 
     /// Whether no producer can have come from a deleted topic or have been evicted.
     public boolean mayBeAll() {
-        return !admitsFormer && entries.size() < limit - limit / 10 - 1;
+        return !admitsFormer;
     }
 
-    private void forgetIdlest() {
-        int some = Math.max(1, limit / 10);
-        List<ProducerEntry> idlest = entries.all().stream()
-                .filter(entry -> entry.open() == null)
-                .sorted(Comparator.comparingLong(ProducerEntry::updatedMs).thenComparingLong(ProducerEntry::producerId))
-                .limit(some)
-                .toList();
-        idlest.forEach(this::remove);
-        most = Math.max(limit, entries.size() + some);
+    /// Old batches bring back every producer that the log has ever had, and nothing can reject those. If they do not
+    /// fit, this forgets the ones that are idle by their timestamps, and are in the older half by their offsets.
+    private void forgetReplayed(long nowMs) {
+        if (entries.size() <= most) return;
+        if (!(memory == null ? ProducerMemory.isOverdrawnBy(entries.size()) : memory.isOverdrawn())) return;
+        List<ProducerEntry> all = entries.all();
+        long[] offsets = all.stream().mapToLong(ProducerEntry::lastOffset).sorted().toArray();
+        long keptOffset = offsets[offsets.length - Math.max(limit, offsets.length / 2)];
+        for (ProducerEntry entry : all) {
+            boolean isOld = entry.lastOffset() < keptOffset && entry.lastTimestampMs() < nowMs - MIN_IDLE_MS;
+            if (isOld && entry.open() == null) remove(entry);
+        }
+        admitsFormer |= entries.size() < all.size();
+        most = entries.size() + entries.size() / 4;
     }
 
     public void expire(long olderThanMs) {
+        rejectedBatches.dropExcess();
         expire(olderThanMs, RecordBatch.NO_PRODUCER_ID);
     }
 
@@ -444,6 +455,7 @@ public final class ProducerStates {
             remove(entry);
             rejectedBatches.remove(entry.producerId());
         }
+        most = limit;
         recount();
     }
 
@@ -490,15 +502,25 @@ public final class ProducerStates {
     }
 
     /// Rebuilds the state after a truncation to `endOffset`, from the newest snapshot below it and the batches
-    /// since.
-    public void onTruncated(long endOffset, HeaderReplay log, long nowMs) throws IOException {
+    /// since. Retention may have removed some of those, and compaction some below `cleanEndOffset`.
+    public void onTruncated(long endOffset, long cleanEndOffset, HeaderReplay log, long nowMs) throws IOException {
         ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), endOffset);
         unstable.clear();
         verified.clear();
         boolean losesMarker = forgottenMarkerOffset >= endOffset;
         forgottenMarkerOffset = Math.min(forgottenMarkerOffset, endOffset - 1);
         if (entries.isEmpty() && before.entries().isEmpty() && !losesMarker) return;
+        long completeOffset = Math.max(cleanEndOffset, log.firstOffset().orElse(endOffset));
+        List<ProducerEntry> known = before.offset() < completeOffset ? entries.all() : List.of();
         rebuild(before, log, endOffset, nowMs);
+        for (ProducerEntry entry : known) {
+            if (entry.transactions().endedAt() >= endOffset) continue;
+            if (entry.open() != null && entry.open().firstOffset() < endOffset) continue;
+            entry.before(endOffset)
+                    .filter(left -> left.lastBatchOffset() < completeOffset)
+                    .filter(left -> isNewer(left, entries.get(left.producerId())))
+                    .ifPresent(this::keep);
+        }
     }
 
     private void rebuild(ProducerSnapshot before, HeaderReplay log, long endOffset, long nowMs) throws IOException {

@@ -1,7 +1,6 @@
 package io.chronik.log.producer;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -10,66 +9,69 @@ import org.jspecify.annotations.Nullable;
 /// The producers of one log, by id. All are [packed][PackedProducers] but the one that was used last, so a log with one
 /// busy producer pays nothing for that. Thread-safe.
 final class ProducerTable {
-    private static final long[] NO_IDS = {};
-    private static final byte[] NOT_PACKED = {};
+    /// Adding or removing a producer copies one page.
+    private static final int PAGE_PRODUCERS = 128;
 
-    /// Ascending, and at the same indexes as `packed`.
-    private long[] ids = NO_IDS;
+    /// Ascending, and none is empty.
+    private final List<ProducerPage> pages = new ArrayList<>(0);
 
-    private final ArrayList<byte[]> packed = new ArrayList<>();
+    private int size;
     private @Nullable ProducerEntry current;
-
-    /// Whether `packed` lacks the changes to `current`.
+    /// Whether its page lacks the changes to `current`.
     private boolean isChanged;
 
     synchronized @Nullable ProducerEntry get(long producerId) {
         if (current != null && current.producerId() == producerId) return current;
-        int index = indexOf(producerId);
+        if (size == 0) return null;
+        ProducerPage page = pages.get(pageOf(producerId));
+        int index = page.indexOf(producerId);
         if (index < 0) return null;
         flush();
-        current = PackedProducers.unpack(packed.get(index));
+        current = PackedProducers.unpack(page.get(index));
         return current;
     }
 
     synchronized void put(ProducerEntry entry) {
         if (current == null || current.producerId() != entry.producerId()) {
             flush();
-            int index = indexOf(entry.producerId());
-            if (index < 0) insert(-index - 1, entry.producerId());
+            addIfAbsent(entry.producerId());
         }
         current = entry;
         isChanged = true;
     }
 
-    private void insert(int index, long producerId) {
-        int size = packed.size();
-        if (size == ids.length) ids = Arrays.copyOf(ids, size + size / 8 + 1);
-        System.arraycopy(ids, index, ids, index + 1, size - index);
-        ids[index] = producerId;
-        packed.add(index, NOT_PACKED);
+    private void addIfAbsent(long producerId) {
+        if (size == 0) pages.add(new ProducerPage());
+        int at = pageOf(producerId);
+        ProducerPage page = pages.get(at);
+        int index = page.indexOf(producerId);
+        if (index >= 0) return;
+        page.insert(-index - 1, producerId);
+        size++;
+        if (page.size() > PAGE_PRODUCERS) pages.add(at + 1, page.split());
     }
 
     synchronized void remove(long producerId) {
-        int index = indexOf(producerId);
+        if (size == 0) return;
+        int at = pageOf(producerId);
+        ProducerPage page = pages.get(at);
+        int index = page.indexOf(producerId);
         if (index < 0) return;
         flush();
         current = null;
-        packed.remove(index);
-        System.arraycopy(ids, index + 1, ids, index, packed.size() - index);
-        if (packed.size() >= ids.length / 2) return;
-        ids = Arrays.copyOf(ids, packed.size());
-        packed.trimToSize();
+        page.remove(index);
+        size--;
+        if (page.size() == 0) pages.remove(at);
     }
 
     synchronized void clear() {
-        ids = NO_IDS;
-        packed.clear();
-        packed.trimToSize();
+        pages.clear();
+        size = 0;
         current = null;
     }
 
     synchronized int size() {
-        return packed.size();
+        return size;
     }
 
     boolean isEmpty() {
@@ -78,31 +80,45 @@ final class ProducerTable {
 
     /// A copy, sorted by producer id.
     synchronized List<ProducerEntry> all() {
-        flush();
-        return new PackedProducers(packed);
+        return new PackedProducers(packed());
     }
 
     /// Those of [#all] that were last updated before `timeMs`. The others are not unpacked.
     synchronized List<ProducerEntry> updatedBefore(long timeMs) {
-        flush();
-        return new PackedProducers(packed.stream()
+        return new PackedProducers(packed().stream()
                 .filter(entry -> PackedProducers.updatedMs(entry) < timeMs)
                 .toList());
     }
 
     /// The table must not be empty.
     synchronized long lastUpdatedId() {
-        flush();
-        return PackedProducers.unpack(Collections.max(packed, Comparator.comparingLong(PackedProducers::updatedMs)))
+        return PackedProducers.unpack(Collections.max(packed(), Comparator.comparingLong(PackedProducers::updatedMs)))
                 .producerId();
     }
 
-    private int indexOf(long producerId) {
-        return Arrays.binarySearch(ids, 0, packed.size(), producerId);
+    private List<byte[]> packed() {
+        flush();
+        List<byte[]> all = new ArrayList<>(size);
+        for (ProducerPage page : pages) all.addAll(page.entries());
+        return all;
+    }
+
+    /// The index of the last page that does not begin above `producerId`, or else 0.
+    private int pageOf(long producerId) {
+        int low = 0;
+        for (int high = pages.size() - 1; low < high; ) {
+            int middle = (low + high + 1) >>> 1;
+            if (pages.get(middle).firstId() <= producerId) low = middle;
+            else high = middle - 1;
+        }
+        return low;
     }
 
     private void flush() {
-        if (isChanged && current != null) packed.set(indexOf(current.producerId()), PackedProducers.pack(current));
+        if (isChanged && current != null) {
+            ProducerPage page = pages.get(pageOf(current.producerId()));
+            page.set(page.indexOf(current.producerId()), PackedProducers.pack(current));
+        }
         isChanged = false;
     }
 }

@@ -13,23 +13,44 @@ import org.jspecify.annotations.Nullable;
 /// A producer resends in rounds, each from its oldest unacknowledged batch. A round that begins with a later batch
 /// thus shows that the earlier ones are settled, so no rejection delays a producer for more than two retries.
 final class RejectedBatches {
-    /// The maximum number of producers. The oldest entry is dropped first.
-    private static final int MAX_PRODUCERS = 1_000;
+    /// Further producers count against the memory limit, and stay only until the next retention check.
+    private static final int FREE_PRODUCERS = 1_000;
 
     /// The first sequence numbers of the first and the latest rejected batch of a round.
     private record Round(short epoch, int first, int latest) {}
 
     private final Map<Long, Round> byProducer = new LinkedHashMap<>(0);
+    private long highestDroppedId = -1;
 
-    /// The batch at `at` was rejected, and will be retried.
-    void add(ByteBuffer buffer, int at) {
+    /// The batch at `at` was rejected, and will be retried. Unless the node `hasRoom`, the oldest entry may go.
+    void add(ByteBuffer buffer, int at, boolean hasRoom) {
         int sequence = BatchHeader.baseSequence(buffer, at);
         Round known = of(buffer, at);
         int first = known != null && BatchHeader.precedes(known.latest, sequence) ? known.first : sequence;
         byProducer.put(
                 BatchHeader.producerId(buffer, at), new Round(BatchHeader.producerEpoch(buffer, at), first, sequence));
-        if (byProducer.size() > MAX_PRODUCERS)
-            byProducer.remove(byProducer.keySet().iterator().next());
+        if (known == null && !hasRoom && excess() > 0) dropOldest();
+    }
+
+    /// How many entries count against the memory limit.
+    int excess() {
+        return Math.max(0, byProducer.size() - FREE_PRODUCERS);
+    }
+
+    void dropExcess() {
+        while (excess() > 0) dropOldest();
+    }
+
+    private void dropOldest() {
+        long producerId = byProducer.keySet().iterator().next();
+        byProducer.remove(producerId);
+        highestDroppedId = Math.max(highestDroppedId, producerId);
+    }
+
+    /// Whether the producer of the batch at `at` may have a rejection that is not remembered. Rejecting this batch
+    /// too starts a round that shows it.
+    boolean mayHaveDropped(ByteBuffer buffer, int at) {
+        return BatchHeader.producerId(buffer, at) <= highestDroppedId && !hasAny(buffer, at);
     }
 
     /// The batch at `at` is in the log. One from before the rejected batches, as a follower gets them, settles

@@ -10,8 +10,8 @@ import java.util.TreeMap;
 /// last stable offset move backwards. A restart or truncation can forget some of the second kind, which has no
 /// other effect than that. Owned by the log's lane.
 final class UnstableTransactions {
-    /// Reached only while recovery replays a log that has no producer snapshot.
-    private static final int MAX_ENDED = 1 << 16;
+    /// Beyond this, the oldest two count as one, which only holds the last stable offset back for longer.
+    static final int MAX_ENDED = 1 << 16;
 
     private record Ended(long firstOffset, long sinceMs, long markerOffset) {}
 
@@ -30,7 +30,9 @@ final class UnstableTransactions {
         open.remove(transaction.firstOffset());
         while (!ended.isEmpty() && ended.getLast().firstOffset > transaction.firstOffset()) ended.removeLast();
         ended.add(new Ended(transaction.firstOffset(), transaction.sinceMs(), markerOffset));
-        if (ended.size() > MAX_ENDED) ended.remove();
+        if (ended.size() <= MAX_ENDED) return;
+        Ended oldest = ended.remove();
+        ended.addFirst(new Ended(oldest.firstOffset, oldest.sinceMs, ended.remove().markerOffset));
     }
 
     void forget(ProducerEntry.Open transaction) {

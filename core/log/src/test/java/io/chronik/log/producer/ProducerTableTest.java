@@ -10,15 +10,18 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ProducerTableTest {
     private final Random random = new Random(1);
 
-    @Test
-    void itBehavesLikeAMapForAnyNumbers() {
+    @ParameterizedTest
+    @ValueSource(ints = {30, 600})
+    void itBehavesLikeAMapForAnyNumbers(int producers) {
         ProducerTable table = new ProducerTable();
         Map<Long, ProducerEntry> model = new TreeMap<>();
-        List<Long> ids = Stream.generate(this::any).limit(30).toList();
+        List<Long> ids = Stream.generate(this::any).limit(producers).toList();
         for (int step = 0; step < 20_000; step++) {
             long id = ids.get(random.nextInt(ids.size()));
             int action = random.nextInt(20);
