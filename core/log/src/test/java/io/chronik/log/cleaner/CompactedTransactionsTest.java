@@ -244,7 +244,7 @@ class CompactedTransactionsTest {
     void nothingBeyondTheMappedKeysIsTouched() throws IOException {
         // Given: a tombstone, an aborted record and markers, behind more keys than four compactions map.
         log = logs.with(TestLogs.compacting(2)).open(SETTINGS);
-        for (int i = 0; i < 10; i++) producer.write(log, nowMs, record("key" + i, "old"));
+        for (int i = 0; i < 9 * KeyScan.MAX_PASSES; i++) producer.write(log, nowMs, record("key" + i, "old"));
         producer.commit(log, nowMs);
         long begin = log.view().endOffset();
         producer.write(log, nowMs, record("key1", "aborted"));
@@ -261,7 +261,7 @@ class CompactedTransactionsTest {
         }
 
         // Then
-        assertThat(log.view().cleanEndOffset()).isEqualTo(8);
+        assertThat(log.view().cleanEndOffset()).isEqualTo(8L * KeyScan.MAX_PASSES);
         assertThat(bytes(begin, begin + 4)).isEqualTo(before);
         assertThat(committed()).doesNotContainKey("key0").containsEntry("key1", "old");
     }
