@@ -165,7 +165,7 @@ public final class SegmentCompaction implements Compaction {
             var check = new CompactionCheck(
                     keys, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
             BatchFilter batches = aroundFilter.apply(batch -> isMapped(batch) ? filter.apply(batch) : batch);
-            for (List<Segment> group : MergePolicy.groups(mapped(), merges ? settings.segment().bytes() : 0))
+            for (List<Segment> group : SegmentGroups.of(mapped(), merges ? settings.segment().bytes() : 0))
                 copy(reader, group, filter, batches, check);
             long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
             CompactionLevel level = new CompactionLevel(purgedEndOffset, dedupedEndOffset);

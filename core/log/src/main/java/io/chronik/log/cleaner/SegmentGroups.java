@@ -6,14 +6,14 @@ import java.util.List;
 
 /// Decides which adjacent segments a compaction merges. A segment is merged with its successors only once they are as
 /// large together, so it is not written again for each small one.
-final class MergePolicy {
+final class SegmentGroups {
     /// Writing this much costs less than keeping another file.
     private static final int SMALL_BYTES = 64 << 10;
 
-    private MergePolicy() {}
+    private SegmentGroups() {}
 
     /// Divides `sources` into groups, of which those with several segments have at most `maxBytes`.
-    static List<List<Segment>> groups(List<Segment> sources, long maxBytes) {
+    static List<List<Segment>> of(List<Segment> sources, long maxBytes) {
         List<List<Segment>> groups = new ArrayList<>();
         for (int first = 0; first < sources.size(); first += groups.getLast().size())
             groups.add(firstGroup(sources.subList(first, sources.size()), maxBytes));
