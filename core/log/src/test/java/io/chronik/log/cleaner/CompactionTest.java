@@ -257,6 +257,21 @@ class CompactionTest {
     }
 
     @Test
+    void anExpiredTombstoneGoesAlthoughTheNewKeysFillTheMap() throws IOException {
+        log = logs.with(TestLogs.compacting(40)).open(SETTINGS);
+        delete("deleted");
+        putMany(100);
+        compact(2000);
+        for (int i = 0; i < 150; i++) put("new" + i, "value");
+        TestLogs.sync(log);
+
+        compact(2000 + 2 * DAY_MS);
+
+        assertThat(tombstones()).isZero();
+        assertThat(table(log.view())).isEqualTo(expected);
+    }
+
+    @Test
     void moreExpiredTombstonesThanTheMapHoldsGoInSeveralCompactions() throws IOException {
         // Given
         log = logs.with(TestLogs.compacting(40)).open(SETTINGS);

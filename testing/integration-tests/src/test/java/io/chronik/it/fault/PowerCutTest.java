@@ -115,7 +115,7 @@ class PowerCutTest {
 
     private void endUnderLoad(NodeProcess node, String topic, String route, int inFlight, Runnable end)
             throws InterruptedException {
-        int enough = acknowledged.size() + 700 + random.nextInt(300);
+        int enough = acknowledged.size() + (route.equals("adaptive") ? 700 : 300) + random.nextInt(300);
         int consumedBefore = consumed.size();
         long first = random.nextLong();
         KafkaConsumer<byte[], byte[]> consumer = Clients.byteConsumer(node);

@@ -194,7 +194,7 @@ class AimedMutantsTest {
                                 "compaction steps over damage",
                                 "SourceReader",
                                 "throw files.damage().failure(hole);",
-                                "files.damage().onRewritten(source.baseOffset(), List.of());"),
+                                "files.damage().onRewritten(source.baseOffset(), java.util.List.of());"),
                         REPAIR,
                         "compactionStopsAtDamageAndReportsIt"),
                 aimed(
