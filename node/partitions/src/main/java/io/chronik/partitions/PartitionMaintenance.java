@@ -62,7 +62,6 @@ public final class PartitionMaintenance {
     /// The same for compaction.
     private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
 
-
     /// A replica that is no longer compacted gets one more round, to clear what its holds have reported.
     private volatile List<Partition> lastCompacted = List.of();
 

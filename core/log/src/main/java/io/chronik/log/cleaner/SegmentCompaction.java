@@ -162,10 +162,11 @@ public final class SegmentCompaction implements Compaction {
             long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
             var filter = new CompactionFilter(
                     keys, new TransactionSweep(log), lastOffsetOfProducer, policy, dedupedEndOffset);
-            var check = new CompactionCheck(
-                    keys, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
+            var check =
+                    new CompactionCheck(keys, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
             BatchFilter batches = aroundFilter.apply(batch -> isMapped(batch) ? filter.apply(batch) : batch);
-            for (List<Segment> group : SegmentGroups.of(mapped(), merges ? settings.segment().bytes() : 0))
+            for (List<Segment> group :
+                    SegmentGroups.of(mapped(), merges ? settings.segment().bytes() : 0))
                 copy(reader, group, filter, batches, check);
             long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
             CompactionLevel level = new CompactionLevel(purgedEndOffset, dedupedEndOffset);

@@ -434,7 +434,8 @@ public final class ProducerStates {
         if (entries.size() <= most) return;
         if (!(memory == null ? ProducerMemory.isOverdrawnBy(entries.size()) : memory.isOverdrawn())) return;
         List<ProducerEntry> all = entries.all();
-        long[] offsets = all.stream().mapToLong(ProducerEntry::lastOffset).sorted().toArray();
+        long[] offsets =
+                all.stream().mapToLong(ProducerEntry::lastOffset).sorted().toArray();
         long keptOffset = offsets[offsets.length - Math.max(limit, offsets.length / 2)];
         for (ProducerEntry entry : all) {
             boolean isOld = entry.lastOffset() < keptOffset && entry.lastTimestampMs() < nowMs - MIN_IDLE_MS;
