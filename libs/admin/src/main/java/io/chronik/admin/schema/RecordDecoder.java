@@ -29,11 +29,13 @@ public final class RecordDecoder {
     private final RegistryClient client;
     private final SchemaCache cache;
     private final LongSupplier nowMs;
+    private final ImpossibleIds impossibleIds;
 
     public RecordDecoder(RegistryClient client, SchemaCache cache, LongSupplier nowMs) {
         this.client = client;
         this.cache = cache;
         this.nowMs = nowMs;
+        impossibleIds = new ImpossibleIds(client, nowMs);
     }
 
     /// @param header the value of the record's last [schema id header][RecordPart#header()], if it has one
@@ -156,10 +158,12 @@ public final class RecordDecoder {
     private SchemaCache.Lookup lookUp(SchemaCache.Key key) {
         SchemaCache.Lookup lookup = cache.get(key, nowMs.getAsLong());
         if (lookup != null) return lookup;
+        if (impossibleIds.contains(key.id())) return new SchemaCache.Lookup.Miss("not in the registry", true);
         try {
             lookup = parse(client.source(key.subject(), client.schemaUsedFor(key.id(), key.subject())));
         } catch (Failure | KafkaException e) {
             if (isOutage(e)) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
+            impossibleIds.onMiss();
             boolean isUnknown = RegistryError.hasStatus(e, 404);
             lookup = new SchemaCache.Lookup.Miss(isUnknown ? "not in the registry" : AdminResults.reason(e), isUnknown);
         }

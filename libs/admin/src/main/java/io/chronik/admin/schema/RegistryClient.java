@@ -136,6 +136,11 @@ public final class RegistryClient {
         }
     }
 
+    /// The highest id that any context has ever had. Only Chronik's registry has this call.
+    int maxId() {
+        return calls.call(get("schemas", "max-id"), body -> RegistryJson.integer(JsonObject.parse(body), "maxId"));
+    }
+
     /// Makes a context assign only ids above `maxId`. Only Chronik's registry has this call.
     public void reserveIds(String context, int maxId) {
         RegistryRequest request = context.isEmpty()

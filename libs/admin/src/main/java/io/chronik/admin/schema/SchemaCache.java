@@ -5,7 +5,6 @@ import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.wire.SchemaId;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,10 +20,6 @@ public final class SchemaCache {
 
     /// A registry that does not respond costs a timeout, so it is left alone for longer.
     static final long OUTAGE_TTL_MS = 30_000;
-
-    /// Binary data that starts with a zero byte can name another id in every record. After this many misses for one
-    /// subject, its other ids are not looked up until the misses expire.
-    static final int MAX_MISSES = 20;
 
     static final long READER_TTL_MS = 5_000;
     static final int MAX_ENTRIES = 1_000;
@@ -52,10 +47,7 @@ public final class SchemaCache {
         }
     }
 
-    private record Misses(int count, long expiresMs) {}
-
     private final BoundedCache<Key, Entry> entries = new BoundedCache<>(MAX_CHARS);
-    private final LinkedHashMap<String, Misses> missesBySubject = new LinkedHashMap<>();
     private final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS);
     private @Nullable Entry outage;
 
@@ -76,16 +68,12 @@ public final class SchemaCache {
         if (entry != null && nowMs < entry.expiresMs) return entry.lookup;
         // Ids do not change their meaning, so an expired schema is better than none.
         if (outage != null && nowMs < outage.expiresMs) return entry == null ? outage.lookup : entry.lookup;
-        if (entry != null && entry.lookup instanceof Lookup.Found) return null;
-        Misses misses = missesBySubject.get(key.subject);
-        if (misses == null || misses.count < MAX_MISSES || nowMs >= misses.expiresMs) return null;
-        return new Lookup.Miss("not looked up, because many other ids in this topic are not available either", true);
+        return null;
     }
 
     synchronized void put(Key key, Lookup lookup, long nowMs) {
         Entry entry = new Entry(lookup, nowMs + (lookup instanceof Lookup.Found ? SCHEMA_TTL_MS : MISS_TTL_MS));
         entries.put(key, entry, Math.max(entry.chars(), MAX_CHARS / MAX_ENTRIES));
-        if (lookup instanceof Lookup.Miss) countMiss(key.subject, nowMs);
     }
 
     /// Records that the registry did not respond, and returns what to use for `key` meanwhile.
@@ -96,12 +84,5 @@ public final class SchemaCache {
 
     synchronized boolean hasOutage(long nowMs) {
         return outage != null && nowMs < outage.expiresMs;
-    }
-
-    private void countMiss(String subject, long nowMs) {
-        Misses misses = missesBySubject.get(subject);
-        if (misses == null || nowMs >= misses.expiresMs) misses = new Misses(0, nowMs + MISS_TTL_MS);
-        missesBySubject.put(subject, new Misses(misses.count + 1, misses.expiresMs));
-        if (missesBySubject.size() > MAX_ENTRIES) missesBySubject.pollFirstEntry();
     }
 }

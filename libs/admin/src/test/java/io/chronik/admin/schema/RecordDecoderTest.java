@@ -60,17 +60,26 @@ class RecordDecoderTest {
     }
 
     @Test
-    void binaryKeysWithEverNewIdsNeitherFloodTheRegistryNorHideTheValues() {
-        RegistryTransport working = registry;
-        registry = request ->
-                request.path().contains("1") ? working.send(request) : RegistryResponse.error(40403, "not found");
+    void binaryValuesWithEverNewIdsNeitherFloodTheRegistryNorHideOtherValues() {
+        readUnknownIds(RegistryResponse.ok("{\"maxId\":1}"));
 
-        for (int id = 2; id < 5_000; id++) {
-            var _ = decoder.decode("t", RecordPart.KEY, null, encoded(id, NUMBER_21));
-        }
-
-        assertThat(requests).hasSizeLessThanOrEqualTo(2 * SchemaCache.MAX_MISSES);
+        assertThat(requests).hasSizeLessThan(10);
         assertThat(json(value(1))).isEqualTo("21");
+        assertThat(json(value(2))).as("registered since").isEqualTo("21");
+    }
+
+    @Test
+    void unknownIdsHideNoValuesIfTheRegistryDoesNotTellItsHighestId() {
+        readUnknownIds(RegistryResponse.error(405, "Method not allowed"));
+
+        assertThat(json(value(2_000_000))).isEqualTo("21");
+    }
+
+    private void readUnknownIds(RegistryResponse maxId) {
+        RegistryTransport working = registry;
+        registry = request -> request.path().contains("max-id") ? maxId : RegistryResponse.error(40403, "not found");
+        for (int id = 1_000_000; id < 1_000_300; id++) assertThat(value(id)).isInstanceOf(Decoded.Undecodable.class);
+        registry = working;
     }
 
     @Test

@@ -74,6 +74,7 @@ public final class RegistryApi {
             case VERSIONS_BY_ID -> SchemaReads.versionsById(exchange);
             case SCHEMA_BY_GUID -> SchemaReads.byGuid(exchange);
             case IDS_BY_GUID -> SchemaReads.idsByGuid(exchange);
+            case MAX_ID -> SchemaReads.maxId(exchange.state());
             case RESERVE_IDS -> Contexts.reserveIds(exchange);
             case LIST_SUBJECTS -> SubjectReads.list(exchange);
             case LIST_VERSIONS -> SubjectReads.versions(exchange);

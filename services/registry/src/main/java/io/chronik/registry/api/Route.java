@@ -42,6 +42,7 @@ public enum Route {
             Scope.FILTERED,
             Access.DESCRIBE,
             "List the ids of a schema in all contexts"),
+    MAX_ID("GET /schemas/max-id", Scope.FILTERED, Access.READ, "Get the highest id that any context has had"),
     RESERVE_IDS(
             "PUT /schemas/max-id",
             Scope.GLOBAL,

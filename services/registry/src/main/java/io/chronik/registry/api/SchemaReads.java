@@ -66,6 +66,12 @@ final class SchemaReads {
         return Decision.reply(json);
     }
 
+    /// It needs no permission, because a read by id also tells anybody whether the id exists.
+    static Decision maxId(RegistryState state) {
+        int maxId = state.contexts().mapToInt(state::lastId).max().orElse(0);
+        return Decision.reply(JsonNodeFactory.instance.objectNode().put("maxId", maxId));
+    }
+
     static Decision textById(Exchange exchange) {
         return Decision.reply(RegistryResponse.ok(SchemaJson.text(exchange, find(exchange))));
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
+import java.nio.ByteBuffer;
 import java.sql.SQLException;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -133,6 +134,20 @@ class SchemaColumnsTest {
         subject.status = 503;
         try (var query = query()) {
             assertThatThrownBy(query::columns).hasMessageContaining("Cannot read the schemas of the topic t");
+        }
+    }
+
+    @Test
+    void manyUnknownIdsHideNoValue() throws Exception {
+        String record = "{'type':'record','name':'R','fields':[{'name':'n','type':'%s'}]}";
+        for (int i = 0; i < 600; i++) {
+            if (i == 300) append(SchemaType.AVRO, record.formatted("int"), "{'n':1}");
+            byte[] binary = ByteBuffer.allocate(8).putInt(1, 100 * (i + 1)).array();
+            topics.append("t", 0, new SimpleRecord(1L, binary));
+        }
+        append(SchemaType.AVRO, record.formatted("long"), "{'n':2}");
+        try (var query = query()) {
+            assertThat(query.row("SELECT sum(n) FROM t")).isEqualTo("3");
         }
     }
 

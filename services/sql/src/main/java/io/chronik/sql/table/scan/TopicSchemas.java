@@ -3,10 +3,13 @@ package io.chronik.sql.table.scan;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.ImpossibleIds;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
+import io.chronik.base.BoundedCache;
+import io.chronik.base.Cap;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
@@ -20,7 +23,6 @@ import io.chronik.sql.table.columns.ValueSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +39,9 @@ import org.jspecify.annotations.Nullable;
 /// If the registry does not respond, the query fails. A schema that is unknown or forbidden makes records undecodable.
 public final class TopicSchemas {
     /// Binary values can seem to have a different schema id each.
-    private static final int MAX_MISSES = 256;
+    private static final Cap MAX_MISSES = Cap.of("sql.schemas.misses", 20_000, 1);
+
+    private static final Lookup UNKNOWN = new Lookup(null, "it is not in the registry");
 
     private static final int MAX_CACHED_CHARS = 4 << 20;
 
@@ -71,7 +75,8 @@ public final class TopicSchemas {
     private final Map<LaterVersions.Basis, Boolean> checkedBases = new ConcurrentHashMap<>();
 
     // Guarded by this object's monitor.
-    private final Map<RecordPart, Integer> misses = new EnumMap<>(RecordPart.class);
+    private final BoundedCache<Map.Entry<RecordPart, SchemaId>, Lookup> misses = new BoundedCache<>(MAX_MISSES.value());
+    private final ImpossibleIds impossibleIds;
     private final LaterVersions laterVersions;
 
     private volatile boolean wasDenied;
@@ -81,6 +86,7 @@ public final class TopicSchemas {
         this.reads = reads;
         this.topic = topic;
         registry = reads.call(TopicSource::registry);
+        impossibleIds = new ImpossibleIds(registry, System::currentTimeMillis);
         laterVersions = new LaterVersions(registry, TopicSchemas::parse);
     }
 
@@ -204,12 +210,15 @@ public final class TopicSchemas {
 
     private synchronized Lookup lookUp(RecordPart part, SchemaId id, Map<SchemaId, Lookup> known) {
         Lookup lookup = known.get(id);
+        if (lookup == null) lookup = misses.get(Map.entry(part, id));
         if (lookup != null) return lookup;
-        if (misses.getOrDefault(part, 0) >= MAX_MISSES)
-            return new Lookup(null, "the topic has too many unknown schema ids");
+        if (reads.call(_ -> impossibleIds.contains(id))) return UNKNOWN;
         lookup = fetch(part, id);
-        if (lookup.schema() == null) misses.merge(part, 1, Integer::sum);
-        known.put(id, lookup);
+        if (lookup.schema() != null) known.put(id, lookup);
+        else {
+            impossibleIds.onMiss();
+            misses.put(Map.entry(part, id), lookup, 1);
+        }
         return lookup;
     }
 
@@ -223,8 +232,7 @@ public final class TopicSchemas {
             failIfOutage(e);
             // A key that only looks like a prefix can name any schema.
             wasDenied |= isDenial(e) && (part == RecordPart.VALUE || hasKeySubject());
-            return new Lookup(
-                    null, RegistryError.hasStatus(e, 404) ? "it is not in the registry" : AdminResults.reason(e));
+            return RegistryError.hasStatus(e, 404) ? UNKNOWN : new Lookup(null, AdminResults.reason(e));
         }
         try {
             return new Lookup(parse(text), "");
