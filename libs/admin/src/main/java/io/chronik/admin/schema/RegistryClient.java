@@ -64,7 +64,8 @@ public final class RegistryClient {
                 request,
                 body -> JsonObject.parseAll(body, Integer.MAX_VALUE).stream()
                         .map(SchemaVersion::of)
-                        .toList());
+                        .toList(),
+                SchemaVersion::subject);
     }
 
     public List<Integer> versions(String subject, boolean includeDeleted) {
