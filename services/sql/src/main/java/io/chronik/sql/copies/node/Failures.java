@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.Comparator;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -64,12 +65,16 @@ final class Failures<K> {
         }
     }
 
+    boolean isFailing(K key) {
+        return failing.containsKey(key);
+    }
+
     void forget(K key) {
         failing.remove(key);
     }
 
-    void clear() {
-        failing.clear();
+    void retain(Set<K> keys) {
+        failing.keySet().retainAll(keys);
     }
 
     /// The message of the task that has been failing for longest, if that is at least `minMs`.

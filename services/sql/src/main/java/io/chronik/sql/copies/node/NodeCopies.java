@@ -144,9 +144,11 @@ final class NodeCopies implements AutoCloseable {
                             .map(TopicImage::name)
                             .toList();
                     leftovers = leftovers(image);
+                    rounds.retain(Set.copyOf(names));
+                    deletions.retain(leftovers);
                     // The files of all topics count towards the limit before any topic writes more.
                     for (String name : names)
-                        rounds.attempt(name, () -> open(name).isPresent());
+                        if (!rounds.isFailing(name)) rounds.attempt(name, () -> open(name).isPresent());
                 }
                 leftovers.removeIf(directory -> deletions.attempt(directory, () -> delete(directory)));
                 boolean hasChanged = false;
@@ -209,8 +211,6 @@ final class NodeCopies implements AutoCloseable {
         for (Uuid id : copiers.keySet()) found.add(TopicFiles.directory(sqlDirectory, id));
         copiers.keySet().retainAll(wanted);
         context.cache().retain(wanted);
-        rounds.clear();
-        deletions.clear();
         File[] existing = TopicFiles.root(sqlDirectory).toFile().listFiles();
         if (existing != null) Stream.of(existing).map(File::toPath).forEach(found::add);
         for (Uuid id : wanted) found.remove(TopicFiles.directory(sqlDirectory, id));

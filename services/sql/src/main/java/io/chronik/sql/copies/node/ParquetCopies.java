@@ -79,8 +79,10 @@ public final class ParquetCopies {
 
     private static boolean hasOtherTopics(ImageDelta delta) {
         return delta.topics().stream()
-                .anyMatch(id -> delta.before().topic(id).isPresent()
-                        != delta.after().topic(id).isPresent());
+                .filter(id -> delta.before().topic(id).isPresent()
+                        != delta.after().topic(id).isPresent())
+                .flatMap(id -> delta.before().topic(id).or(() -> delta.after().topic(id)).stream())
+                .anyMatch(topic -> isEnabled(delta.before(), topic.name()) || isEnabled(delta.after(), topic.name()));
     }
 
     /// The topics that have copies, by name.
