@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
@@ -134,13 +135,22 @@ final class IndexStore implements Closeable {
     }
 
     void add(List<IndexableField> document) throws IOException {
+        requireRoom();
         writer.addDocument(document);
     }
 
     void replace(BytesRef identity, List<IndexableField> document) throws IOException {
+        requireRoom();
         document.add(new StringField(IDENTITY, identity, Field.Store.NO));
         writer.updateDocument(new Term(IDENTITY, identity), document);
         hasHiddenDeletes = true;
+    }
+
+    /// Unlike Lucene's own exception, a [Failure] leaves the index open for searches and for retention.
+    private void requireRoom() {
+        if (writer.getPendingNumDocs() >= IndexWriter.MAX_DOCS)
+            throw new Failure("The index is full: it can have " + IndexWriter.MAX_DOCS
+                    + " records. Shorten the topic's retention.");
     }
 
     void delete(BytesRef identity) throws IOException {

@@ -97,6 +97,11 @@ final class AggregationContext {
         return column(field, type, options);
     }
 
+    void warnOfEstimate() {
+        scope.warnIncomplete("A [cardinality] is an estimate with a standard error of 0.4 %, because there are over "
+                + LongCounts.MAX_KEYS + " different values. SQL counts them exactly.");
+    }
+
     void countAggregation() {
         if (++aggregations > MAX_AGGREGATIONS)
             throw SearchRefused.invalid("A request may have at most " + MAX_AGGREGATIONS + " aggregations.");

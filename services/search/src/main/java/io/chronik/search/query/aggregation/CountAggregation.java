@@ -35,6 +35,7 @@ final class CountAggregation implements Metric {
                 DistinctValues values = new DistinctValues(LongCounts.of(column, docs));
                 column.forEach(docs, (_, value) -> values.add(value));
                 count[0] += values.count();
+                if (values.isEstimate()) context.warnOfEstimate();
             } else {
                 column.forEach(docs, (_, _) -> count[0]++);
             }

@@ -24,6 +24,10 @@ final class DistinctValues {
         observe(registers, value);
     }
 
+    boolean isEstimate() {
+        return registers != null;
+    }
+
     long count() {
         if (registers == null) return exact.size();
         double sum = 0;

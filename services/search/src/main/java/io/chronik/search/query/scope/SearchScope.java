@@ -2,6 +2,7 @@ package io.chronik.search.query.scope;
 
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.IndexView;
+import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Deadline;
 import io.chronik.search.query.request.Element;
 import java.io.IOException;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.lucene.index.IndexReader;
+import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.MultiReader;
 import org.apache.lucene.index.Term;
 import org.apache.lucene.search.CollectionStatistics;
@@ -40,6 +42,9 @@ public final class SearchScope implements AutoCloseable {
     /// The caller closes the views afterwards.
     public SearchScope(List<IndexView> views, Deadline deadline) throws IOException {
         this.deadline = deadline;
+        if (views.stream().mapToLong(view -> view.reader().maxDoc()).sum() > IndexWriter.MAX_DOCS)
+            throw SearchRefused.invalid(
+                    "The indexes have more than " + IndexWriter.MAX_DOCS + " records together. Search fewer topics.");
         reader = new MultiReader(views.stream().map(IndexView::reader).toArray(IndexReader[]::new), false);
         IndexSearcher all = views.size() > 1 ? new IndexSearcher(reader) : null;
         int docBase = 0;
@@ -120,7 +125,8 @@ public final class SearchScope implements AutoCloseable {
     /// Tells the caller that the result may differ from that of reading every record.
     public void warnIncomplete(String warning) {
         isIncomplete = true;
-        if (warnings.size() < MAX_WARNINGS) warnings.add(warning);
+        warnings.add(
+                warnings.size() < MAX_WARNINGS || warnings.contains(warning) ? warning : "There are more warnings.");
     }
 
     public boolean isIncomplete() {
