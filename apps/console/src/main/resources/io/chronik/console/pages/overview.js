@@ -9,6 +9,9 @@ import { GroupLink } from "./lag.js";
 const { code, div, h1, p, span, strong } = tags;
 const perSecond = (value) => `${bytes(value)}/s`;
 
+/** The first page of /v1/groups. */
+const CHECKED_GROUPS = 50;
+
 const CHARTS = [
   ["Records in", "recordsIn", (value) => `${roughly(value)}/s`],
   ["Bytes in", "bytesIn", perSecond],
@@ -56,6 +59,8 @@ const Overview = view(({ query, session }) => {
       data.upgrade && Upgrade(data.upgrade),
       data.topicsToReplicate > 0 && ReplicationOffer(data.weakTopics, query, session),
       Behind(groups.data?.groups),
+      groups.data?.total > CHECKED_GROUPS &&
+        Soft(`Only the first ${CHECKED_GROUPS} of ${some(groups.data.total, "group")} are checked for lag here.`),
       data.history &&
         data.topics === 0 &&
         Notice("soft", "There are no topics yet. Run ", code(chronik("demo")), " to create sample data."),
