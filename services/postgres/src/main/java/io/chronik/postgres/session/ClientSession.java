@@ -70,8 +70,8 @@ public final class ClientSession {
             if (!name.equals("user") && !name.equals("database"))
                 transaction.set(name, value, false).ifPresent(startupWarnings::add);
         });
-        SessionQueries queries =
-                new SessionQueries(context.queries(), this::caller, this::facts, this::checkInterruption);
+        SessionQueries queries = new SessionQueries(
+                context.queries(), this::caller, this::facts, this::checkInterruption, context.memory().newAccount());
         this.execution = new Execution(replies, queries, transaction, context);
     }
 

@@ -241,7 +241,8 @@ final class Execution {
         return new ResultRows(
                 name.map(one -> List.of(facts.settings().tailMap(one).firstKey()))
                         .orElse(List.of("name", "setting")),
-                rows);
+                rows,
+                queries.results());
     }
 
     private List<PgType> describe(List<SqlColumn> columns, Formats formats) throws IOException {

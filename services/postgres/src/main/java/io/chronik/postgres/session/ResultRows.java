@@ -21,10 +21,12 @@ import org.jspecify.annotations.Nullable;
 final class ResultRows implements AutoCloseable {
     private static final Duration POLL = Duration.ofMillis(100);
     private static final int READ_AHEAD_BYTES = 256 * 1024;
+    private static final int SMALL_ROW_CHARS = 16 * 1024;
 
     /// Throws a [PgError] if the statement must end.
     private final Runnable interruption;
 
+    private final SessionMemory.Account memory;
     private final Queue<SqlPage> pages = new ArrayDeque<>();
     private final List<String> notes = new ArrayList<>();
     private Iterator<List<@Nullable String>> rows = Collections.emptyIterator();
@@ -33,13 +35,21 @@ final class ResultRows implements AutoCloseable {
     private @Nullable RunningQuery query;
     private @Nullable PgError failure;
 
-    ResultRows(RunningQuery query, Runnable interruption) {
+    /// What `memory` is charged for all pages, for the page behind `rows` among them, and for the last row.
+    private long pagesBytes;
+
+    private long openPageBytes;
+    private long rowBytes;
+
+    ResultRows(RunningQuery query, Runnable interruption, SessionMemory.Account memory) {
+        this.memory = memory;
         this.query = query;
         this.interruption = interruption;
     }
 
     /// Text columns whose rows are known.
-    ResultRows(List<String> names, List<List<@Nullable String>> known) {
+    ResultRows(List<String> names, List<List<@Nullable String>> known, SessionMemory.Account memory) {
+        this.memory = memory;
         this.interruption = () -> {};
         this.columns =
                 names.stream().map(name -> new SqlColumn(name, "VARCHAR")).toList();
@@ -61,14 +71,22 @@ final class ResultRows implements AutoCloseable {
     @Nullable
     List<@Nullable String> next() {
         while (!rows.hasNext()) {
+            rows = Collections.emptyIterator();
+            hold(pagesBytes - openPageBytes, 0);
+            openPageBytes = 0;
             if (!pages.isEmpty()) {
                 interruption.run();
+                openPageBytes = pages.element().data().length;
                 rows = pages.remove().rowStream().iterator();
             } else if (isRunning()) await();
             else if (failure != null) throw failure;
             else return null;
         }
-        return rows.next();
+        List<@Nullable String> row = rows.next();
+        long chars = 0;
+        for (String cell : row) chars += cell == null ? 0 : cell.length();
+        // The row and its message stay while a slow client reads.
+        return hold(pagesBytes, chars < SMALL_ROW_CHARS ? 0 : 2 * chars) ? row : next();
     }
 
     /// Takes pages without waiting, so that a small result does not keep its query open.
@@ -90,13 +108,33 @@ final class ResultRows implements AutoCloseable {
     /// Ends the query. Its reader gets `reason`, and never a shorter result.
     void abort(PgError reason) {
         failure = reason;
-        pages.clear();
-        rows = Collections.emptyIterator();
         close();
     }
 
     @Override
     public void close() {
+        closeQuery();
+        pages.clear();
+        rows = Collections.emptyIterator();
+        openPageBytes = 0;
+        hold(0, 0);
+    }
+
+    /// Aborts the result and returns false if there is no memory.
+    private boolean hold(long forPages, long forRow) {
+        long growth = forPages + forRow - pagesBytes - rowBytes;
+        try {
+            if (growth != 0) memory.add(growth);
+        } catch (PgError full) {
+            abort(full);
+            return false;
+        }
+        pagesBytes = forPages;
+        rowBytes = forRow;
+        return true;
+    }
+
+    private void closeQuery() {
         if (query != null) query.close();
         query = null;
     }
@@ -111,9 +149,10 @@ final class ResultRows implements AutoCloseable {
         SqlPage page = query.next(wait);
         if (columns.isEmpty()) columns = page.columns();
         if (!page.parameterTypes().isEmpty()) parameterTypes = page.parameterTypes();
+        if (!hold(pagesBytes + page.data().length, rowBytes)) return;
         if (page.data().length > 0) pages.add(page);
         if (!page.isLast()) return;
-        close();
+        closeQuery();
         page.stats().topics().forEach(this::addNotes);
         if (page.error().isPresent()) failure = errorOf(page.error().get());
         else if (page.isTruncated())

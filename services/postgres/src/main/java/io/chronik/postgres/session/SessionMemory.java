@@ -3,7 +3,7 @@ package io.chronik.postgres.session;
 import io.chronik.postgres.wire.PgError;
 import io.chronik.postgres.wire.SqlState;
 
-/// The estimated heap that all sessions of a port may take for messages, statements, portals and savepoints.
+/// The estimated heap that all sessions of a port may take for messages, statements, results and savepoints.
 /// Thread-safe.
 public final class SessionMemory {
     /// Enough to parse and bind the largest message.
@@ -30,8 +30,8 @@ public final class SessionMemory {
             throw new PgError(
                     SqlState.OUT_OF_MEMORY,
                     "the sessions of this port would need more than their " + (limitBytes >> 20)
-                            + " MiB for statements and parameters; close prepared statements, try again later,"
-                            + " or give the node a larger heap");
+                            + " MiB for statements, parameters and results; close prepared statements and cursors,"
+                            + " try again later, or give the node a larger heap");
         usedBytes += bytes;
     }
 

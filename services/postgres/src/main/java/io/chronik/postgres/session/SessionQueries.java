@@ -15,7 +15,11 @@ import java.util.function.Supplier;
 
 /// Starts the queries of one session as its user.
 record SessionQueries(
-        SqlQueries queries, Supplier<Caller> caller, Supplier<SessionFacts> facts, Runnable interruption) {
+        SqlQueries queries,
+        Supplier<Caller> caller,
+        Supplier<SessionFacts> facts,
+        Runnable interruption,
+        SessionMemory.Account results) {
     ResultRows start(PgCommand.Query query, List<Argument> arguments, Output output) {
         interruption.run();
         SessionFacts now = facts.get();
@@ -27,7 +31,8 @@ record SessionQueries(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.of(now.setting("TimeZone")));
-        return new ResultRows(queries.start(caller.get(), new SubmittedQuery(sql, Optional.of(session))), interruption);
+        return new ResultRows(
+                queries.start(caller.get(), new SubmittedQuery(sql, Optional.of(session))), interruption, results);
     }
 
     /// Reads to the end, because closing a query before its last page would cancel it.

@@ -61,6 +61,10 @@ final class PageSlot implements RunningQuery {
         notifyAll();
     }
 
+    synchronized int unreadBytes() {
+        return unread == null ? 0 : unread.data().length;
+    }
+
     /// Whether the reader has nothing more to get but an error.
     synchronized boolean isOver() {
         return stopped.isDone() || (progress.isLast() && unread == null);

@@ -18,6 +18,10 @@ final class QueryRun {
     /// How long a child may take to end a query before it is killed.
     private static final long GRACE_MS = 2_000;
 
+    /// A last page above this size has a large row. Its query keeps its turn until the page is read, or else every
+    /// query of the queue could leave one in the heap.
+    private static final int LARGE_PAGE_BYTES = 1_200_000;
+
     private final ChildPool pool;
     private final PageSlot slot;
     private final long timeoutMs;
@@ -57,6 +61,7 @@ final class QueryRun {
             return stopped();
         } finally {
             if (hasLastPage) pool.onReleased();
+            if (slot.unreadBytes() > LARGE_PAGE_BYTES) awaitReader();
             pool.leave(turn);
         }
     }
