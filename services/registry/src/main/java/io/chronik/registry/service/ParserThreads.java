@@ -1,10 +1,11 @@
 package io.chronik.registry.service;
 
+import io.chronik.host.lane.FairQueue;
 import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
-import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.Future;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -12,16 +13,19 @@ import java.util.concurrent.TimeUnit;
 /// The threads for reads that parse schemas, such as compatibility checks. On a virtual thread, a slow parse would
 /// keep its carrier from all other HTTP requests. The threads end when they are idle. Thread-safe.
 final class ParserThreads implements AutoCloseable {
-    private static final int THREADS = 2;
-    private static final int MAX_WAITING = 256;
+    private static final long HEAP_MIB = Runtime.getRuntime().maxMemory() >> 20;
+    private static final int THREADS = Math.clamp(
+            Math.min(Runtime.getRuntime().availableProcessors() / 2, HEAP_MIB / 512), 2, Integer.MAX_VALUE);
+    private static final int MAX_WAITING = Math.clamp(HEAP_MIB / 2, 256, Integer.MAX_VALUE);
     private static final long IDLE_S = 60;
 
+    private final FairQueue queue = new FairQueue(THREADS, MAX_WAITING);
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS,
             THREADS,
             IDLE_S,
             TimeUnit.SECONDS,
-            new ArrayBlockingQueue<>(MAX_WAITING),
+            new LinkedBlockingQueue<>(),
             Thread.ofPlatform().name("chronik-registry-parser-", 1).daemon().factory());
 
     ParserThreads() {
@@ -31,19 +35,26 @@ final class ParserThreads implements AutoCloseable {
     /// Blocks until `work` is done.
     ///
     /// @throws RegistryUnavailableException if too much work waits, or `deadline` passes
-    <T> T run(Callable<T> work, Deadline deadline) {
-        Future<T> result;
-        try {
-            result = threads.submit(work);
-        } catch (RejectedExecutionException full) {
+    <T> T run(Object client, Callable<T> work, Deadline deadline) {
+        FairQueue.Turn turn = queue.enter(client);
+        if (!turn.await(deadline.remainingMs())) {
+            queue.leave(turn);
             throw new RegistryUnavailableException(
                     RegistryUnavailableException.TIMED_OUT,
-                    MAX_WAITING + " requests wait for schemas to be parsed; try again");
+                    "too many requests wait for schemas to be parsed; try again");
         }
         try {
+            Future<T> result = threads.submit(() -> {
+                try {
+                    return work.call();
+                } finally {
+                    queue.leave(turn);
+                }
+            });
             return deadline.await(result, "parsing the schema");
-        } finally {
-            result.cancel(false);
+        } catch (RejectedExecutionException closed) {
+            queue.leave(turn);
+            throw RegistryUnavailableException.stopping();
         }
     }
 

@@ -19,6 +19,7 @@ import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.registry.store.RegistryView;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclOperation;
@@ -170,7 +171,10 @@ public final class RegistryService {
         boolean mayParse =
                 !request.method().equals("GET") || request.parameter("format").isPresent();
         return mayParse
-                ? parsers.run(() -> api.decide(caller, request, state).result(), Deadline.ofRequest())
+                ? parsers.run(
+                        List.of(caller.principal(), caller.address()),
+                        () -> api.decide(caller, request, state).result(),
+                        Deadline.ofRequest())
                 : api.decide(caller, request, state).result();
     }
 }

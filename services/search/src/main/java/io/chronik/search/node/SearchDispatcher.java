@@ -125,7 +125,7 @@ final class SearchDispatcher {
             var execute = new PeerRequest.Execute(request.clientId(), part.getValue(), body);
             PeerReply response = part.getKey() == cluster.nodeId()
                     ? execute(execute)
-                    : forwarding.run(() -> peers.execute(part.getKey(), execute));
+                    : forwarding.run(request.clientId(), () -> peers.execute(part.getKey(), execute));
             if (!(response instanceof PeerReply.Executed(SearchResponse.Reply reply))) {
                 failed.put(
                         part.getKey(),
@@ -146,7 +146,7 @@ final class SearchDispatcher {
                 .<SearchCall>map(body -> new SearchCall.Search(asClient, request.topics(), body))
                 .orElseGet(() -> new SearchCall.Mapping(request.topics()));
         try {
-            return running.run(() -> local.process().call(call));
+            return running.run(request.clientId(), () -> local.process().call(call));
         } catch (SearchRefused e) {
             return new PeerReply.Executed(SearchErrors.reply(e));
         }

@@ -1,37 +1,28 @@
 package io.chronik.search.node;
 
+import io.chronik.host.lane.FairQueue;
 import io.chronik.search.mapping.SearchRefused;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /// Limits the searches that run at a time, and those that wait. Thread-safe.
 final class SearchSlots {
     private static final long MAX_WAIT_MS = 10_000;
 
-    private final Semaphore admitted;
-    private final Semaphore running;
+    private final FairQueue queue;
 
     SearchSlots(int concurrent, int queued) {
-        admitted = new Semaphore(concurrent + queued);
-        running = new Semaphore(concurrent, true);
+        queue = new FairQueue(concurrent, queued);
     }
 
     /// @throws SearchRefused if the queue is full, or the search has waited too long
-    <T> T run(Supplier<T> search) {
-        if (!admitted.tryAcquire()) throw busy();
+    <T> T run(Object client, Supplier<T> search) {
+        FairQueue.Turn turn = queue.enter(client);
         try {
-            if (!running.tryAcquire(MAX_WAIT_MS, TimeUnit.MILLISECONDS)) throw busy();
-            try {
-                return search.get();
-            } finally {
-                running.release();
-            }
-        } catch (InterruptedException _) {
-            Thread.currentThread().interrupt();
-            throw SearchErrors.unavailable("The node is shutting down.");
+            if (turn.await(MAX_WAIT_MS)) return search.get();
+            if (Thread.currentThread().isInterrupted()) throw SearchErrors.unavailable("The node is shutting down.");
+            throw busy();
         } finally {
-            admitted.release();
+            queue.leave(turn);
         }
     }
 

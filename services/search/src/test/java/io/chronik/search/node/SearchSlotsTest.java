@@ -11,9 +11,9 @@ class SearchSlotsTest {
     void searchBeyondTheLimitIsRejectedAndAFailureFreesItsSlot() {
         SearchSlots slots = new SearchSlots(1, 0);
 
-        assertThatThrownBy(() -> slots.run(() -> slots.run(() -> "second")))
+        assertThatThrownBy(() -> slots.run("a", () -> slots.run("a", () -> "second")))
                 .isInstanceOfSatisfying(
                         SearchRefused.class, e -> assertThat(e.status()).isEqualTo(429));
-        assertThat(slots.run(() -> "third")).isEqualTo("third");
+        assertThat(slots.run("a", () -> "third")).isEqualTo("third");
     }
 }

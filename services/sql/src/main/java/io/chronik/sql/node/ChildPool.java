@@ -4,6 +4,7 @@ import io.chronik.api.memory.ChildMemory;
 import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.api.memory.ProcessBudget.Child;
 import io.chronik.base.Lane;
+import io.chronik.host.lane.FairQueue;
 import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
@@ -15,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
-/// The children that run queries. Each serves one query at a time, in the order of arrival, and ends when it has
+/// The children that run queries. Each serves one query at a time, and ends when it has
 /// been idle for a while, or when another child needs its memory. Thread-safe.
 final class ChildPool {
     private static final String MAIN_CLASS = "io.chronik.sql.child.SqlChild";
@@ -26,18 +27,13 @@ final class ChildPool {
     private final EngineProcesses processes;
     private final ChildMemory memory;
     private final Lane timers;
-    private final int size;
+    private final FairQueue queue;
     private final long idleMs;
 
     // Guarded by this object's monitor.
     private final Deque<Idle> idle = new ArrayDeque<>();
-    private final Deque<Turn> waiting = new ArrayDeque<>();
     private final Deque<Claim> claims = new ArrayDeque<>();
-    private int busy;
     private int ending;
-
-    /// A place in the queue.
-    static final class Turn extends CompletableFuture<Boolean> {}
 
     private record Idle(EngineProcess<QueryCall, SqlPage> child, Lane.Timer timer) {}
 
@@ -48,25 +44,13 @@ final class ChildPool {
         this.processes = processes;
         this.memory = memory;
         this.timers = timers;
-        this.size = size;
+        queue = new FairQueue(size, Integer.MAX_VALUE);
         this.idleMs = idleMs;
     }
 
-    /// Completes when it is the caller's turn. Pass the result to [#leave] in any case.
-    synchronized Turn enter() {
-        Turn turn = new Turn();
-        waiting.add(turn);
-        admit();
-        return turn;
-    }
-
-    synchronized void leave(Turn turn) {
-        if (!waiting.remove(turn)) busy--;
-        admit();
-    }
-
-    private void admit() {
-        for (; busy < size && !waiting.isEmpty(); busy++) waiting.remove().complete(true);
+    /// A query needs its turn before it takes a child.
+    FairQueue queue() {
+        return queue;
     }
 
     /// The child that was used last, whose code is compiled, or a new one. Empty if there is no memory for one.
@@ -136,10 +120,10 @@ final class ChildPool {
     }
 
     synchronized int busyCount() {
-        return busy - claims.size();
+        return queue.runningCount() - claims.size();
     }
 
     synchronized int waitingCount() {
-        return waiting.size() + claims.size();
+        return queue.waitingCount() + claims.size();
     }
 }

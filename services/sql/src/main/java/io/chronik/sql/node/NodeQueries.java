@@ -9,6 +9,7 @@ import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.memory.ChildMemory;
 import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.config.NodeSettings;
+import io.chronik.host.lane.FairQueue;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlQuery;
@@ -49,6 +50,9 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private static final int MAX_LOGGED_CHARS = 4_000;
     private static final Pattern TOPIC_NAME = Pattern.compile("[\\w.-]+");
     private static final SqlError SHUTTING_DOWN = new SqlError(SqlError.Kind.UNAVAILABLE, "the node is shutting down");
+    static final SqlError DISPLACED = new SqlError(
+            SqlError.Kind.BUSY,
+            "this node is busy: its queue is full (" + QUEUED + "), and this client has the most in it; try again");
 
     /// The messages of other errors can quote records, which do not belong in the log.
     private static final Set<SqlError.Kind> LOGGED_ERRORS =
@@ -84,13 +88,14 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     @Override
     public RunningQuery start(Caller caller, SubmittedQuery query) {
         PageSlot slot = new PageSlot();
-        Optional<SqlError> rejection = denial(caller).or(() -> admit(slot, QueueMemory.sizeBytes(query.query())));
+        Object client = List.of(caller.principal(), caller.address());
+        Optional<SqlError> rejection = denial(caller).or(() -> admit(client, slot, QueueMemory.sizeBytes(query.query())));
         if (rejection.isPresent()) {
             slot.stop(rejection.get());
             metrics.onEnded(rejection, SqlStats.NONE);
             return slot;
         }
-        ChildPool.Turn turn = pool.enter();
+        FairQueue.Turn turn = pool.queue().enter(client);
         Thread.ofVirtual().name("chronik-sql-query").start(() -> {
             try {
                 run(caller, query, slot, turn);
@@ -119,18 +124,19 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                         + GRANT_REQUIRED + ")"));
     }
 
-    private synchronized Optional<SqlError> admit(PageSlot slot, long sizeBytes) {
+    private synchronized Optional<SqlError> admit(Object client, PageSlot slot, long sizeBytes) {
         if (isClosed) return Optional.of(SHUTTING_DOWN);
         // A query that was read to its end, or stopped, only waits for its child to be released.
         admitted.keySet().removeIf(PageSlot::isOver);
-        if (admitted.size() >= concurrency + settings.number(QUEUED))
+        Optional<SqlError> rejection = queueMemory.rejection(sizeBytes, admitted.values());
+        if (rejection.isPresent()) return rejection;
+        if (admitted.size() >= concurrency + settings.number(QUEUED) && !pool.queue().makeRoomFor(client))
             return Optional.of(new SqlError(
                     SqlError.Kind.BUSY,
                     "this node is busy: " + admitted.size() + " queries are running or waiting (" + CONCURRENT + ", "
                             + QUEUED + "); try again"));
-        Optional<SqlError> rejection = queueMemory.rejection(sizeBytes, admitted.values());
-        if (rejection.isEmpty()) admitted.put(slot, sizeBytes);
-        return rejection;
+        admitted.put(slot, sizeBytes);
+        return Optional.empty();
     }
 
     private synchronized void forget(PageSlot slot) {
@@ -138,7 +144,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         reading.remove(slot);
     }
 
-    private void run(Caller caller, SubmittedQuery submitted, PageSlot slot, ChildPool.Turn turn) {
+    private void run(Caller caller, SubmittedQuery submitted, PageSlot slot, FairQueue.Turn turn) {
         SqlQuery query = submitted.query();
         long id = lastId.incrementAndGet();
         long timeoutMs =

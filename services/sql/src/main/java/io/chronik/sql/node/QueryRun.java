@@ -1,6 +1,7 @@
 package io.chronik.sql.node;
 
 import io.chronik.api.child.ChildEnded;
+import io.chronik.host.lane.FairQueue;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.message.SqlError;
@@ -41,10 +42,14 @@ final class QueryRun {
 
     /// Returns the query's error, if any, when its child is free again. `start` is called when the query's turn has
     /// come, because the node's keys may change meanwhile.
-    Optional<SqlError> run(ChildPool.Turn turn, Function<QueryLimits, QueryCall> start) {
+    Optional<SqlError> run(FairQueue.Turn turn, Function<QueryLimits, QueryCall> start) {
         try {
             if (!await(turn, " in the queue, behind other queries (chronik.sql.max.concurrent.queries)"))
                 return stopped();
+            if (!turn.join()) {
+                slot.stop(NodeQueries.DISPLACED);
+                return stopped();
+            }
             var taken = pool.take(memory -> await(memory, " in the queue, where " + pool.shortage()));
             if (taken.isEmpty()) {
                 slot.stop(new SqlError(SqlError.Kind.OUT_OF_MEMORY, pool.shortage()));
@@ -62,7 +67,7 @@ final class QueryRun {
         } finally {
             if (hasLastPage) pool.onReleased();
             if (slot.unreadBytes() > LARGE_PAGE_BYTES) awaitReader();
-            pool.leave(turn);
+            pool.queue().leave(turn);
         }
     }
 
