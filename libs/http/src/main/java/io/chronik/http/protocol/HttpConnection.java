@@ -69,7 +69,7 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
         this.channel = channel;
         this.port = port;
         this.limits = port.limits();
-        this.body = new RequestBody(port.bodyBytes());
+        this.body = new RequestBody(port.bodies(), channel.remoteAddress().getAddress());
     }
 
     void begin() {

@@ -9,7 +9,6 @@ import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 
 /// A port that serves HTTP, with or without TLS; the first byte of a connection tells which. It limits the number of
 /// connections, the time for a request to arrive, and the time for which a response may stall.
@@ -52,7 +51,7 @@ public final class HttpPort implements AutoCloseable {
             Handler handler,
             Executor threads,
             OpenConnections connections,
-            Semaphore bodyBytes) {}
+            BodyMemory bodies) {}
 
     private static final String LISTENER = "HTTP";
 
@@ -77,7 +76,7 @@ public final class HttpPort implements AutoCloseable {
                 handler,
                 threads,
                 new OpenConnections(limits.requests),
-                new Semaphore(RequestBody.SHARED_BYTES));
+                new BodyMemory(Runtime.getRuntime().maxMemory()));
         CustomProtocolListener port = CustomProtocolListener.open(
                 LISTENER,
                 address,

@@ -1,26 +1,27 @@
 package io.chronik.http.protocol;
 
 import io.netty.buffer.ByteBuf;
+import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.concurrent.Semaphore;
 
 /// Collects the body of one request at a time. Large bodies share a memory budget, so a body can be rejected for two
 /// reasons: it is too large (413), or the node is busy with others (503). One thread.
 final class RequestBody {
     static final int MAX_BYTES = 4 << 20;
-    static final int SHARED_BYTES = 4 * MAX_BYTES;
 
     /// Up to this size a body needs no part of the budget: the limit on connections bounds the sum.
     private static final int UNCOUNTED_BYTES = 64 << 10;
 
-    private final Semaphore sharedBytes;
+    private final BodyMemory memory;
+    private final InetAddress address;
     private byte[] bytes = new byte[0];
     private int size;
     private int reservedBytes;
 
-    RequestBody(Semaphore sharedBytes) {
-        this.sharedBytes = sharedBytes;
+    RequestBody(BodyMemory memory, InetAddress address) {
+        this.memory = memory;
+        this.address = address;
     }
 
     /// Makes room for a body of this total size.
@@ -31,11 +32,7 @@ final class RequestBody {
                     "the request body is too large: the limit is " + (MAX_BYTES >> 20) + " MiB (" + MAX_BYTES
                             + " bytes); `chronik produce` sends larger records");
         if (totalBytes <= Math.max(UNCOUNTED_BYTES, reservedBytes)) return;
-        if (!sharedBytes.tryAcquire((int) totalBytes - reservedBytes))
-            throw new HttpError(
-                    503,
-                    "this node is busy: it receives at most " + (SHARED_BYTES >> 20)
-                            + " MiB of request bodies at a time; try again");
+        memory.add(address, totalBytes - reservedBytes);
         reservedBytes = (int) totalBytes;
     }
 
@@ -53,7 +50,7 @@ final class RequestBody {
 
     /// Returns the memory, for the next request.
     void clear() {
-        sharedBytes.release(reservedBytes);
+        memory.add(address, -reservedBytes);
         reservedBytes = 0;
         bytes = new byte[0];
         size = 0;
