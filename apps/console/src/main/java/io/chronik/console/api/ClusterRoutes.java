@@ -80,9 +80,9 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
                 Route.get("/v1/overview", READ, "Returns the cluster's health and its traffic in steps of 5 seconds.")
                         .whileNotReady(
                                 NotReadyOverview.class, reason -> new NotReadyOverview(HealthSummary.notReady(reason)))
-                        .json(Overview.class, this::overview),
+                        .json(Overview.class, clients.inTurn(this::overview)),
                 Route.get("/v1/nodes", READ, "Lists the nodes, with the reasons why one is not safe to stop.")
-                        .json(NodeList.class, this::nodes),
+                        .json(NodeList.class, clients.inTurn(this::nodes)),
                 Route.put("/v1/nodes/{node}/drain", WRITE, "Starts to move the replicas of a node to other nodes.")
                         .with(NODE)
                         .json(DrainStarted.class, this::drain),

@@ -65,7 +65,7 @@ public record GroupRoutes(ClientPool clients) {
                 Route.get("/v1/topics/{topic}/groups", READ, "Lists the consumer groups of a topic with their lag.")
                         .with(TopicRoutes.TOPIC)
                         .with(NamePage.PARAMETERS)
-                        .json(TopicGroupList.class, this::ofTopic),
+                        .json(TopicGroupList.class, clients.inTurn(this::ofTopic)),
                 Route.get("/v1/groups/{group}", READ, "Describes a group, with its timeline and lag history.")
                         .with(GROUP)
                         .json(GroupView.class, this::describe),

@@ -25,7 +25,7 @@ public record TransactionRoutes(ClientPool clients) {
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/transactions", READ, "Lists up to " + MAX_LISTED + " transactions, open ones first.")
-                        .json(TransactionList.class, this::list),
+                        .json(TransactionList.class, clients.inTurn(this::list)),
                 Route.post("/v1/transactions/abort", WRITE, "Aborts an open or hanging transaction.")
                         .with(
                                 Parameter.text("transactionalId", "The transactional id of an open transaction."),

@@ -6,12 +6,17 @@ import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryTransport;
 import io.chronik.api.client.Impersonation;
+import io.chronik.base.Cap;
+import io.chronik.host.lane.FairQueue;
 import io.chronik.http.Call;
+import io.chronik.http.protocol.HttpError;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.NodeClient;
 import io.chronik.protocol.extension.Extension;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -25,22 +30,46 @@ import org.apache.kafka.common.acl.AclOperation;
 /// Gives each request Kafka clients that act as its user, from its address. It keeps the clients between requests and
 /// closes idle ones. Thread-safe.
 public final class ClientPool {
-    /// Each user's clients have a thread. Beyond this limit, the least recently used ones are closed.
-    private static final int MAX_USERS = 32;
+    private static final long HEAP_MIB = Runtime.getRuntime().maxMemory() >> 20;
+
+    /// Each user's clients have a thread. Beyond this limit, the least recently used idle ones are closed.
+    private static final Cap MAX_USERS = Cap.of("console.users", Math.clamp(HEAP_MIB / 32, 32, 512), 1);
+
+    private static final long TURN_WAIT_MS = 30_000;
 
     private static final Duration MAX_IDLE = Duration.ofMinutes(2);
     private static final String CLIENT_ID = "chronik-console";
     private static final String PROTOCOL = "security.protocol";
 
-    private record Entry(UserClients clients, long usedNs) {}
+    /// @param requests the threads that have taken the clients. Each HTTP request has its own, which ends with it.
+    private record Entry(UserClients clients, long usedNs, Set<Thread> requests) {
+        boolean isIdle() {
+            return requests.stream().noneMatch(Thread::isAlive);
+        }
+    }
 
     private final Function<Impersonation, Map<String, Object>> clientProperties;
 
     /// By client properties, the least recently used first.
     private final LinkedHashMap<Map<String, Object>, Entry> entries = new LinkedHashMap<>();
 
+    private final FairQueue clusterReads = new FairQueue(Math.clamp(HEAP_MIB / 512, 3, 16), 64);
+
     public ClientPool(Function<Impersonation, Map<String, Object>> clientProperties) {
         this.clientProperties = clientProperties;
+    }
+
+    /// For a handler that reads all partitions or all groups into the heap. Only a few of those run at a time.
+    public <T> Function<Call, T> inTurn(Function<Call, T> handler) {
+        return call -> {
+            FairQueue.Turn turn = clusterReads.enter(List.of(call.principal(), call.request().client().address()));
+            try {
+                if (turn.await(TURN_WAIT_MS)) return handler.apply(call);
+                throw new HttpError(429, "this node is busy with requests that read the whole cluster; try again");
+            } finally {
+                clusterReads.leave(turn);
+            }
+        };
     }
 
     public Admin admin(Call call) {
@@ -89,8 +118,16 @@ public final class ClientPool {
             closeOldest();
         Entry known = entries.get(properties);
         UserClients clients = known == null ? new UserClients(properties) : known.clients;
-        entries.putLast(properties, new Entry(clients, System.nanoTime()));
-        if (entries.size() > MAX_USERS) closeOldest();
+        Set<Thread> requests = known == null ? new HashSet<>() : known.requests;
+        requests.removeIf(thread -> !thread.isAlive());
+        requests.add(Thread.currentThread());
+        entries.putLast(properties, new Entry(clients, System.nanoTime(), requests));
+        for (var oldest = entries.values().iterator(); oldest.hasNext() && MAX_USERS.isReachedBy(entries.size()); ) {
+            Entry entry = oldest.next();
+            if (!entry.isIdle()) continue;
+            oldest.remove();
+            Thread.startVirtualThread(entry.clients::close);
+        }
         return clients;
     }
 
