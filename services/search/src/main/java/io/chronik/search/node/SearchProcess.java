@@ -15,6 +15,7 @@ import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -27,8 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// The child process with this node's indexes. It is started by the first assignment, and again after it has ended.
 /// [#assign] and [#remove] are for one thread; the other methods are thread-safe.
 final class SearchProcess implements AutoCloseable {
-    /// A child that does not respond to an assignment for this long is killed.
-    private static final long ASSIGN_TIMEOUT_MS = 60_000;
+    private static final long HANG_CHECK_MS = 1_000;
 
     /// Longer than the child lets a search run.
     static final long SEARCH_TIMEOUT_MS = 65_000;
@@ -56,7 +56,7 @@ final class SearchProcess implements AutoCloseable {
     /// @throws Failure if the child has ended, or gets no memory. The next call starts another one.
     List<IndexStatus> assign(SearchCall.Assign assignment) {
         try {
-            SearchResponse response = running().send(assignment).get(ASSIGN_TIMEOUT_MS, TimeUnit.MILLISECONDS);
+            SearchResponse response = callUnlessHung(running(), assignment);
             return ((SearchResponse.Indexes) response).indexes();
         } catch (ExecutionException e) {
             throw failed(reasonOf(e));
@@ -67,6 +67,20 @@ final class SearchProcess implements AutoCloseable {
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
             throw failed("the node is shutting down");
+        }
+    }
+
+    private static SearchResponse callUnlessHung(ChildProcess<SearchCall, SearchResponse> process, SearchCall call)
+            throws ExecutionException, InterruptedException, java.util.concurrent.TimeoutException {
+        CompletableFuture<SearchResponse> response = process.send(call);
+        HangDetector detector = new HangDetector();
+        for (long waitedMs = HANG_CHECK_MS; ; waitedMs += HANG_CHECK_MS) {
+            try {
+                return response.get(HANG_CHECK_MS, TimeUnit.MILLISECONDS);
+            } catch (java.util.concurrent.TimeoutException e) {
+                var cpu = ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration());
+                if (detector.hangs(waitedMs, cpu.orElse(Duration.ZERO))) throw e;
+            }
         }
     }
 
