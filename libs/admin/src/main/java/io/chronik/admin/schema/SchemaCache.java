@@ -1,6 +1,7 @@
 package io.chronik.admin.schema;
 
 import io.chronik.base.BoundedCache;
+import io.chronik.base.Cap;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaLimits;
 import io.chronik.schemas.TypedReader;
@@ -23,7 +24,7 @@ public final class SchemaCache {
 
     static final long READER_TTL_MS = 5_000;
     static final int MAX_ENTRIES = 1_000;
-    private static final int MAX_READERS = 200;
+    private static final Cap MAX_READERS = Cap.of("schemas.readers", 200, 1);
     private static final long MAX_CHARS = SchemaLimits.MAX_TOTAL_BYTES;
 
     /// The subject is part of the key, because the same id can name different schemas in different contexts.
@@ -48,7 +49,7 @@ public final class SchemaCache {
     }
 
     private final BoundedCache<Key, Entry> entries = new BoundedCache<>(MAX_CHARS);
-    private final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS);
+    private final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS.value());
     private @Nullable Entry outage;
 
     @Nullable

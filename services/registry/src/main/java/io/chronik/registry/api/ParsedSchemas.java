@@ -1,6 +1,7 @@
 package io.chronik.registry.api;
 
 import io.chronik.base.BoundedCache;
+import io.chronik.base.Cap;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
 import io.chronik.schemas.CompatibilityCheck;
@@ -13,7 +14,9 @@ import io.chronik.schemas.Strictness;
 /// Parses and compares schemas, and keeps recent results in bounded caches. Thread-safe; the slow work runs outside any
 /// lock. Results are cached by the schemas' texts, so no change of the state can make them stale.
 public final class ParsedSchemas {
-    private static final long MAX_PARSED_BYTES = 24L * 1024 * 1024;
+    private static final Cap MAX_PARSED_BYTES = Cap.of(
+            "registry.parsed.bytes", Math.clamp(Runtime.getRuntime().maxMemory() / 32, 24 << 20, 1 << 30), 1);
+    private static final Cap MAX_PROPOSED_BYTES = Cap.of("registry.proposed.bytes", 8 << 20, 1);
     private static final long MAX_REPORT_BYTES = 4L * 1024 * 1024;
 
     /// A parsed schema takes several times the heap of its text.
@@ -26,7 +29,11 @@ public final class ParsedSchemas {
     private record Comparison(SchemaSource proposed, SchemaSource old, CompatibilityCheck check) {}
 
     private final SchemaParsing parser;
-    private final BoundedCache<Parse, ParsedSchema> parsed = new BoundedCache<>(MAX_PARSED_BYTES);
+    private final BoundedCache<Parse, ParsedSchema> parsed = new BoundedCache<>(MAX_PARSED_BYTES.value());
+
+    /// What clients propose is kept apart, so that it cannot evict the schemas that validate records.
+    private final BoundedCache<Parse, ParsedSchema> proposals = new BoundedCache<>(MAX_PROPOSED_BYTES.value());
+
     private final BoundedCache<Comparison, CompatibilityReport> reports = new BoundedCache<>(MAX_REPORT_BYTES);
 
     public ParsedSchemas(SchemaParsing parser) {
@@ -35,15 +42,20 @@ public final class ParsedSchemas {
 
     /// Parses a registered schema unless it is cached. That can be slow, so do not call this on an event loop.
     public ParsedSchema get(RegistryState state, Schema schema) throws InvalidSchemaException {
-        return parse(state.source(schema), Strictness.LENIENT);
+        return parse(parsed, state.source(schema), Strictness.LENIENT);
     }
 
     ParsedSchema parse(SchemaSource source, Strictness strictness) throws InvalidSchemaException {
+        return parse(proposals, source, strictness);
+    }
+
+    private ParsedSchema parse(BoundedCache<Parse, ParsedSchema> cache, SchemaSource source, Strictness strictness)
+            throws InvalidSchemaException {
         Parse key = new Parse(source, strictness);
-        ParsedSchema schema = parsed.get(key);
+        ParsedSchema schema = cache.get(key);
         if (schema == null) {
             schema = parser.parse(source, strictness);
-            parsed.put(key, schema, ENTRY_BYTES + PARSED_BYTES_PER_CHAR * chars(source));
+            cache.put(key, schema, ENTRY_BYTES + PARSED_BYTES_PER_CHAR * chars(source));
         }
         return schema;
     }
@@ -56,7 +68,7 @@ public final class ParsedSchemas {
         Comparison key = new Comparison(proposed, old, check);
         CompatibilityReport report = reports.get(key);
         if (report == null) {
-            report = parsedProposal.checkCompatibility(parse(old, Strictness.LENIENT), check);
+            report = parsedProposal.checkCompatibility(parse(parsed, old, Strictness.LENIENT), check);
             long findings = (long) report.problems().size() + report.warnings().size();
             reports.put(key, report, ENTRY_BYTES * (1 + findings) + chars(proposed) + chars(old));
         }
