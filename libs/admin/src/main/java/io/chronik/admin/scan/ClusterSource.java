@@ -11,6 +11,7 @@ import io.chronik.admin.record.Retries;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.base.BoundedCache;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.NodeClient;
 import java.time.Duration;
@@ -18,6 +19,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
@@ -59,7 +61,7 @@ public final class ClusterSource implements TopicSource {
     private final RegistryConnection registryConnection;
     private final RegistryClient registry;
     private final SchemaCache schemas = new SchemaCache();
-    private final Map<Uuid, Double> bytesPerOffset = new ConcurrentHashMap<>();
+    private final BoundedCache<Uuid, Double> bytesPerOffset = new BoundedCache<>(20_000);
 
     /// Of the topics whose ends are fixed, by partition.
     private final Map<Uuid, Map<Integer, OpenTail>> tails = new ConcurrentHashMap<>();
@@ -216,7 +218,8 @@ public final class ClusterSource implements TopicSource {
     @Override
     public RecordCursor read(SourceTopic topic, OffsetRange range, int maxBytes) {
         // A fetch has no end offset, so its size has to keep it from reading far past a short range.
-        double neededBytes = (range.end() - range.start()) * bytesPerOffset.getOrDefault(topic.id(), FIRST_GUESS_BYTES);
+        double neededBytes = (range.end() - range.start())
+                * Objects.requireNonNullElse(bytesPerOffset.get(topic.id()), FIRST_GUESS_BYTES);
         int fetchBytes = (int) Math.max(1, Math.min(maxBytes, neededBytes));
         OpenTail tail = tailOf(topic, range.partition());
         boolean isStable = tail == null || range.start() < tail.range.start();
@@ -248,7 +251,7 @@ public final class ClusterSource implements TopicSource {
             sizeBytes += batch.sizeInBytes();
             offsets += batch.nextOffset() - batch.baseOffset();
         }
-        if (offsets > 0) bytesPerOffset.put(topic.id(), Math.max(1, (double) sizeBytes / offsets));
+        if (offsets > 0) bytesPerOffset.put(topic.id(), Math.max(1, (double) sizeBytes / offsets), 1);
     }
 
     @Override

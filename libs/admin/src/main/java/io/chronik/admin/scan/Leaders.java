@@ -1,13 +1,14 @@
 package io.chronik.admin.scan;
 
+import io.chronik.base.BoundedCache;
 import io.chronik.protocol.Failure;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.Node;
@@ -22,8 +23,13 @@ import org.apache.kafka.common.requests.MetadataResponse;
 
 /// Describes topics, and remembers the leaders of their partitions until a request fails. Thread-safe.
 final class Leaders {
+    /// Deleted topics leave only by eviction.
+    private static final int MAX_PARTITIONS = 200_000;
+
+    private static final int MIN_WEIGHT = 10;
+
     private final Connections connections;
-    private final Map<Uuid, Map<Integer, Node>> byTopic = new ConcurrentHashMap<>();
+    private final BoundedCache<Uuid, Map<Integer, Node>> byTopic = new BoundedCache<>(MAX_PARTITIONS);
 
     Leaders(Connections connections) {
         this.connections = connections;
@@ -59,18 +65,18 @@ final class Leaders {
             Node leader = response.brokersById().get(partition.leaderId());
             if (leader != null) leaders.put(partition.partitionIndex(), leader);
         }
-        byTopic.put(topic.topicId(), leaders);
+        byTopic.put(topic.topicId(), leaders, Math.max(MIN_WEIGHT, leaders.size()));
         return Optional.of(describe(topic));
     }
 
     Node of(SourceTopic topic, int partition) {
         Map<Integer, Node> leaders = byTopic.get(topic.id());
-        if (leaders == null) {
+        if (leaders == null || leaders.isEmpty()) {
             Optional<SourceTopic> current = describe(topic.name());
             if (current.isPresent() && current.get().id().equals(Uuid.ZERO_UUID)) throw forbidden(topic.name());
             if (current.filter(found -> found.id().equals(topic.id())).isEmpty())
                 throw new Failure("the topic has been deleted");
-            leaders = byTopic.getOrDefault(topic.id(), Map.of());
+            leaders = Objects.requireNonNullElse(byTopic.get(topic.id()), Map.of());
         }
         Node leader = leaders.get(partition);
         if (leader == null) throw Errors.LEADER_NOT_AVAILABLE.exception("partition " + partition + " has no leader");
@@ -82,7 +88,7 @@ final class Leaders {
         try {
             return requests.get();
         } catch (Failure | KafkaException e) {
-            byTopic.remove(topic.id());
+            byTopic.put(topic.id(), Map.of(), MIN_WEIGHT);
             throw e;
         }
     }

@@ -16,11 +16,13 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.ObjLongConsumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 
@@ -81,8 +83,11 @@ public final class NodeTables implements AutoCloseable {
 
     /// Deletes the cached keys of the tables that this node does not commit.
     public void deleteUnusedKeys() {
+        Set<String> kept = tasks.keySet().stream().map(Uuid::toString).collect(Collectors.toSet());
         for (String id : requireNonNullElse(
                 processes.directory().resolve("keys").toFile().list(), new String[0])) {
+            if (kept.contains(id)) continue;
+            // The table may have arrived meanwhile.
             if (tasks.keySet().stream().noneMatch(own -> own.toString().equals(id))) deleteKeys(id);
         }
     }

@@ -11,6 +11,7 @@ import io.chronik.search.protocol.IndexingSettings;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     /// The last thread that was started for each directory. The next one waits for it.
     private final Map<Path, Thread> users = new HashMap<>();
 
+    private final Set<Path> deleting = new HashSet<>();
     private volatile @Nullable Assignment assignment;
     private boolean isClosed;
 
@@ -125,18 +127,23 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
 
     private Running start(IndexSpec spec, String model) {
         var index = new TopicIndex(spec, root.resolve(spec.topicId().toString()), Indexes::nowMs);
+        deleting.remove(index.path());
         runAfterOthers(index.path(), new IndexWorker(index, model, this::current, throttle, Indexes::nowMs));
         return new Running(index, model);
     }
 
     private void deleteOthers() {
         users.values().removeIf(thread -> !thread.isAlive());
+        deleting.retainAll(users.keySet());
         Set<Path> kept =
                 byTopic.values().stream().map(running -> running.index().path()).collect(Collectors.toSet());
         for (Path path : IndexFiles.list(root)) {
             if (!kept.contains(path)
-                    && TOPIC_ID.matcher(path.getFileName().toString()).matches())
+                    && !deleting.contains(path)
+                    && TOPIC_ID.matcher(path.getFileName().toString()).matches()) {
+                deleting.add(path);
                 runAfterOthers(path, () -> IndexFiles.delete(path));
+            }
         }
     }
 

@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.AuthorizationException;
@@ -103,8 +104,7 @@ record TopicCatalog(TopicSource source, TopicTables tables, QueryDatabase databa
             if ((column.equals(List.of("table_name")) || column.equals(List.of(use.alias(), "table_name")))
                     && literals.stream()
                             .allMatch(literal -> literal.text("kind").equals("STRING")))
-                return topic -> literals.stream()
-                        .anyMatch(literal -> literal.text("text").equals(topic));
+                return literals.stream().map(literal -> literal.text("text")).collect(Collectors.toSet())::contains;
         }
         return _ -> true;
     }
