@@ -68,6 +68,7 @@ final class ConsumeDecoder {
                 && reportedReasons.add(reason)) {
             warnings.accept("the " + part.field() + " at offset " + record.offset() + " of " + record.topic() + "-"
                     + record.partition() + " is not decoded: " + reason + " (--raw turns decoding off)");
+            if (reportedReasons.size() == MAX_WARNINGS) warnings.accept("further undecoded records are not reported");
         }
         Optional<UsedSchema> schema =
                 shown instanceof Decoded.AsJson json ? Optional.of(json.schema()) : Optional.empty();

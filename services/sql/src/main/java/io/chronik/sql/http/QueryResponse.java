@@ -92,7 +92,8 @@ final class QueryResponse implements Response.Body {
 
     /// Notes can have the names of fields, which are any text.
     private static String printable(String notes) {
-        return notes.substring(0, Math.min(notes.length(), MAX_WARNING_CHARS)).replaceAll("[^ -~]", "?");
+        String shown = notes.length() > MAX_WARNING_CHARS ? notes.substring(0, MAX_WARNING_CHARS) + "..." : notes;
+        return shown.replaceAll("[^ -~]", "?");
     }
 
     @Override

@@ -66,7 +66,9 @@ record JaasFile(String path, Map<String, List<JaasEntry>> sections) {
 
     private static String text(String path) {
         try (InputStream in = TextFile.open(Path.of(path))) {
-            return new String(in.readNBytes(MAX_BYTES), StandardCharsets.UTF_8);
+            byte[] bytes = in.readNBytes(MAX_BYTES + 1);
+            if (bytes.length > MAX_BYTES) throw new IOException(path + ": it is larger than 10 MiB");
+            return new String(bytes, StandardCharsets.UTF_8);
         } catch (IOException | IllegalArgumentException e) {
             throw new ConfigProblem(PROPERTY + ": cannot read the JAAS file " + e.getMessage());
         }
