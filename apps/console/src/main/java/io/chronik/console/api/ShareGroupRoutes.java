@@ -7,6 +7,7 @@ import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.admin.share.ShareGroupDetails;
 import io.chronik.admin.share.ShareGroupReader;
 import io.chronik.admin.share.ShareGroups;
+import io.chronik.base.Cap;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Route;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// Share groups and the state of their records. [GroupRoutes] resets and deletes them.
 public record ShareGroupRoutes(ClientPool clients) {
     /// Bounds the descriptions and offsets that are in memory at once.
-    private static final int GROUPS_PER_REQUEST = 200;
+    private static final Cap GROUPS_PER_REQUEST = Cap.of("console.share.groups.page", 200, 1);
 
     private static final int MAX_HOLDS = 500;
 
@@ -82,7 +83,7 @@ public record ShareGroupRoutes(ClientPool clients) {
         Admin admin = clients.admin(call);
         String topic = TopicRoutes.named(admin, call).name();
         Stream<String> consuming = ShareGroups.allNames(admin)
-                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST))
+                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST.value()))
                 .flatMap(names -> read(call, reader -> reader.offsets(ShareGroups.describe(admin, names))).stream())
                 .filter(entry -> entry.id().topic().equals(topic))
                 .map(entry -> entry.id().group())

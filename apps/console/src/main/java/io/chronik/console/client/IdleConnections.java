@@ -1,5 +1,6 @@
 package io.chronik.console.client;
 
+import io.chronik.base.Cap;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -7,7 +8,7 @@ import java.util.function.Supplier;
 
 /// Lends connections that serve one thread at a time, and keeps a few between uses. Thread-safe.
 final class IdleConnections<C> implements AutoCloseable {
-    private static final int MAX_IDLE = 2;
+    private static final Cap MAX_IDLE = Cap.of("console.idle.connections", 2, 0);
 
     private final Supplier<C> opener;
     private final Consumer<C> closer;
@@ -33,7 +34,7 @@ final class IdleConnections<C> implements AutoCloseable {
     }
 
     private synchronized void giveBack(C connection) {
-        if (isClosed || idle.size() == MAX_IDLE) closer.accept(connection);
+        if (isClosed || MAX_IDLE.isReachedBy(idle.size())) closer.accept(connection);
         else idle.push(connection);
     }
 

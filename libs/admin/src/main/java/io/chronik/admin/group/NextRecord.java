@@ -2,6 +2,7 @@ package io.chronik.admin.group;
 
 import io.chronik.admin.record.CommittedBatches;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import java.util.HashMap;
 import java.util.Map;
@@ -22,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// gigabytes long, so a search stops when its time is up, and the next one continues there. Not thread-safe.
 public final class NextRecord {
     private static final int FIRST_FETCH_BYTES = 16 << 10;
-    private static final int MAX_FETCH_BYTES = 1 << 20;
+    private static final Cap MAX_FETCH_BYTES = Cap.of("admin.next.record.bytes", 1 << 20, 1);
 
     private record Candidate(long offset, long timestampMs) {}
 
@@ -50,7 +51,7 @@ public final class NextRecord {
             undecided.clear();
         }
         reachedEnd = false;
-        for (int bytes = FIRST_FETCH_BYTES; position < endOffset; bytes = Math.min(MAX_FETCH_BYTES, 4 * bytes)) {
+        for (int bytes = FIRST_FETCH_BYTES; position < endOffset; bytes = MAX_FETCH_BYTES.limit(4L * bytes)) {
             // Below the last stable offset the broker says which transactions were aborted. Above it, only markers do.
             boolean stable = undecided.isEmpty();
             PartitionSource.Chunk piece =

@@ -1,5 +1,6 @@
 package io.chronik.admin.group;
 
+import io.chronik.base.Cap;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.NotFound;
 import java.util.Collection;
@@ -19,7 +20,7 @@ import org.apache.kafka.clients.admin.ListGroupsOptions;
 /// group.
 public final class TopicGroups {
     /// Bounds the descriptions and offsets that are in memory at once.
-    private static final int GROUPS_PER_REQUEST = 200;
+    private static final Cap GROUPS_PER_REQUEST = Cap.of("admin.groups.page", 200, 1);
 
     /// A group that only has committed offsets has no protocol type.
     private static final Set<String> PROTOCOL_TYPES = Set.of("", "consumer", "streams");
@@ -41,7 +42,7 @@ public final class TopicGroups {
     /// The groups that have a committed offset or an assigned partition in the topic.
     public static Stream<String> namesOf(Admin admin, String topic) {
         return allNames(admin)
-                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST))
+                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST.value()))
                 .flatMap(names -> consuming(admin, describe(admin, names), topic));
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.admin.record;
 
+import io.chronik.base.Cap;
 import java.util.ArrayDeque;
 import java.util.LongSummaryStatistics;
 import org.jspecify.annotations.Nullable;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// only the matches of its last step.
 final class PartitionScan {
     private static final int LEAST_BYTES = 16 << 10;
-    private static final int MOST_BYTES = 1 << 20;
+    private static final Cap MOST_BYTES = Cap.of("admin.scan.bytes", 1 << 20, 1);
 
     /// A backward step that reads more than this is abandoned for a shorter one.
     private static final int TOO_MANY_BYTES = 16 << 20;
@@ -156,7 +157,7 @@ final class PartitionScan {
     private ChunkReader read(long offset) {
         PartitionSource.Chunk chunk = log.read(offset, readBytes);
         LargeDataException.check(chunk.batches().sizeInBytes(), budget);
-        readBytes = Math.min(MOST_BYTES, 2 * readBytes);
+        readBytes = MOST_BYTES.limit(2L * readBytes);
         return new ChunkReader(chunk, stats, budget);
     }
 

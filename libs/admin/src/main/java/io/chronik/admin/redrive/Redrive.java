@@ -3,6 +3,7 @@ package io.chronik.admin.redrive;
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.redrive.RedriveCounts.Kind;
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.deadletter.DeadLetter;
 import java.util.ArrayList;
@@ -28,8 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// Each partition is read up to the end offset that it had when its turn began. A record that fails again during the
 /// pass therefore waits for the next one.
 public final class Redrive {
-    private static final int READ_BYTES = 256 << 10;
-    private static final int MAX_RECORDS_PER_STEP = 100_000;
+    private static final Cap READ_BYTES = Cap.of("redrive.read.bytes", 256 << 10, 1);
+    private static final Cap MAX_RECORDS_PER_STEP = Cap.of("redrive.step.records", 100_000, 1);
 
     /// Copies of a dead letter lie close together.
     private static final int REMEMBERED_FAILURES = 20_000;
@@ -81,7 +82,7 @@ public final class Redrive {
 
     /// Returns the offset to continue at, and adds the kinds of the records before it.
     private long advance(RedriveCluster.DeadLetterTopic topic, Cursor at, int limit, List<Kind> kinds) {
-        PartitionSource.Chunk chunk = cluster.read(at.partition(), at.offset(), READ_BYTES);
+        PartitionSource.Chunk chunk = cluster.read(at.partition(), at.offset(), READ_BYTES.value());
         long fromOffset = Math.max(at.offset(), chunk.startOffset());
         Scan scan = new Scan(fromOffset, at.endOffset());
         scan.read(chunk);
@@ -156,7 +157,7 @@ public final class Redrive {
         private boolean add(Record record) {
             if (record.offset() < nextOffset) return true;
             nextOffset = record.offset();
-            boolean isFull = letters.size() == RedriveRequest.MAX_LETTERS || seen.size() >= MAX_RECORDS_PER_STEP;
+            boolean isFull = letters.size() == RedriveRequest.MAX_LETTERS || MAX_RECORDS_PER_STEP.isReachedBy(seen.size());
             if (record.offset() >= endOffset || isFull) return false;
             Seen found = classify(record);
             Identity letter = found.letter();

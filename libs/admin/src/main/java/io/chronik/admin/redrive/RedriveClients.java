@@ -3,6 +3,7 @@ package io.chronik.admin.redrive;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.admin.record.PartitionSource;
+import io.chronik.base.Cap;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.NodeClient;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The [RedriveCluster] behind a user's clients. Not thread-safe.
 public final class RedriveClients implements RedriveCluster {
-    private static final int MAX_CACHED_SOURCES = 10_000;
+    private static final Cap MAX_CACHED_SOURCES = Cap.of("redrive.sources", 10_000, 1);
 
     private final Admin admin;
     private final NodeClient nodes;
@@ -92,7 +93,7 @@ public final class RedriveClients implements RedriveCluster {
 
     @Override
     public OptionalLong startOffset(TopicPartition source) {
-        if (sourceStarts.size() > MAX_CACHED_SOURCES) sourceStarts.clear();
+        if (MAX_CACHED_SOURCES.isReachedBy(sourceStarts.size())) sourceStarts.clear();
         return sourceStarts.computeIfAbsent(
                 source,
                 _ -> exists(source)

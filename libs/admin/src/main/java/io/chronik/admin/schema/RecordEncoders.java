@@ -1,5 +1,6 @@
 package io.chronik.admin.schema;
 
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.JsonObject;
 import io.chronik.schemas.ParsedSchema;
@@ -17,7 +18,7 @@ import java.util.stream.Stream;
 /// A record names a value's schema with `valueSubject`, and optionally `valueVersion` and `valueMessage`; or with
 /// `valueSchema`, as it is printed beside a decoded value. The same holds for the key.
 public final class RecordEncoders {
-    private static final int MAX_SCHEMAS = 100;
+    private static final Cap MAX_SCHEMAS = Cap.of("schemas.encoders", 100, 1);
 
     private record Choice(String subject, String version, Optional<String> message) {}
 
@@ -39,8 +40,8 @@ public final class RecordEncoders {
     /// @param hasIdHeader whether the record has the part's schema id header, which replaces the prefix
     public byte[] encode(JsonObject record, RecordPart part, boolean hasIdHeader) {
         String name = part.field();
-        if (bySubject.size() > MAX_SCHEMAS) bySubject.clear();
-        if (byId.size() > MAX_SCHEMAS) byId.clear();
+        if (MAX_SCHEMAS.isReachedBy(bySubject.size())) bySubject.clear();
+        if (MAX_SCHEMAS.isReachedBy(byId.size())) byId.clear();
         try {
             if (record.find(name + "Subject").isEmpty()
                     && record.find(name + "Schema").isPresent()) return encodeById(record, part, hasIdHeader);

@@ -1,5 +1,6 @@
 package io.chronik.host.lane;
 
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The queue is unbounded, but its sources are bounded: requests in flight, group commits and timers.
 final class CallerRunsLane implements Lane {
-    private static final int EVENTS_PER_TURN = 128;
+    private static final Cap EVENTS_PER_TURN = Cap.of("lane.turn.events", 128, 1);
 
     /// A thread runs the lane, and no event waits.
     private static final Queued RUNNING = new Queued(() -> {}, null);
@@ -51,7 +52,7 @@ final class CallerRunsLane implements Lane {
         Queued next = taken;
         for (int run = 1; next != null || !newest.compareAndSet(RUNNING, null); run++) {
             if (next == null) next = takeOldestFirst();
-            if (run == EVENTS_PER_TURN) {
+            if (EVENTS_PER_TURN.isReachedBy(run)) {
                 Queued rest = next;
                 lanes.continueLater(() -> drain(rest));
                 return;

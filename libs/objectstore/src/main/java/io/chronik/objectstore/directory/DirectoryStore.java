@@ -2,6 +2,7 @@ package io.chronik.objectstore.directory;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.Cap;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure.Kind;
@@ -45,7 +46,7 @@ public final class DirectoryStore implements ObjectStore {
     private static final long SYNC_BYTES = 2 << 20;
     private static final String INCOMPLETE = ".incomplete";
     private static final Duration ABANDONED_AFTER = Duration.ofDays(1);
-    private static final int PAGE = 1000;
+    private static final Cap PAGE = Cap.of("store.directory.page", 1000, 2);
     private static final int MAX_THREADS = 32;
 
     private final Path root;
@@ -103,8 +104,8 @@ public final class DirectoryStore implements ObjectStore {
             List<Entry> found = new ArrayList<>();
             collect("", prefix, afterKey, found);
             return new Listing(
-                    List.copyOf(found.subList(0, Math.min(PAGE, found.size()))),
-                    found.size() > PAGE ? found.get(PAGE - 1).key() : "");
+                    List.copyOf(found.subList(0, PAGE.limit(found.size()))),
+                    found.size() > PAGE.value() ? found.get(PAGE.value() - 1).key() : "");
         });
     }
 
@@ -297,7 +298,7 @@ public final class DirectoryStore implements ObjectStore {
         }
         children.sort(Comparator.comparing(Entry::key));
         for (Entry child : children) {
-            if (found.size() > PAGE) return;
+            if (found.size() > PAGE.value()) return;
             if (child.key().endsWith("/")) collect(child.key(), prefix, afterKey, found);
             else if (child.key().startsWith(prefix) && child.key().compareTo(afterKey) > 0) found.add(child);
         }

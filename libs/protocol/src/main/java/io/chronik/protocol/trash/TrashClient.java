@@ -1,5 +1,6 @@
 package io.chronik.protocol.trash;
 
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.protocol.trash.TrashRequest.DescribeTrash;
@@ -26,7 +27,7 @@ import org.apache.kafka.common.Uuid;
 /// Lists, restores and purges deleted topics. Every method blocks, and throws a [Failure] with the node's message.
 public record TrashClient(Function<TrashRequest, TrashResponse> transport) {
     /// Keeps a request well below the size limit of an extension.
-    private static final int NAMES_PER_REQUEST = 1_000;
+    private static final Cap NAMES_PER_REQUEST = Cap.of("trash.names.page", 1_000, 1);
 
     public TrashClient(ExtensionClient connection) {
         this(request -> connection.send(TrashRequest.extension(), request));
@@ -59,7 +60,7 @@ public record TrashClient(Function<TrashRequest, TrashResponse> transport) {
     /// Purges every trashed topic with one of these names, and returns them.
     public List<PurgedTopic> purge(Collection<String> names) {
         return names.stream()
-                .gather(Gatherers.windowFixed(NAMES_PER_REQUEST))
+                .gather(Gatherers.windowFixed(NAMES_PER_REQUEST.value()))
                 .map(some -> send(new PurgeFromTrash(Set.copyOf(some), Optional.empty()), PurgedTopics.class))
                 .flatMap(purged -> purged.topics().stream())
                 .toList();

@@ -4,6 +4,7 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.base.Cap;
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Fetches from some ranges in turns, until a file has enough. Each range is read from its start without a hole.
 final class LogBatches implements Batches {
-    private static final int FETCH_BYTES = 1 << 20;
+    private static final Cap FETCH_BYTES = Cap.of("iceberg.fetch.bytes", 1 << 20, 1);
 
     private final TopicSource source;
     private final Write write;
@@ -58,7 +59,7 @@ final class LogBatches implements Batches {
                     truncated.add(part.range().partition());
                     continue;
                 }
-                RecordCursor cursor = source.read(write.topic(), part.range(), FETCH_BYTES);
+                RecordCursor cursor = source.read(write.topic(), part.range(), FETCH_BYTES.value());
                 ends.put(cursor.partition(), cursor.nextOffset());
                 OffsetRange rest = part.range().from(cursor.nextOffset());
                 if (!rest.isEmpty()) unread.add(new Write.Part(rest, Optional.empty(), part.isCompacted()));

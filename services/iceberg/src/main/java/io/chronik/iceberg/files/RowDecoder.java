@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
+import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Field;
 import io.chronik.schemas.DataType;
@@ -33,7 +34,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final long MIN_TIMESTAMP_MS = -62_135_596_800_000L;
 
     private static final long MAX_TIMESTAMP_MS = 253_402_300_799_999L;
-    private static final long MAX_CHUNK_BYTES = 2 << 20;
+    private static final Cap MAX_CHUNK_BYTES = Cap.of("iceberg.chunk.bytes", 2 << 20, 1024);
     private static final long CELL_BYTES = 16;
     private static final long MAX_VALUE_CELLS = 1_000_000;
     private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
@@ -99,7 +100,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         for (int i = 0; i < writers.length; i++) writers[i].begin(chunk.vector(i));
         long capacity = chunk.capacity();
         int rows = 0;
-        for (long bytes = 0; rows < capacity && bytes < MAX_CHUNK_BYTES; ) {
+        for (long bytes = 0; rows < capacity && !MAX_CHUNK_BYTES.isReachedBy(bytes); ) {
             if (batch == null) batch = batches.next();
             if (batch == null) break;
             if (batch.next()) bytes += write(rows++, batch);

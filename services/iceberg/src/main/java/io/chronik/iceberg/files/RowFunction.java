@@ -1,5 +1,6 @@
 package io.chronik.iceberg.files;
 
+import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Field;
 import io.chronik.protocol.Failure;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDecoder> {
     static final String NAME = "chronik_rows";
 
-    private static final int MAX_THREADS = 4;
+    private static final Cap MAX_THREADS = Cap.of("iceberg.job.threads", 4, 1);
 
     private final Batches batches;
     private final Columns table;
@@ -67,7 +68,7 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
 
     @Override
     public Batches init(DuckDBTableFunctionInitInfo info) {
-        info.setMaxThreads(MAX_THREADS);
+        info.setMaxThreads(MAX_THREADS.value());
         return batches;
     }
 

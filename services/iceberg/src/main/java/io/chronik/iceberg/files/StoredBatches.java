@@ -6,6 +6,7 @@ import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordPart;
+import io.chronik.base.Cap;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -20,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Turns rows back into records, so that they pass through the same decoder as those of the log.
 final class StoredBatches implements Batches {
-    private static final int BATCH_BYTES = 1 << 20;
-    private static final int BATCH_ROWS = 2_048;
+    private static final Cap BATCH_BYTES = Cap.of("iceberg.batch.bytes", 1 << 20, 1);
+    private static final Cap BATCH_ROWS = Cap.of("iceberg.batch.rows", 2_048, 1);
 
     private record Row(
             int partition,
@@ -53,7 +54,8 @@ final class StoredBatches implements Batches {
         List<Row> rows = new ArrayList<>();
         List<SimpleRecord> records = new ArrayList<>();
         try {
-            for (long bytes = 0; hasMore && bytes < BATCH_BYTES && rows.size() < BATCH_ROWS; ) {
+            for (long bytes = 0;
+                    hasMore && !BATCH_BYTES.isReachedBy(bytes) && !BATCH_ROWS.isReachedBy(rows.size()); ) {
                 hasMore = result.next();
                 if (!hasMore) break;
                 rows.add(new Row(

@@ -17,7 +17,7 @@ public final class ParsedSchemas {
     private static final Cap MAX_PARSED_BYTES = Cap.of(
             "registry.parsed.bytes", Math.clamp(Runtime.getRuntime().maxMemory() / 32, 24 << 20, 1 << 30), 1);
     private static final Cap MAX_PROPOSED_BYTES = Cap.of("registry.proposed.bytes", 8 << 20, 1);
-    private static final long MAX_REPORT_BYTES = 4L * 1024 * 1024;
+    private static final Cap MAX_REPORT_BYTES = Cap.of("registry.reports.bytes", 4 * 1024 * 1024, 1);
 
     /// A parsed schema takes several times the heap of its text.
     private static final int PARSED_BYTES_PER_CHAR = 12;
@@ -34,7 +34,7 @@ public final class ParsedSchemas {
     /// What clients propose is kept apart, so that it cannot evict the schemas that validate records.
     private final BoundedCache<Parse, ParsedSchema> proposals = new BoundedCache<>(MAX_PROPOSED_BYTES.value());
 
-    private final BoundedCache<Comparison, CompatibilityReport> reports = new BoundedCache<>(MAX_REPORT_BYTES);
+    private final BoundedCache<Comparison, CompatibilityReport> reports = new BoundedCache<>(MAX_REPORT_BYTES.value());
 
     public ParsedSchemas(SchemaParsing parser) {
         this.parser = parser;

@@ -2,13 +2,14 @@ package io.chronik.search.child;
 
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.child.ClusterAccess;
+import io.chronik.base.Cap;
 import java.util.LinkedHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
 /// Keeps the connections of recent callers, because connecting costs more than a search. Thread-safe.
 final class CallerSources {
-    private static final int MAX_IDLE = 16;
+    private static final Cap MAX_IDLE = Cap.of("search.idle.sources", 16, 1);
 
     /// [#closeUnused] is called about once a second.
     private static final int MAX_IDLE_CALLS = 60;
@@ -55,7 +56,7 @@ final class CallerSources {
         synchronized (this) {
             entry.users--;
         }
-        closeIdle(_ -> entries.size() > MAX_IDLE);
+        closeIdle(_ -> MAX_IDLE.isReachedBy(entries.size()));
     }
 
     /// Tests the entries that are not in use, the oldest first.

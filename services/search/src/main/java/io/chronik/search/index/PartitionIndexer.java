@@ -4,6 +4,7 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.search.embedding.EmbeddingFailed;
 import io.chronik.search.index.Checkpoint.Position;
@@ -30,7 +31,7 @@ final class PartitionIndexer {
     /// Embeddings can make one read last minutes, during which other partitions would wait.
     private static final long TURN_MS = 500;
 
-    private static final int RECORDS_PER_YIELD = 128;
+    private static final Cap RECORDS_PER_YIELD = Cap.of("search.turn.records", 128, 1);
 
     private final int partition;
     private final IndexStore store;
@@ -205,7 +206,7 @@ final class PartitionIndexer {
             else waiting.add(change);
             boolean isFull = waiting.size() >= context.batchSize();
             if (isFull && !embed(waiting, context, deadlineMs)) return;
-            if (waiting.isEmpty() && count % RECORDS_PER_YIELD == 0) {
+            if (waiting.isEmpty() && count % RECORDS_PER_YIELD.value() == 0) {
                 Thread.yield();
                 if (context.clock().getAsLong() >= deadlineMs) return;
             }

@@ -3,6 +3,7 @@ package io.chronik.sql.time;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.api.records.LocalReplicas;
+import io.chronik.base.Cap;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.TimeSpan;
@@ -32,7 +33,7 @@ import org.slf4j.LoggerFactory;
 /// When a query first needs them, one thread reads those records, and later queries can skip them. Thread-safe.
 final class OlderZones {
     private static final Logger LOG = LoggerFactory.getLogger(OlderZones.class);
-    private static final int READ_BYTES = 1 << 20;
+    private static final Cap READ_BYTES = Cap.of("sql.zones.read.bytes", 1 << 20, 1);
 
     private final LocalReplicas replicas;
     private final FeatureGuard guard;
@@ -111,7 +112,7 @@ final class OlderZones {
     private static Learned readMore(Learned before, PartitionView view) throws IOException {
         long limit = unknownEnd(view);
         ByteBuffer batches;
-        try (LogSlice slice = view.log().read(before.endOffset(), limit, READ_BYTES, true)) {
+        try (LogSlice slice = view.log().read(before.endOffset(), limit, READ_BYTES.value(), true)) {
             batches = slice.copy();
         }
         TimeOrder order = before.order();

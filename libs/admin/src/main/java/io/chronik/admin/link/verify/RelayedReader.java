@@ -6,6 +6,7 @@ import io.chronik.admin.link.verify.SourceRead.ReadRecords;
 import io.chronik.admin.link.verify.SourceRead.ReadTopics;
 import io.chronik.admin.link.verify.SourceRead.RecordsResult;
 import io.chronik.admin.link.verify.SourceRead.TopicsResult;
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.List;
@@ -18,13 +19,13 @@ import org.apache.kafka.common.TopicPartition;
 
 /// Reads a link's source through a node. `node` carries a request to [#respond], and returns its result.
 public record RelayedReader(String link, Function<SourceRead, SourceRead.Result> node) implements ClusterReader {
-    private static final int TOPICS_PER_REQUEST = 200;
+    private static final Cap TOPICS_PER_REQUEST = Cap.of("links.verify.topics.page", 200, 1);
 
     @Override
     public Map<String, Topic> topics(Collection<String> names) {
         Map<String, Topic> topics = new TreeMap<>();
         names.stream()
-                .gather(Gatherers.windowFixed(TOPICS_PER_REQUEST))
+                .gather(Gatherers.windowFixed(TOPICS_PER_REQUEST.value()))
                 .forEach(some -> topics.putAll(((TopicsResult) node.apply(new ReadTopics(link, some))).topics()));
         return topics;
     }

@@ -1,5 +1,6 @@
 package io.chronik.search.query.clause;
 
+import io.chronik.base.Cap;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.Mapping;
@@ -40,7 +41,7 @@ import org.apache.lucene.util.BytesRef;
 /// Queries for words and strings in one field. They search the field's other types too, where the text fits them.
 final class TextQueries {
     /// Up to this many strings are looked up through the postings of their words, and more by a scan of doc values.
-    private static final int MAX_LOOKUPS = 64;
+    private static final Cap MAX_LOOKUPS = Cap.of("search.lookups", 64, 1);
 
     private final TopicIndex topic;
     private final ClauseBudget budget;
@@ -95,7 +96,7 @@ final class TextQueries {
         for (String text : texts) {
             if (field.isProse() ? !isOneWord(text) : text.length() > Mapping.MAX_KEYWORD_CHARS) checkWhole(field, text);
         }
-        if (texts.size() <= MAX_LOOKUPS) {
+        if (!MAX_LOOKUPS.isReachedBy(texts.size() - 1L)) {
             for (String text : texts) {
                 if (!field.has(FieldKind.TEXT) || !isOneWord(text)) queries.add(keyword(field, text));
             }

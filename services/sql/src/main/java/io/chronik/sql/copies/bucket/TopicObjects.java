@@ -2,6 +2,7 @@ package io.chronik.sql.copies.bucket;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.base.Cap;
 import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
@@ -31,7 +32,7 @@ public final class TopicObjects {
     private static final long FIRST_LISTING_AGE_MS = 1_000;
 
     private static final long MAX_LISTING_AGE_MS = 1_800_000;
-    private static final int CONCURRENT_DELETIONS = 16;
+    private static final Cap CONCURRENT_DELETIONS = Cap.of("sql.parquet.deletions", 16, 1);
 
     private final ClaimedStore claimed;
     private final BucketLayout layout;
@@ -125,7 +126,7 @@ public final class TopicObjects {
 
     private void deleteKeys(List<String> keys) {
         for (List<String> some : keys.stream()
-                .gather(Gatherers.windowFixed(CONCURRENT_DELETIONS))
+                .gather(Gatherers.windowFixed(CONCURRENT_DELETIONS.value()))
                 .toList())
             await(CompletableFuture.allOf(some.stream().map(store()::delete).toArray(CompletableFuture<?>[]::new)));
     }

@@ -1,6 +1,7 @@
 package io.chronik.sql.copies.query;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.base.Cap;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.plan.CopyFile;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class CopyReads {
     /// Parts of files are read by at most this many scans of each layout. Few parts thus get a scan each, in which
     /// DuckDB skips row groups by offset.
-    private static final int MAX_FILTERED_SCANS = 16;
+    private static final Cap MAX_FILTERED_SCANS = Cap.of("sql.parquet.scans", 16, 1);
 
     private static final Pattern SUFFIXED = Pattern.compile("(?s).*_\\d+");
 
@@ -102,7 +103,7 @@ final class CopyReads {
             List<Piece> whole = pieces.stream().filter(Piece::isWhole).toList();
             if (!whole.isEmpty()) all.add(scan(stored, whole, ""));
             List<Piece> parts = pieces.stream().filter(each -> !each.isWhole()).toList();
-            int perScan = Math.ceilDiv(parts.size(), MAX_FILTERED_SCANS);
+            int perScan = Math.ceilDiv(parts.size(), MAX_FILTERED_SCANS.limit(Math.max(1, parts.size())));
             for (int first = 0; first < parts.size(); first += perScan) {
                 List<Piece> some = parts.subList(first, Math.min(parts.size(), first + perScan));
                 all.add(scan(

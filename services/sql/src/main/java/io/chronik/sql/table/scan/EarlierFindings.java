@@ -1,6 +1,7 @@
 package io.chronik.sql.table.scan;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.base.Cap;
 import java.lang.ref.SoftReference;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -15,7 +16,7 @@ import org.apache.kafka.common.Uuid;
 /// What earlier queries of this process have found in a topic. A query takes only findings within the offsets that it
 /// covers anyway, so they save it reading and change no answer. Thread-safe.
 final class EarlierFindings {
-    private static final int MAX_TOPICS = 128;
+    private static final Cap MAX_TOPICS = Cap.of("sql.findings.topics", 128, 2);
     private static final int MAX_PLACES = 100_000;
     private static final int PLACES_PER_FINDING = 10;
 
@@ -44,7 +45,7 @@ final class EarlierFindings {
                 if (!finding.shape().hasDroppedFields()) kept.add(finding);
             }
             RECENT.putLast(topicId, new SoftReference<>(kept));
-            if (RECENT.size() > MAX_TOPICS) RECENT.pollFirstEntry();
+            if (MAX_TOPICS.isReachedBy(RECENT.size())) RECENT.pollFirstEntry();
         }
     }
 

@@ -3,6 +3,7 @@ package io.chronik.sql.table.scan;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.base.Cap;
 import io.chronik.sql.table.columns.TopicShape;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -17,7 +18,7 @@ public final class SampledTopic {
     /// A batch on the border of two pieces is read twice, so pieces are much larger than batches.
     private static final long PIECE_BYTES = 24 << 20;
 
-    private static final long MAX_PIECES_PER_RANGE = 1_024;
+    private static final Cap MAX_PIECES_PER_RANGE = Cap.of("sql.range.pieces", 1_024, 1);
 
     final LogReads reads;
     final SourceTopic topic;
@@ -92,7 +93,8 @@ public final class SampledTopic {
     List<OffsetRange> split(OffsetRange range) {
         long pieceOffsets = 1 + (long) (PIECE_BYTES / Math.max(1, bytesPerOffset));
         long offsets = range.end() - range.start();
-        long size = Math.ceilDiv(offsets, Math.clamp(Math.ceilDiv(offsets, pieceOffsets), 1, MAX_PIECES_PER_RANGE));
+        long size = Math.ceilDiv(offsets,
+                    MAX_PIECES_PER_RANGE.limit(Math.max(1, Math.ceilDiv(offsets, pieceOffsets))));
         List<OffsetRange> pieces = new ArrayList<>();
         for (OffsetRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
             pieces.add(rest.before(rest.start() + size));

@@ -2,6 +2,7 @@ package io.chronik.sql.table.scan;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
+import io.chronik.base.Cap;
 import io.chronik.sql.table.columns.ScanColumn;
 import java.util.List;
 import java.util.Queue;
@@ -14,8 +15,8 @@ final class ScanWorker implements DuckDBTableFunctionState {
     /// Fetches start small, so that a LIMIT reads little.
     private static final long FIRST_FETCH_BYTES = 64 << 10;
 
-    private static final long MAX_FETCH_BYTES = 1 << 20;
-    private static final long MAX_CHUNK_TEXT_BYTES = 4 << 20;
+    private static final Cap MAX_FETCH_BYTES = Cap.of("sql.fetch.bytes", 1 << 20, 1);
+    private static final Cap MAX_CHUNK_TEXT_BYTES = Cap.of("sql.chunk.bytes", 4 << 20, 1024);
 
     private final SampledTopic topic;
     private final ScanCounters counters;
@@ -58,7 +59,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
     private boolean copy(RecordCursor records, int capacity) {
         while (records.next()) {
             rows.add(records);
-            if (rows.count() == capacity || rows.textBytes() > MAX_CHUNK_TEXT_BYTES) {
+            if (rows.count() == capacity || MAX_CHUNK_TEXT_BYTES.isReachedBy(rows.textBytes())) {
                 position = records.offset() + 1;
                 return true;
             }
@@ -77,7 +78,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
         long neededBytes = (long) ((double) (piece.end() - position) * bytesPerOffset * 1.02);
         RecordCursor records = topic.reads.read(topic.topic, piece.from(position), Math.min(fetchBytes, neededBytes));
         bytesPerOffset = (double) records.sizeBytes() / Math.max(1, records.fetchedOffsets());
-        fetchBytes = Math.min(2 * fetchBytes, MAX_FETCH_BYTES);
+        fetchBytes = MAX_FETCH_BYTES.limit(2 * fetchBytes);
         return records;
     }
 

@@ -43,7 +43,7 @@ public final class TopicSchemas {
 
     private static final Lookup UNKNOWN = new Lookup(null, "it is not in the registry");
 
-    private static final int MAX_CACHED_CHARS = 4 << 20;
+    private static final Cap MAX_CACHED_CHARS = Cap.of("sql.schemas.chars", 4 << 20, 1);
 
     /// Shared by the queries of a process, which fetch the text with their own permissions. Guarded by itself.
     private static final Map<SchemaSource, ParsedSchema> PARSED = new HashMap<>();
@@ -252,7 +252,7 @@ public final class TopicSchemas {
             ParsedSchema schema = PARSED.get(source);
             if (schema != null) return schema;
             schema = RegistryClient.parse(source);
-            if (cachedChars > MAX_CACHED_CHARS) {
+            if (MAX_CACHED_CHARS.isReachedBy(cachedChars)) {
                 PARSED.clear();
                 cachedChars = 0;
             }
