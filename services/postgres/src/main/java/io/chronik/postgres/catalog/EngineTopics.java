@@ -4,6 +4,7 @@ import io.chronik.sql.message.SqlColumn;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;
 import io.chronik.sql.message.SqlQuery;
+import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.syntax.QueryRejected;
@@ -18,7 +19,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /// Asks the engine for the topics and their columns. Its error becomes a [QueryRejected].
-record EngineTopics(Function<SqlQuery, RunningQuery> engine) implements Catalog.Topics {
+///
+/// @param noted collects the topics that have notes, such as that their list of columns may be incomplete
+record EngineTopics(Function<SqlQuery, RunningQuery> engine, List<SqlStats.Topic> noted) implements Catalog.Topics {
     @Override
     public List<String> names() {
         return rows("SHOW TABLES").stream().map(List::getFirst).toList();
@@ -45,7 +48,9 @@ record EngineTopics(Function<SqlQuery, RunningQuery> engine) implements Catalog.
                     throw new QueryRejected(error.get().kind(), error.get().message());
                 for (var row : page.rows())
                     rows.add(row.stream().map(Objects::toString).toList());
-                if (page.isLast()) return rows;
+                if (!page.isLast()) continue;
+                for (SqlStats.Topic topic : page.stats().topics()) if (!topic.notes().isEmpty()) noted.add(topic);
+                return rows;
             }
         }
     }

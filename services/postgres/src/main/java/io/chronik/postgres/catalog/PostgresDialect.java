@@ -13,6 +13,7 @@ import io.chronik.sql.protocol.QueryDialect;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.syntax.QueryRejected;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -22,9 +23,10 @@ import java.util.function.Function;
 public final class PostgresDialect implements QueryDialect {
     @Override
     public RunningQuery start(SqlQuery query, Session session, Function<SqlQuery, RunningQuery> engine) {
+        List<SqlStats.Topic> noted = new ArrayList<>();
         Translation.Result result;
         try {
-            result = translate(query, session, new EngineTopics(engine));
+            result = translate(query, session, new EngineTopics(engine, noted));
         } catch (QueryRejected e) {
             return failed(e.error());
         } catch (PgError e) {
@@ -39,7 +41,7 @@ public final class PostgresDialect implements QueryDialect {
                 query.maxRows(),
                 query.timeoutMs(),
                 query.timeZone()));
-        return result.usesCatalog() ? new CatalogQuery(running) : running;
+        return result.usesCatalog() ? new CatalogQuery(running, noted) : running;
     }
 
     private static Translation.Result translate(SqlQuery query, Session session, Catalog.Topics topics) {
@@ -59,7 +61,7 @@ public final class PostgresDialect implements QueryDialect {
     }
 
     /// In its result, the engine's `UINTEGER` stands for `oid`.
-    private record CatalogQuery(RunningQuery query) implements RunningQuery {
+    private record CatalogQuery(RunningQuery query, List<SqlStats.Topic> noted) implements RunningQuery {
         @Override
         public SqlPage next(Duration wait) {
             SqlPage page = query.next(wait);
@@ -70,7 +72,7 @@ public final class PostgresDialect implements QueryDialect {
                     columns,
                     page.parameterTypes(),
                     page.data(),
-                    page.stats(),
+                    page.isLast() ? page.stats().plus(noted) : page.stats(),
                     page.isLast(),
                     page.isTruncated(),
                     page.error());

@@ -3,6 +3,7 @@ package io.chronik.sql.message;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
+import java.util.stream.Stream;
 
 /// What a query has read so far.
 ///
@@ -18,6 +19,11 @@ public record SqlStats(
         long parquetRecords,
         List<Topic> topics) {
     public static final SqlStats NONE = new SqlStats(0, 0, 0, 0, 0, 0, List.of());
+
+    public SqlStats plus(List<Topic> more) {
+        List<Topic> all = Stream.concat(topics.stream(), more.stream()).distinct().toList();
+        return new SqlStats(elapsedMs, offsetsPlanned, offsetsDone, recordsRead, bytesRead, parquetRecords, all);
+    }
 
     /// @param endOffsets the fixed end of each partition that the query reads
     /// @param undecodableRecords records whose value is neither JSON nor valid for its schema; their typed columns
