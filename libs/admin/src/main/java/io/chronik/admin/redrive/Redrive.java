@@ -157,7 +157,8 @@ public final class Redrive {
         private boolean add(Record record) {
             if (record.offset() < nextOffset) return true;
             nextOffset = record.offset();
-            boolean isFull = letters.size() == RedriveRequest.MAX_LETTERS || MAX_RECORDS_PER_STEP.isReachedBy(seen.size());
+            boolean isFull =
+                    letters.size() == RedriveRequest.MAX_LETTERS || MAX_RECORDS_PER_STEP.isReachedBy(seen.size());
             if (record.offset() >= endOffset || isFull) return false;
             Seen found = classify(record);
             Identity letter = found.letter();

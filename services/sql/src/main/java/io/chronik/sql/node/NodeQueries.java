@@ -89,7 +89,8 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     public RunningQuery start(Caller caller, SubmittedQuery query) {
         PageSlot slot = new PageSlot();
         Object client = List.of(caller.principal(), caller.address());
-        Optional<SqlError> rejection = denial(caller).or(() -> admit(client, slot, QueueMemory.sizeBytes(query.query())));
+        Optional<SqlError> rejection =
+                denial(caller).or(() -> admit(client, slot, QueueMemory.sizeBytes(query.query())));
         if (rejection.isPresent()) {
             slot.stop(rejection.get());
             metrics.onEnded(rejection, SqlStats.NONE);
