@@ -62,7 +62,8 @@ public final class ClientPool {
     /// For a handler that reads all partitions or all groups into the heap. Only a few of those run at a time.
     public <T> Function<Call, T> inTurn(Function<Call, T> handler) {
         return call -> {
-            FairQueue.Turn turn = clusterReads.enter(List.of(call.principal(), call.request().client().address()));
+            FairQueue.Turn turn = clusterReads.enter(
+                    List.of(call.principal(), call.request().client().address()));
             try {
                 if (turn.await(TURN_WAIT_MS)) return handler.apply(call);
                 throw new HttpError(429, "this node is busy with requests that read the whole cluster; try again");

@@ -13,7 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegistryCallsTest {
-    private final List<Integer> items = new ArrayList<>(IntStream.range(0, 1_200).boxed().toList());
+    private final List<Integer> items =
+            new ArrayList<>(IntStream.range(0, 1_200).boxed().toList());
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2, 499, 900})
@@ -30,7 +31,8 @@ class RegistryCallsTest {
     void aPageThatIsTooLongIsReadInParts() {
         assertThat(list(request -> number(request, "limit") > 20 ? RegistryResponse.error(422, "long") : page(request)))
                 .isEqualTo(items);
-        assertThatThrownBy(() -> list(_ -> RegistryResponse.error(422, "other"))).hasMessageContaining("other");
+        assertThatThrownBy(() -> list(_ -> RegistryResponse.error(422, "other")))
+                .hasMessageContaining("other");
     }
 
     private static List<Integer> list(RegistryTransport registry) {

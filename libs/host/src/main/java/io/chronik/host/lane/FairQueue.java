@@ -66,7 +66,9 @@ public final class FairQueue {
     /// client's. Returns whether it did.
     public synchronized boolean makeRoomFor(Object client) {
         Deque<Turn> none = new ArrayDeque<>(0);
-        Deque<Turn> longest = waiting.values().stream().max(Comparator.comparingInt(Deque::size)).orElse(none);
+        Deque<Turn> longest = waiting.values().stream()
+                .max(Comparator.comparingInt(Deque::size))
+                .orElse(none);
         if (longest.size() < waiting.getOrDefault(client, none).size() + 2) return false;
         waitingCount--;
         longest.removeLast().complete(false);

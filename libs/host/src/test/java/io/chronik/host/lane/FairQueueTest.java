@@ -10,7 +10,8 @@ class FairQueueTest {
     @Test
     void aClientThatFillsTheQueueDelaysAnotherByOneTurn() {
         FairQueue queue = new FairQueue(1, 4);
-        List<FairQueue.Turn> greedy = Stream.generate(() -> queue.enter("a")).limit(6).toList();
+        List<FairQueue.Turn> greedy =
+                Stream.generate(() -> queue.enter("a")).limit(6).toList();
         assertThat(greedy.get(5)).isCompletedWithValue(false);
         assertThat(greedy.get(4)).isNotDone();
 

@@ -54,8 +54,7 @@ final class StoredBatches implements Batches {
         List<Row> rows = new ArrayList<>();
         List<SimpleRecord> records = new ArrayList<>();
         try {
-            for (long bytes = 0;
-                    hasMore && !BATCH_BYTES.isReachedBy(bytes) && !BATCH_ROWS.isReachedBy(rows.size()); ) {
+            for (long bytes = 0; hasMore && !BATCH_BYTES.isReachedBy(bytes) && !BATCH_ROWS.isReachedBy(rows.size()); ) {
                 hasMore = result.next();
                 if (!hasMore) break;
                 rows.add(new Row(

@@ -49,7 +49,8 @@ record EngineTopics(Function<SqlQuery, RunningQuery> engine, List<SqlStats.Topic
                 for (var row : page.rows())
                     rows.add(row.stream().map(Objects::toString).toList());
                 if (!page.isLast()) continue;
-                for (SqlStats.Topic topic : page.stats().topics()) if (!topic.notes().isEmpty()) noted.add(topic);
+                for (SqlStats.Topic topic : page.stats().topics())
+                    if (!topic.notes().isEmpty()) noted.add(topic);
                 return rows;
             }
         }

@@ -71,7 +71,11 @@ public final class ClientSession {
                 transaction.set(name, value, false).ifPresent(startupWarnings::add);
         });
         SessionQueries queries = new SessionQueries(
-                context.queries(), this::caller, this::facts, this::checkInterruption, context.memory().newAccount());
+                context.queries(),
+                this::caller,
+                this::facts,
+                this::checkInterruption,
+                context.memory().newAccount());
         this.execution = new Execution(replies, queries, transaction, context);
     }
 

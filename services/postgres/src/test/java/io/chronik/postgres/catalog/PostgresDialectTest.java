@@ -36,7 +36,8 @@ class PostgresDialectTest {
             Rows rows = new Rows();
             List<String> cells = List.of("t", "n", "BIGINT");
             cells.forEach(rows::add);
-            List<SqlColumn> columns = cells.stream().map(cell -> new SqlColumn(cell, "VARCHAR")).toList();
+            List<SqlColumn> columns =
+                    cells.stream().map(cell -> new SqlColumn(cell, "VARCHAR")).toList();
             boolean surveys = query.text().startsWith("SELECT table_name");
             SqlStats stats = SqlStats.NONE.plus(surveys ? List.of(PARTLY_SURVEYED) : List.of());
             return new SqlPage(columns, List.of(), rows.take(), stats, true, false, Optional.empty());

@@ -25,7 +25,8 @@ class ResultRowsTest {
         List<ResultRows> cursors = Stream.generate(() -> cursor(page)).limit(60).toList();
 
         assertThatThrownBy(cursors.getLast()::next)
-                .isInstanceOfSatisfying(PgError.class, e -> assertThat(e.state()).isEqualTo(SqlState.OUT_OF_MEMORY));
+                .isInstanceOfSatisfying(
+                        PgError.class, e -> assertThat(e.state()).isEqualTo(SqlState.OUT_OF_MEMORY));
 
         cursors.forEach(ResultRows::close);
         for (int i = 0; i < 60; i++) {

@@ -14,8 +14,8 @@ import io.chronik.schemas.Strictness;
 /// Parses and compares schemas, and keeps recent results in bounded caches. Thread-safe; the slow work runs outside any
 /// lock. Results are cached by the schemas' texts, so no change of the state can make them stale.
 public final class ParsedSchemas {
-    private static final Cap MAX_PARSED_BYTES = Cap.of(
-            "registry.parsed.bytes", Math.clamp(Runtime.getRuntime().maxMemory() / 32, 24 << 20, 1 << 30), 1);
+    private static final Cap MAX_PARSED_BYTES =
+            Cap.of("registry.parsed.bytes", Math.clamp(Runtime.getRuntime().maxMemory() / 32, 24 << 20, 1 << 30), 1);
     private static final Cap MAX_PROPOSED_BYTES = Cap.of("registry.proposed.bytes", 8 << 20, 1);
     private static final Cap MAX_REPORT_BYTES = Cap.of("registry.reports.bytes", 4 * 1024 * 1024, 1);
 

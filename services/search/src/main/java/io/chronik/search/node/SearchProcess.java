@@ -78,7 +78,8 @@ final class SearchProcess implements AutoCloseable {
             try {
                 return response.get(HANG_CHECK_MS, TimeUnit.MILLISECONDS);
             } catch (java.util.concurrent.TimeoutException e) {
-                var cpu = ProcessHandle.of(process.pid()).flatMap(handle -> handle.info().totalCpuDuration());
+                var cpu = ProcessHandle.of(process.pid())
+                        .flatMap(handle -> handle.info().totalCpuDuration());
                 if (detector.hangs(waitedMs, cpu.orElse(Duration.ZERO))) throw e;
             }
         }

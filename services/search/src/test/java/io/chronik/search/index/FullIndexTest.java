@@ -28,7 +28,8 @@ class FullIndexTest {
             indexer.poll(context);
             indexer.advance(context);
             documents.set(0);
-            assertThat(indexer.progress(nowMs.addAndGet(5_000)).problem().orElse("")).contains("index is full");
+            assertThat(indexer.progress(nowMs.addAndGet(5_000)).problem().orElse(""))
+                    .contains("index is full");
 
             indexer.advance(context);
             assertThat(store.documents()).isOne();

@@ -10,7 +10,8 @@ class HangDetectorTest {
 
     @Test
     void aChildThatGetsCpuTimeHasTenMinutes() {
-        for (int s = 1; s < 600; s++) assertThat(detector.hangs(1_000L * s, Duration.ofMillis(s / 30))).isFalse();
+        for (int s = 1; s < 600; s++)
+            assertThat(detector.hangs(1_000L * s, Duration.ofMillis(s / 30))).isFalse();
         assertThat(detector.hangs(600_000, Duration.ofSeconds(1))).isTrue();
     }
 

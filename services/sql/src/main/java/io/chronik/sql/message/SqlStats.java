@@ -21,7 +21,8 @@ public record SqlStats(
     public static final SqlStats NONE = new SqlStats(0, 0, 0, 0, 0, 0, List.of());
 
     public SqlStats plus(List<Topic> more) {
-        List<Topic> all = Stream.concat(topics.stream(), more.stream()).distinct().toList();
+        List<Topic> all =
+                Stream.concat(topics.stream(), more.stream()).distinct().toList();
         return new SqlStats(elapsedMs, offsetsPlanned, offsetsDone, recordsRead, bytesRead, parquetRecords, all);
     }
 

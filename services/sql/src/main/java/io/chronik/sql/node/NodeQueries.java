@@ -131,7 +131,8 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         admitted.keySet().removeIf(PageSlot::isOver);
         Optional<SqlError> rejection = queueMemory.rejection(sizeBytes, admitted.values());
         if (rejection.isPresent()) return rejection;
-        if (admitted.size() >= concurrency + settings.number(QUEUED) && !pool.queue().makeRoomFor(client))
+        if (admitted.size() >= concurrency + settings.number(QUEUED)
+                && !pool.queue().makeRoomFor(client))
             return Optional.of(new SqlError(
                     SqlError.Kind.BUSY,
                     "this node is busy: " + admitted.size() + " queries are running or waiting (" + CONCURRENT + ", "

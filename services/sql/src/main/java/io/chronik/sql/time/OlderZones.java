@@ -86,7 +86,8 @@ final class OlderZones {
 
     private void learn(TopicIdPartition id) {
         try {
-            if (queued.size() == 1) learned.keySet().removeIf(other -> led(other).isEmpty());
+            if (queued.size() == 1)
+                learned.keySet().removeIf(other -> led(other).isEmpty());
             for (Optional<PartitionView> view; (view = led(id)).isPresent(); ) {
                 long startNs = System.nanoTime();
                 Learned before = of(id, view.get());

@@ -31,7 +31,8 @@ class NodeQueriesTest {
                 directory, 1, "chronik.sql.max.concurrent.queries=1", "chronik.sql.max.queued.queries=2")) {
             cluster.createTopic("orders", 1, Map.of());
             var node = cluster.context(1);
-            try (var processes = new EngineProcesses("sql", node.config(), node.node().guard());
+            try (var processes = new EngineProcesses(
+                            "sql", node.config(), node.node().guard());
                     var queries = new NodeQueries(node.cluster(), processes)) {
                 aTopicWithASchemaIsHeldBeforeTheChildReportsIt(queries);
                 aLargeUnreadRowKeepsItsTurnAndAnotherUserFindsRoom(queries);
@@ -57,7 +58,8 @@ class NodeQueriesTest {
         PageSlot other = start(queries, "b", "SELECT 3");
 
         assertThat(errorOf(newer)).contains(NodeQueries.DISPLACED);
-        for (PageSlot query : List.of(large, older, other)) assertThat(errorOf(query)).isEmpty();
+        for (PageSlot query : List.of(large, older, other))
+            assertThat(errorOf(query)).isEmpty();
     }
 
     private static Optional<SqlError> errorOf(RunningQuery query) {

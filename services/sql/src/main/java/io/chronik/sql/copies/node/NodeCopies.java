@@ -148,7 +148,8 @@ final class NodeCopies implements AutoCloseable {
                     deletions.retain(leftovers);
                     // The files of all topics count towards the limit before any topic writes more.
                     for (String name : names)
-                        if (!rounds.isFailing(name)) rounds.attempt(name, () -> open(name).isPresent());
+                        if (!rounds.isFailing(name))
+                            rounds.attempt(name, () -> open(name).isPresent());
                 }
                 leftovers.removeIf(directory -> deletions.attempt(directory, () -> delete(directory)));
                 boolean hasChanged = false;

@@ -93,8 +93,7 @@ public final class SampledTopic {
     List<OffsetRange> split(OffsetRange range) {
         long pieceOffsets = 1 + (long) (PIECE_BYTES / Math.max(1, bytesPerOffset));
         long offsets = range.end() - range.start();
-        long size = Math.ceilDiv(offsets,
-                    MAX_PIECES_PER_RANGE.limit(Math.max(1, Math.ceilDiv(offsets, pieceOffsets))));
+        long size = Math.ceilDiv(offsets, MAX_PIECES_PER_RANGE.limit(Math.max(1, Math.ceilDiv(offsets, pieceOffsets))));
         List<OffsetRange> pieces = new ArrayList<>();
         for (OffsetRange rest = range; !rest.isEmpty(); rest = rest.from(rest.start() + size))
             pieces.add(rest.before(rest.start() + size));

@@ -17,7 +17,8 @@ class CopyFindingsTest {
     @Test
     void aLastingFailureIsReportedAlthoughTopicsAreCreated(@TempDir Path directory) throws Exception {
         try (var cluster = new TestCluster(directory, 1, "chronik.sql.parquet.settle.ms=100")) {
-            Files.createFile(Files.createDirectories(directory.resolve("node-1/sql")).resolve("copies"));
+            Files.createFile(
+                    Files.createDirectories(directory.resolve("node-1/sql")).resolve("copies"));
             AtomicLong topics = new AtomicLong();
 
             await().untilAsserted(() -> {
