@@ -1,5 +1,6 @@
 package io.chronik.bench.scale;
 
+import java.net.InetAddress;
 import io.chronik.bench.broker.BrokerProcess;
 import java.io.EOFException;
 import java.io.IOException;
@@ -27,7 +28,7 @@ final class RawConnection implements AutoCloseable {
     private int correlationId;
 
     RawConnection(BrokerProcess node) {
-        address = new InetSocketAddress("127.0.0.1", node.port());
+        address = new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), node.port());
     }
 
     /// Recent versions that still have topic names.
