@@ -218,4 +218,12 @@ class PostgresParsersTest {
             assertThat(expected.getMessage()).isNotBlank();
         }
     }
+
+    @Test
+    void aNumericParameterIsNeverRounded() {
+        for (String exact : List.of("9".repeat(38), "1" + "0".repeat(60), "0.5" + "0".repeat(60)))
+            assertThat(roundTrip("DECIMAL(38,0)", exact)).isEqualTo(exact);
+
+        assertThatThrownBy(() -> roundTrip("DECIMAL(38,0)", "9".repeat(39))).hasMessageContaining("38 digits");
+    }
 }

@@ -36,8 +36,10 @@ class CompactionWorkTest {
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
     private final Map<Integer, Long> latest = new TreeMap<>();
     private final Set<Path> written = new HashSet<>();
+
     @SuppressWarnings("NullAway.Init")
     private LogSettings settings;
+
     @SuppressWarnings("NullAway.Init")
     private PartitionLog log;
 

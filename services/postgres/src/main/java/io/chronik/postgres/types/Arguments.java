@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts the parameters of a Bind message to the engine's arguments. The engine checks the text of a value.
 public final class Arguments {
     private static final int MAX_PRECISION = 38;
+    private static final int MAX_DOUBLE_LENGTH = 4_000;
     private static final int MAX_LENGTH = 6 << 20;
     private static final Pattern DECIMAL =
             Pattern.compile("[+-]?(\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})([eE][+-]?\\d{1,3})?");
@@ -72,12 +73,33 @@ public final class Arguments {
         int scale = 0;
         for (String text : texts) {
             if (text == null) continue;
-            if (!DECIMAL.matcher(text).matches()) return "DOUBLE";
+            if (!DECIMAL.matcher(text).matches()) return doubleFor(texts);
             BigDecimal number = new BigDecimal(text);
+            if (Math.max(number.precision(), number.scale() + 1) > MAX_PRECISION) number = number.stripTrailingZeros();
             whole = Math.max(whole, number.precision() - number.scale());
             scale = Math.max(scale, number.scale());
         }
-        return whole + scale > MAX_PRECISION ? "DOUBLE" : "DECIMAL(" + (whole + scale) + "," + scale + ")";
+        return whole + scale > MAX_PRECISION ? doubleFor(texts) : "DECIMAL(" + (whole + scale) + "," + scale + ")";
+    }
+
+    /// @throws PgError if that would change one of the numbers
+    private static String doubleFor(List<@Nullable String> texts) {
+        for (String text : texts) {
+            if (text == null || text.chars().noneMatch(Character::isDigit)) continue;
+            if (text.length() > MAX_DOUBLE_LENGTH || !isDouble(new BigDecimal(text.strip())))
+                throw new PgError(
+                        SqlState.LIMIT_EXCEEDED,
+                        "a numeric parameter needs more than " + MAX_PRECISION
+                                + " digits; round it, or send it as float8");
+        }
+        return "DOUBLE";
+    }
+
+    private static boolean isDouble(BigDecimal number) {
+        double nearest = number.doubleValue();
+        return Double.isFinite(nearest)
+                && (number.compareTo(BigDecimal.valueOf(nearest)) == 0
+                        || number.compareTo(new BigDecimal(nearest)) == 0);
     }
 
     private static List<@Nullable String> text(PgType type, String text) {

@@ -1,10 +1,10 @@
 package io.chronik.bench.scale;
 
-import java.net.InetAddress;
 import io.chronik.bench.broker.BrokerProcess;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
