@@ -536,7 +536,7 @@ final class SegmentedLog implements PartitionLog {
     /// Keeps the commit journal and pending checkpoints from describing segments that are about to be replaced.
     void beforeSwap() throws IOException {
         synced.beforeSwap();
-        checkpoints.beforeSwap();
+        checkpoints.beforeSwap(headers().firstOffset().orElse(extent.end()));
     }
 
     /// Marks the log as failed, because the state of its files is unknown.

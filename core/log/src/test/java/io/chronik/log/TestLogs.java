@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -48,6 +49,9 @@ public final class TestLogs {
     private DiskPacer pacer = DiskPacer.none();
     private LogServices services;
 
+    /// Writes checkpoints and deletes files.
+    public Executor background = Runnable::run;
+
     /// Where the commit journal has its files synced: at once, unless a test wants to choose.
     private BackgroundExecutor journalBackground = new AtOnce();
 
@@ -67,7 +71,7 @@ public final class TestLogs {
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, dataDir.resolve("partitions")),
                 readClosedLogs(),
-                Runnable::run,
+                task -> background.execute(task),
                 options,
                 foundDurable,
                 new CommitJournal(

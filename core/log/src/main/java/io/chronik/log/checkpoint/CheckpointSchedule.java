@@ -102,7 +102,9 @@ public final class CheckpointSchedule {
     }
 
     /// Drops the checkpoints that are not written yet, because compaction is about to replace segments.
-    public void beforeSwap() throws IOException {
+    /// The deletion of those below `firstOffset` may still be queued, and relies on the last one.
+    public void beforeSwap(long firstOffset) throws IOException {
+        writer.coverProducersBelow(firstOffset);
         pending = null;
         writer.restart(++generation);
     }

@@ -14,6 +14,8 @@ import io.chronik.log.sync.JournalGap;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +31,7 @@ public final class CheckpointWriter {
     private final LogFiles files;
     private final ClosedLogs closedLogs;
     private final RoutineExecutor background;
+    private final AtomicReference<@Nullable Runnable> queued = new AtomicReference<>();
     private long validGeneration;
     private long writtenPoint = -1;
 
@@ -73,7 +76,18 @@ public final class CheckpointWriter {
 
     /// `generation` is the generation in which the image was taken.
     void writeLater(long generation, Image image) {
-        background.executeRoutine(files.directory(), () -> writeNow(generation, image));
+        Runnable write = () -> writeNow(generation, image);
+        queued.set(image.producers.isPresent() ? write : null);
+        background.executeRoutine(files.directory(), () -> {
+            write.run();
+            queued.compareAndSet(write, null);
+        });
+    }
+
+    /// Writes the queued image now, if it alone has producers of the segments below `firstOffset`.
+    synchronized void coverProducersBelow(long firstOffset) {
+        Runnable write = queued.get();
+        if (write != null && firstOffset > Math.max(0, writtenPoint)) write.run();
     }
 
     /// Returns whether the written recovery point is now that of `image`.

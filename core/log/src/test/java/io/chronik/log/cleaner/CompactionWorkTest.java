@@ -8,12 +8,14 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
 import io.chronik.log.TestSettings;
+import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.AppendResult.Appended;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -210,5 +212,27 @@ class CompactionWorkTest {
         }
 
         assertOnlyTheLatestSurviveAPowerCut();
+    }
+
+    @Test
+    void aSwapDoesNotCancelTheSnapshotThatAQueuedDeletionNeeds() throws IOException {
+        // Given
+        open(200, 100);
+        List<Runnable> queued = new ArrayList<>();
+        logs.background = queued::add;
+        var batch = MemoryRecords.withIdempotentRecords(
+                Compression.NONE, 7, (short) 0, 0, Batches.record(1_000, "own", "v"));
+        log.appendAsLeader(batch, 1, Origin.CLIENT, NOW_MS);
+        for (int i = 0; i < 3; i++) putAndRoll(IntStream.of(1));
+        deleteFirstSegment();
+        List<Runnable> beforeSwap = List.copyOf(queued);
+
+        // When
+        compact();
+        beforeSwap.forEach(Runnable::run);
+        log = logs.open(settings);
+
+        // Then
+        assertThat(log.appendAsLeader(batch, 1, Origin.CLIENT, NOW_MS)).isInstanceOf(AppendResult.Duplicate.class);
     }
 }
