@@ -430,8 +430,11 @@ final class Leading implements ReplicaRole {
     }
 
     void proposeIsr() {
-        proposer.next(replica.assignment(), maxLagMs, replica.lane.nowMs())
-                .ifPresent(proposal -> replica.peers.proposeIsr(replica.partition, proposal));
+        proposer.next(replica.assignment(), maxLagMs, replica.lane.nowMs()).ifPresent(proposal -> {
+            // The proposal is compared with the ISR in the view.
+            if (!replica.view().assignment().equals(replica.assignment())) replica.publish();
+            replica.peers.proposeIsr(replica.partition, proposal);
+        });
     }
 
     void onIsrAnswer(IsrProposal proposal, IsrProposalResult result) {
