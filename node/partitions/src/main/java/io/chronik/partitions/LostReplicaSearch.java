@@ -49,6 +49,7 @@ final class LostReplicaSearch {
         modifiedMs = store.storedModifiedMs();
         if (modifiedMs == 0 || modifiedMs != beforeMs) dueListings = LISTINGS_PER_CHANGE;
         else if (++rounds % ROUNDS_PER_LISTING == 0) dueListings = Math.max(1, dueListings);
+        if (dueListings == 0) pace.skip();
         if (dueListings > 0 && pace.isDue(open.size())) {
             checkAll();
             dueListings--;

@@ -10,7 +10,12 @@ public final class SweepPace {
         this.replicasPerRound = replicasPerRound;
     }
 
-    /// Call it once in each round.
+    /// A round without work, after which the next may be due at once.
+    void skip() {
+        credit += replicasPerRound;
+    }
+
+    /// Call it or [#skip] once in each round.
     public boolean isDue(int replicaCount) {
         credit += replicasPerRound;
         if (credit < replicaCount) return false;
