@@ -36,6 +36,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.NotControllerException;
 
 /// Raft hosts of one cluster in one process, over a [RaftWire]. Node 1 is the founder.
 final class RaftCluster implements AutoCloseable {
@@ -147,7 +148,10 @@ final class RaftCluster implements AutoCloseable {
 
     /// Every member has everything that is committed, and the same.
     String awaitEqualDigests() {
-        long index = leader().set("the.end", "1").join();
+        // A member that has just restarted may cause another election.
+        long index = await().pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof NotControllerException)
+                .until(() -> leader().set("the.end", "1").join(), _ -> true);
         for (Member member : members()) {
             assertThat(member.host.applied(index)).succeedsWithin(Deadline.get());
         }
