@@ -54,11 +54,12 @@ soak() {
   testing/integration-tests/run.sh "--nightly=$scale" "$@"
 }
 
-# Runs the simulations, and the integration tests with the caps of one seed, and names the caps that none has reached.
+# Runs all tests, the integration tests with the caps of one seed, and names the caps that none has reached.
 shrunk_caps() {
   local seed=${CHRONIK_CAPS_SEED:-$((RANDOM * 32768 + RANDOM))} reached result=0
   reached=$(mktemp -d) || return
   echo "caps: replay with CHRONIK_CAPS_SEED=$seed ./check --nightly caps"
+  CHRONIK_TEST_JVMS=3 unit_tests "$planned" "-Dchronik.test.caps.directory=$reached" || result=1
   simulations "$planned" "-Dchronik.test.caps.directory=$reached" || result=1
   IT_OPTS="-Dchronik.test.caps.seed=$seed -Dchronik.test.caps.directory=$reached ${IT_OPTS:-}" \
     testing/integration-tests/run.sh node tools files crash cluster chaos || result=1

@@ -4,6 +4,7 @@ import io.chronik.commands.client.CommandGroup;
 import io.chronik.commands.output.HelpOption;
 import io.chronik.commands.output.Terminal;
 import io.chronik.commands.output.Version;
+import io.chronik.host.startup.ReachedCaps;
 import java.io.PrintWriter;
 import java.text.DecimalFormatSymbols;
 import java.util.Arrays;
@@ -54,6 +55,7 @@ public final class Chronik implements Callable<Integer> {
 
     public static void main(String[] args) {
         try {
+            ReachedCaps.recordIfRequested();
             execute(args);
         } catch (Error failure) {
             // Other threads would keep the process alive. Only the JDK is used, because any jar may be missing.

@@ -81,7 +81,8 @@ public final class Cap {
         listener = reached;
     }
 
-    private void noteReached() {
+    /// For work that gets only the [#value], and turns out to need more.
+    public void noteReached() {
         Consumer<String> reached = listener;
         if (reached != null) reached.accept(name);
     }

@@ -14,7 +14,6 @@ import io.chronik.http.Route;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
@@ -82,8 +81,9 @@ public record ShareGroupRoutes(ClientPool clients) {
     private ShareGroupList ofTopic(Call call) {
         Admin admin = clients.admin(call);
         String topic = TopicRoutes.named(admin, call).name();
-        Stream<String> consuming = ShareGroups.allNames(admin)
-                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST.value()))
+        Stream<String> consuming = GROUPS_PER_REQUEST
+                .split(ShareGroups.allNames(admin).toList())
+                .stream()
                 .flatMap(names -> read(call, reader -> reader.offsets(ShareGroups.describe(admin, names))).stream())
                 .filter(entry -> entry.id().topic().equals(topic))
                 .map(entry -> entry.id().group())

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -41,8 +40,7 @@ public final class TopicGroups {
 
     /// The groups that have a committed offset or an assigned partition in the topic.
     public static Stream<String> namesOf(Admin admin, String topic) {
-        return allNames(admin)
-                .gather(Gatherers.windowFixed(GROUPS_PER_REQUEST.value()))
+        return GROUPS_PER_REQUEST.split(allNames(admin).toList()).stream()
                 .flatMap(names -> consuming(admin, describe(admin, names), topic));
     }
 

@@ -1,12 +1,12 @@
 package io.chronik.admin.scan;
 
 import io.chronik.base.BoundedCache;
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -24,7 +24,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 /// Describes topics, and remembers the leaders of their partitions until a request fails. Thread-safe.
 final class Leaders {
     /// Deleted topics leave only by eviction.
-    private static final int MAX_PARTITIONS = 200_000;
+    private static final Cap MAX_PARTITIONS = Cap.of("scan.leaders", 200_000, 1);
 
     private static final int MIN_WEIGHT = 10;
 
@@ -51,6 +51,11 @@ final class Leaders {
 
     /// A topic that the principal may not describe is reported as not readable, whether it exists or not.
     Optional<SourceTopic> describe(String name) {
+        return describe(name, new HashMap<>());
+    }
+
+    /// Adds the leaders to `leaders`, since the cache may evict them at once.
+    private Optional<SourceTopic> describe(String name, Map<Integer, Node> leaders) {
         var request = new MetadataRequestData();
         request.topics().add(new MetadataRequestData.MetadataRequestTopic().setName(name));
         MetadataResponse response = metadata(request);
@@ -60,7 +65,6 @@ final class Leaders {
         if (error == Errors.TOPIC_AUTHORIZATION_FAILED)
             return Optional.of(new SourceTopic(name, Uuid.ZERO_UUID, 0, false, false));
         error.maybeThrow();
-        Map<Integer, Node> leaders = new HashMap<>();
         for (var partition : topic.partitions()) {
             Node leader = response.brokersById().get(partition.leaderId());
             if (leader != null) leaders.put(partition.partitionIndex(), leader);
@@ -72,11 +76,11 @@ final class Leaders {
     Node of(SourceTopic topic, int partition) {
         Map<Integer, Node> leaders = byTopic.get(topic.id());
         if (leaders == null || leaders.isEmpty()) {
-            Optional<SourceTopic> current = describe(topic.name());
+            leaders = new HashMap<>();
+            Optional<SourceTopic> current = describe(topic.name(), leaders);
             if (current.isPresent() && current.get().id().equals(Uuid.ZERO_UUID)) throw forbidden(topic.name());
             if (current.filter(found -> found.id().equals(topic.id())).isEmpty())
                 throw new Failure("the topic has been deleted");
-            leaders = Objects.requireNonNullElse(byTopic.get(topic.id()), Map.of());
         }
         Node leader = leaders.get(partition);
         if (leader == null) throw Errors.LEADER_NOT_AVAILABLE.exception("partition " + partition + " has no leader");
@@ -88,7 +92,7 @@ final class Leaders {
         try {
             return requests.get();
         } catch (Failure | KafkaException e) {
-            byTopic.put(topic.id(), Map.of(), MIN_WEIGHT);
+            byTopic.remove(topic.id());
             throw e;
         }
     }

@@ -49,7 +49,7 @@ public final class SchemaCache {
     }
 
     private final BoundedCache<Key, Entry> entries = new BoundedCache<>(MAX_CHARS);
-    private final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS.value());
+    private final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS);
     private @Nullable Entry outage;
 
     @Nullable

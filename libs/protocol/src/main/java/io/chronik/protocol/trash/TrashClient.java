@@ -21,7 +21,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Gatherers;
 import org.apache.kafka.common.Uuid;
 
 /// Lists, restores and purges deleted topics. Every method blocks, and throws a [Failure] with the node's message.
@@ -59,8 +58,7 @@ public record TrashClient(Function<TrashRequest, TrashResponse> transport) {
 
     /// Purges every trashed topic with one of these names, and returns them.
     public List<PurgedTopic> purge(Collection<String> names) {
-        return names.stream()
-                .gather(Gatherers.windowFixed(NAMES_PER_REQUEST.value()))
+        return NAMES_PER_REQUEST.split(List.copyOf(names)).stream()
                 .map(some -> send(new PurgeFromTrash(Set.copyOf(some), Optional.empty()), PurgedTopics.class))
                 .flatMap(purged -> purged.topics().stream())
                 .toList();

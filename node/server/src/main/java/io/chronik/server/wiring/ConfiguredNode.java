@@ -7,7 +7,6 @@ import io.chronik.base.Cap;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.host.lane.Lanes;
-import io.chronik.host.startup.ReachedCaps;
 import io.chronik.net.transport.ReservedPort;
 import io.chronik.quorum.startup.FirstStart;
 import io.chronik.quorum.startup.IsrReadiness;
@@ -91,7 +90,6 @@ public record ConfiguredNode(
     }
 
     private static void watchCaps() {
-        ReachedCaps.recordIfRequested();
         Long seed = Long.getLong(Cap.SEED_PROPERTY);
         if (seed == null) return;
         LOG.atWarn()

@@ -62,7 +62,10 @@ final class LogBatches implements Batches {
                 RecordCursor cursor = source.read(write.topic(), part.range(), FETCH_BYTES.value());
                 ends.put(cursor.partition(), cursor.nextOffset());
                 OffsetRange rest = part.range().from(cursor.nextOffset());
-                if (!rest.isEmpty()) unread.add(new Write.Part(rest, Optional.empty(), part.isCompacted()));
+                if (!rest.isEmpty()) {
+                    FETCH_BYTES.noteReached();
+                    unread.add(new Write.Part(rest, Optional.empty(), part.isCompacted()));
+                }
                 return new Fetched(cursor);
             } catch (Failure e) {
                 problem = e.getMessage();

@@ -68,7 +68,7 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
 
     @Override
     public Batches init(DuckDBTableFunctionInitInfo info) {
-        info.setMaxThreads(MAX_THREADS.value());
+        info.setMaxThreads(MAX_THREADS.limit(Runtime.getRuntime().availableProcessors()));
         return batches;
     }
 

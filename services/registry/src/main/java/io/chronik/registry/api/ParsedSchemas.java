@@ -29,12 +29,12 @@ public final class ParsedSchemas {
     private record Comparison(SchemaSource proposed, SchemaSource old, CompatibilityCheck check) {}
 
     private final SchemaParsing parser;
-    private final BoundedCache<Parse, ParsedSchema> parsed = new BoundedCache<>(MAX_PARSED_BYTES.value());
+    private final BoundedCache<Parse, ParsedSchema> parsed = new BoundedCache<>(MAX_PARSED_BYTES);
 
     /// What clients propose is kept apart, so that it cannot evict the schemas that validate records.
-    private final BoundedCache<Parse, ParsedSchema> proposals = new BoundedCache<>(MAX_PROPOSED_BYTES.value());
+    private final BoundedCache<Parse, ParsedSchema> proposals = new BoundedCache<>(MAX_PROPOSED_BYTES);
 
-    private final BoundedCache<Comparison, CompatibilityReport> reports = new BoundedCache<>(MAX_REPORT_BYTES.value());
+    private final BoundedCache<Comparison, CompatibilityReport> reports = new BoundedCache<>(MAX_REPORT_BYTES);
 
     public ParsedSchemas(SchemaParsing parser) {
         this.parser = parser;

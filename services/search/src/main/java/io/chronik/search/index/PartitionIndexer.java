@@ -207,6 +207,7 @@ final class PartitionIndexer {
             boolean isFull = waiting.size() >= context.batchSize();
             if (isFull && !embed(waiting, context, deadlineMs)) return;
             if (waiting.isEmpty() && count % RECORDS_PER_YIELD.value() == 0) {
+                RECORDS_PER_YIELD.noteReached();
                 Thread.yield();
                 if (context.clock().getAsLong() >= deadlineMs) return;
             }

@@ -129,6 +129,7 @@ final class OlderZones {
             order = order.with(zone, view.log().startOffset());
             end = zone.end();
         }
+        if (end < limit) READ_BYTES.noteReached();
         return new Learned(before.leaderEpoch(), end, order);
     }
 }

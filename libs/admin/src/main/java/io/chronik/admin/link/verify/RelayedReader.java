@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.stream.Gatherers;
 import org.apache.kafka.common.TopicPartition;
 
 /// Reads a link's source through a node. `node` carries a request to [#respond], and returns its result.
@@ -24,8 +23,8 @@ public record RelayedReader(String link, Function<SourceRead, SourceRead.Result>
     @Override
     public Map<String, Topic> topics(Collection<String> names) {
         Map<String, Topic> topics = new TreeMap<>();
-        names.stream()
-                .gather(Gatherers.windowFixed(TOPICS_PER_REQUEST.value()))
+        TOPICS_PER_REQUEST
+                .split(List.copyOf(names))
                 .forEach(some -> topics.putAll(((TopicsResult) node.apply(new ReadTopics(link, some))).topics()));
         return topics;
     }

@@ -23,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
-import java.util.stream.Gatherers;
 
 /// One topic's copies in the object store. One thread changes them; [#known] is thread-safe. Methods block, and throw a
 /// `Failure` if the store fails.
@@ -125,9 +124,7 @@ public final class TopicObjects {
     }
 
     private void deleteKeys(List<String> keys) {
-        for (List<String> some : keys.stream()
-                .gather(Gatherers.windowFixed(CONCURRENT_DELETIONS.value()))
-                .toList())
+        for (List<String> some : CONCURRENT_DELETIONS.split(keys))
             await(CompletableFuture.allOf(some.stream().map(store()::delete).toArray(CompletableFuture<?>[]::new)));
     }
 

@@ -75,7 +75,7 @@ public final class TopicSchemas {
     private final Map<LaterVersions.Basis, Boolean> checkedBases = new ConcurrentHashMap<>();
 
     // Guarded by this object's monitor.
-    private final BoundedCache<Map.Entry<RecordPart, SchemaId>, Lookup> misses = new BoundedCache<>(MAX_MISSES.value());
+    private final BoundedCache<Map.Entry<RecordPart, SchemaId>, Lookup> misses = new BoundedCache<>(MAX_MISSES);
     private final ImpossibleIds impossibleIds;
     private final LaterVersions laterVersions;
 
