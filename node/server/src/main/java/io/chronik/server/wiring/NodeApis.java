@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.partitions.api.cluster.PacedElections;
 import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.memory.ProcessBudget;
@@ -93,6 +94,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         Map<ApiKeys, ApiHandler> handlers = new ControllerHandlers(node.metadata()).ofClients();
         handlers.keySet()
                 .retainAll(CoreAuthorization.all().map(ApiAuthorization::api).toList());
+        handlers.put(ApiKeys.ELECT_LEADERS, new PacedElections(node.metadata(), node.resources().lanes().lane("elections")));
         handlers.putAll(new ConfigApis(node.metadata(), config(), generatedSettings(), computedDefaults(), workers())
                 .handlers());
         handlers.forEach(apis::add);
