@@ -55,7 +55,6 @@ public final class Chronik implements Callable<Integer> {
 
     public static void main(String[] args) {
         try {
-            ReachedCaps.recordIfRequested();
             execute(args);
         } catch (Error failure) {
             // Other threads would keep the process alive. Only the JDK is used, because any jar may be missing.
@@ -154,6 +153,7 @@ public final class Chronik implements Callable<Integer> {
     /// Applies the [StartupOptimizations] that suit `args`. A command with `--debug` gets none, so that it has a
     /// log.
     public static void prepare(String[] args) {
+        ReachedCaps.recordIfRequested();
         List<String> given = Arrays.asList(args);
         if (!given.isEmpty() && given.getFirst().equals("start")) StartupOptimizations.ofNode();
         else if (!given.contains("--debug")) StartupOptimizations.ofCommand();

@@ -17,37 +17,15 @@ final class CommandRehearsal {
         Chronik.prepare(args);
         Path directory = Files.createTempDirectory("chronik-commands");
         TrainingCommands commands = new TrainingCommands(directory);
-        Process node = node();
-        try (BufferedReader output = node.inputReader()) {
-            String address = address(output);
+try (var node = new TrainingProcess(NodeRehearsal.class, NodeRehearsal.SERVE)) {
+String address = node.await(NodeRehearsal.SERVING);
             commands.run(address);
             commands.runQueries(address);
         } finally {
-            node.outputWriter().close();
-            var _ = node.onExit().join();
             Files.deleteIfExists(commands.input());
             Files.delete(directory);
         }
         System.exit(0);
     }
 
-    private static Process node() throws IOException {
-        return new ProcessBuilder(List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "--enable-native-access=ALL-UNNAMED",
-                        "-XX:TieredStopAtLevel=1",
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        NodeRehearsal.class.getName(),
-                        NodeRehearsal.SERVE))
-                .redirectError(ProcessBuilder.Redirect.INHERIT)
-                .start();
-    }
-
-    private static String address(BufferedReader output) throws IOException {
-        for (String line; (line = output.readLine()) != null; ) {
-            if (line.startsWith(NodeRehearsal.SERVING)) return line.substring(NodeRehearsal.SERVING.length());
-        }
-        throw new IOException("the node for the AOT training run did not start");
-    }
 }

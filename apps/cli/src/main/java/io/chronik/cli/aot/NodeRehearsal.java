@@ -1,5 +1,6 @@
 package io.chronik.cli.aot;
 
+import io.chronik.cli.aot.TrainingClient.Load;
 import io.chronik.cli.Chronik;
 import io.chronik.cli.node.NodeProcess;
 import io.chronik.host.config.NodeConfig;
@@ -27,7 +28,7 @@ import org.apache.kafka.common.utils.Utils;
 /// the JVM caches the classes needed for startup, crash recovery and failover.
 ///
 /// It runs a single node, restarts it from files that look like a crash, and then runs a three-node cluster that
-/// loses a node and gets it back. It runs the [TrainingCommands] against each. It uses free ports and a temporary
+/// loses a node and gets it back. It runs a [TrainingClient] against each. It uses free ports and a temporary
 /// directory, which it deletes.
 final class NodeRehearsal {
     private static final List<String> SETTINGS = List.of(
@@ -44,11 +45,9 @@ final class NodeRehearsal {
     private static final long FORMING_SECONDS = 60;
 
     private final Path directory;
-    private final TrainingCommands commands;
 
     private NodeRehearsal(Path directory) {
         this.directory = directory;
-        this.commands = new TrainingCommands(directory);
     }
 
     public static void main(String[] args) throws IOException {
@@ -60,8 +59,9 @@ final class NodeRehearsal {
             if (List.of(args).contains(SERVE)) {
                 rehearsal.serve();
             } else {
-                rehearsal.trainSingleNode();
-                rehearsal.trainCluster();
+                try (var client = new TrainingClient(directory)) {
+rehearsal.trainSingleNode(client);
+                rehearsal.trainCluster(client);}
             }
         } finally {
             delete(directory);
@@ -87,13 +87,14 @@ final class NodeRehearsal {
         }
     }
 
-    private void trainSingleNode() throws IOException {
+    private void trainSingleNode(TrainingClient client) throws IOException {
         TrainingCommands.command("start", "--help");
         Path data = directory.resolve("alone");
         Path killed = directory.resolve("killed");
         try (Node node = startSingleNode(data)) {
-            commands.run(bootstrap(node));
-            TrainingCrash.leave(bootstrap(node), data, killed);
+            client.run(Load.COMMANDS, bootstrap(node));
+            client.run(Load.BEFORE_CRASH, bootstrap(node));
+TrainingCrash.copy(data, killed);
         }
         NodeProcess.rehearse(singleNodeConfig(data));
         recover(killed);
@@ -112,7 +113,7 @@ final class NodeRehearsal {
     }
 
     /// A failure here is not fatal: it only leaves some classes out of the cache.
-    private void trainCluster() {
+    private void trainCluster(TrainingClient client) {
         Queue<Node> nodes = new ConcurrentLinkedQueue<>();
         List<ReservedPort> ports = new ArrayList<>();
         try {
@@ -126,11 +127,11 @@ final class NodeRehearsal {
             CompletableFuture.allOf(starting)
                     .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
                     .join();
-            commands.run(bootstrap(nodes.element()));
+            client.run(Load.COMMANDS, bootstrap(nodes.element()));
             Node lost = nodes.remove();
             int id = lost.context().config().nodeId();
             lost.close();
-            commands.runWithoutOne(bootstrap(nodes.element()));
+            client.run(Load.WITHOUT_ONE_NODE, bootstrap(nodes.element()));
             inThread(() -> nodes.add(start(id, initialVoters, ports.get(id - 1))))
                     .orTimeout(FORMING_SECONDS, TimeUnit.SECONDS)
                     .join();

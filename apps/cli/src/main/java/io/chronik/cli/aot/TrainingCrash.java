@@ -28,8 +28,7 @@ final class TrainingCrash {
 
     private TrainingCrash() {}
 
-    /// Produces to the node at `bootstrap`, and copies its `data` directory while it is still running.
-    static void leave(String bootstrap, Path data, Path copy) throws IOException {
+    static void produce(String bootstrap) {
         TrainingCommands.command("topic", "create", TOPIC, "-p", Integer.toString(PARTITIONS), "-b", bootstrap);
         Map<String, Object> settings = Map.of(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, bootstrap);
         try (var producer = new KafkaProducer<>(settings, new ByteArraySerializer(), new ByteArraySerializer())) {
@@ -41,10 +40,10 @@ final class TrainingCrash {
                 producer.flush();
             }
         }
-        copy(data, copy);
     }
 
-    private static void copy(Path from, Path to) throws IOException {
+    /// Copies the data directory of a node that is still running.
+    static void copy(Path from, Path to) throws IOException {
         try {
             Files.copy(from, to);
             if (!Files.isDirectory(to)) return;
