@@ -18,6 +18,11 @@ public interface MetricsSource {
         return true;
     }
 
+    /// Whether a replica may have changed since the last call. For one thread only.
+    default boolean haveReplicasChanged() {
+        return true;
+    }
+
     default BalancingImage balancing() {
         return BalancingImage.EMPTY;
     }

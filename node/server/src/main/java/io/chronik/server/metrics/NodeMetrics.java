@@ -73,6 +73,7 @@ public final class NodeMetrics implements MetricRegistry {
     private final SentinelMeters sentinel;
     private final CertificateMeters certificates;
     private final MessagesInMeter led;
+    private long messages;
     private final RaftChannelMeters raftChannel;
     private final List<MetricCollector> collectors;
     private final AtomicReference<IntSupplier> timeoutFactor;
@@ -206,9 +207,11 @@ public final class NodeMetrics implements MetricRegistry {
         return topics.bytesIn();
     }
 
+    /// For one thread only.
     public TrafficTotals traffic() {
+        if (source.haveReplicasChanged()) messages = led.messages();
         return new TrafficTotals(
-                System.nanoTime(), led.messages(), topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
+                System.nanoTime(), messages, topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
     }
 
     /// The media type of a scrape.

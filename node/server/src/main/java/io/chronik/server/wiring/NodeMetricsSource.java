@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import java.util.function.BooleanSupplier;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.log.producer.LastStableOffset;
@@ -25,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class NodeMetricsSource implements MetricsSource {
     private final NodeConfig config;
     private volatile @Nullable JoinedNode node;
+    private volatile BooleanSupplier changed = () -> true;
 
     NodeMetricsSource(NodeConfig config) {
         this.config = config;
@@ -32,6 +34,7 @@ final class NodeMetricsSource implements MetricsSource {
 
     void bind(JoinedNode joined) {
         node = joined;
+        changed = joined.replicas().registry().anyChange();
     }
 
     /// The parts are about to close.
@@ -47,6 +50,11 @@ final class NodeMetricsSource implements MetricsSource {
     @Override
     public Optional<State> state() {
         return Optional.ofNullable(node).map(this::state);
+    }
+
+    @Override
+    public boolean haveReplicasChanged() {
+        return changed.getAsBoolean();
     }
 
     @Override
