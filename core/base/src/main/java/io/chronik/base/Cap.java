@@ -77,8 +77,11 @@ public final class Cap {
     }
 
     /// Sets the process's one listener. It gets a cap's name each time that it is reached, on any thread.
-    public static void onReached(@Nullable Consumer<String> reached) {
+    /// Returns the former listener.
+    public static @Nullable Consumer<String> onReached(@Nullable Consumer<String> reached) {
+        Consumer<String> former = listener;
         listener = reached;
+        return former;
     }
 
     /// For work that gets only the [#value], and turns out to need more.

@@ -53,7 +53,7 @@ class CapTest {
     @Test
     void theListenerHearsOnlyOfACapThatIsReached() {
         List<String> reached = new CopyOnWriteArrayList<>();
-        Cap.onReached(reached::add);
+        var former = Cap.onReached(reached::add);
         try {
             assertThat(PAGE.isReachedBy(99)).isFalse();
             assertThat(PAGE.limit(100)).isEqualTo(100);
@@ -63,7 +63,7 @@ class CapTest {
             assertThat(PAGE.limit(Long.MAX_VALUE)).isEqualTo(100);
             assertThat(reached).filteredOn("test.page"::equals).hasSize(2);
         } finally {
-            Cap.onReached(null);
+            Cap.onReached(former);
         }
     }
 

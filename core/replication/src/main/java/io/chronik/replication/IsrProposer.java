@@ -37,14 +37,11 @@ final class IsrProposer {
     Optional<IsrProposal> next(Assignment assignment, long maxLagMs, long nowMs) {
         if (inFlight.isPresent() || assignment.partitionEpoch() < awaitedPartitionEpoch) return Optional.empty();
         if (nowMs < retryAtMs) return Optional.empty();
-        List<Integer> desired = progress.desiredIsr(maxLagMs, nowMs);
-        if (!assignment.hasElr() && desired.size() == assignment.isr().size() && desired.containsAll(assignment.isr()))
-            return Optional.empty();
-        List<Integer> wanted =
-                desired.stream().filter(assignment.replicas()::contains).toList();
+        List<Integer> wanted = new ArrayList<>(progress.desiredIsr(maxLagMs, nowMs));
+        wanted.retainAll(assignment.replicas());
         // Proposing the same ISR drops the eligible leader replicas, which hold the high watermark back.
         boolean dropsElr = assignment.hasElr() && progress.hasEnoughInSync();
-        if (!dropsElr && wanted.equals(assignment.isr().stream().sorted().toList())) return Optional.empty();
+        if (!dropsElr && wanted.size() == assignment.isr().size() && wanted.containsAll(assignment.isr())) return Optional.empty();
         List<IsrProposal.Member> members = new ArrayList<>();
         for (int replica : wanted) members.add(new IsrProposal.Member(replica, progress.nodeEpoch(replica)));
         IsrProposal proposal =

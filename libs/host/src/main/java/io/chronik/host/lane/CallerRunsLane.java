@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The queue is unbounded, but its sources are bounded: requests in flight, group commits and timers.
 final class CallerRunsLane implements Lane {
-    private static final Cap EVENTS_PER_TURN = Cap.of("lane.turn.events", 128, 1);
+    private static final Cap EVENTS_PER_TURN = Cap.of("lane.turn.events", 128, 2);
 
     /// A thread runs the lane, and no event waits.
     private static final Queued RUNNING = new Queued(() -> {}, null);

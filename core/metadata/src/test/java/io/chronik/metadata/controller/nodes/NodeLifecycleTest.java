@@ -555,4 +555,14 @@ class NodeLifecycleTest {
         assertThat(membership(image).mayStop(2)).isTrue();
         assertThat(membership(image).continueShutdown(2, 2).reply()).isFalse();
     }
+
+    @Test
+    void theStepsOfAShutdownGrowSoThatFortySuffice() {
+        ClusterImage image = nodes(3);
+        for (int topic = 0; topic < 6; topic++) image = withTopic(image, "t" + topic, 10_000, 3);
+
+        image = applied(image, membership(image).beginShutdown(2, 2));
+
+        assertThat(image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream()).filter(state -> !state.isr().contains(2)).count()).isEqualTo(1_500);
+    }
 }
