@@ -28,8 +28,10 @@ final class KeyScan {
     private long endOffset;
     private boolean hasMappedDirty;
     /// What becomes of a tombstone with a horizon depends on its key's older values, so that key must stay mapped.
+    /// This is about the dirty ones, which the next pass would not map again.
     private boolean hasMappedHorizon;
 
+    private boolean hasFoundExpired;
     private boolean hasLeftExpired;
 
     KeyScan(SourceReader reader, List<Segment> sources, CompactionPolicy policy, int maxKeys) {
@@ -49,9 +51,10 @@ final class KeyScan {
         return hasLeftExpired;
     }
 
-    /// If the compacted part `mayHaveExpired` tombstones, their keys are mapped first.
+    /// If the compacted part `mayHaveExpired` tombstones, each pass maps their keys first. The last map thus has every
+    /// such key of which an earlier pass has marked a value.
     void run(boolean mayHaveExpired) throws IOException {
-        for (int pass = 1; !mapKeys(mayHaveExpired && pass == 1); pass++) {
+        for (int pass = 1; !mapKeys(pass == 1 ? mayHaveExpired : hasFoundExpired); pass++) {
             if (pass == MAX_PASSES || hasMappedHorizon || !markReplaced()) return;
             newest.clear();
             hasMappedDirty = false;
@@ -78,6 +81,7 @@ final class KeyScan {
         if (transactions.isAborted(batch)) return true;
         if (BatchHeader.lastOffset(batch, 0) < fromOffset) {
             if (!CompactionFilter.hasExpired(batch, policy)) return true;
+            hasFoundExpired = true;
             // They may take half of the map, so that the dirty part advances too.
             if (newest.isAtMostHalfFull()) map(batch, record -> !record.hasValue());
             else hasLeftExpired = true;
@@ -88,11 +92,14 @@ final class KeyScan {
             return false;
         }
         hasMappedDirty = true;
-        map(batch, _ -> true);
+        boolean hasTombstone = map(batch, _ -> true);
+        hasMappedHorizon |= hasTombstone && BatchHeader.hasDeleteHorizon(batch, 0);
         return true;
     }
 
-    private void map(ByteBuffer batch, Predicate<RecordCursor> isWanted) {
+    /// Returns whether the batch has a tombstone.
+    private boolean map(ByteBuffer batch, Predicate<RecordCursor> isWanted) {
+        boolean hasTombstone = false;
         long baseOffset = BatchHeader.baseOffset(batch, 0);
         try (RecordCursor cursor = RecordCursor.over(batch, 0, Caps.NONE)) {
             for (int i = BatchHeader.recordCount(batch, 0); i > 0; i--) {
@@ -100,9 +107,10 @@ final class KeyScan {
                 if (!cursor.hasKey()) continue;
                 if (isWanted.test(cursor)) newest.put(baseOffset + cursor.offsetDelta());
                 else newest.skip();
-                hasMappedHorizon |= !cursor.hasValue() && BatchHeader.hasDeleteHorizon(batch, 0);
+                hasTombstone |= !cursor.hasValue();
             }
         }
+        return hasTombstone;
     }
 
     /// Returns false if there is no room for all marks, so that the map is still needed.

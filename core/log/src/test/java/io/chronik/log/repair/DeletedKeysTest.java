@@ -252,4 +252,26 @@ class DeletedKeysTest {
 
         assertThat(own.recordsOfTheKey()).containsExactly("value", "tombstone");
     }
+
+    @Test
+    void aValueThatAnEarlierPassFindsRenewsItsCompactedTombstone() throws IOException {
+        // Given: an older release has repaired the log, so nothing says that its compacted part has an old value.
+        Replica own = new Replica(1, NOW_MS).compact(NOW_MS);
+        Replica peer = new Replica(2, NOW_MS);
+        own.damageAroundTheValue();
+        own.repair(_ -> peer, NOW_MS);
+        own.disk.kill();
+        own.disk.delete(own.logs.directory().resolve("cleaner-state-checkpoint"));
+        own.log = own.logs.with(TestLogs.compacting(80)).open(SETTINGS);
+        for (int i = 0; i < 250; i++) own.append(Batches.record(NOW_MS, "new" + i, "other"));
+        TestLogs.sync(own.log);
+        assertThat(own.recordsOfTheKey()).containsExactly("value", "tombstone");
+
+        // When
+        own.compact(EXPIRY_MS);
+
+        // Then
+        assertThat(own.recordsOfTheKey()).containsExactly("tombstone");
+        assertThat(own.grow().grow().compact(EXPIRY_MS + 1).recordsOfTheKey()).containsExactly("tombstone");
+    }
 }
