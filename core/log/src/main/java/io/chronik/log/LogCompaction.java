@@ -109,6 +109,34 @@ public final class LogCompaction {
         return Optional.of(running);
     }
 
+    /// A time of at most `maxMs` in which no compaction becomes due, unless the log, its settings or its limit change.
+    /// It may end early, but by no more than half.
+    public long idleMs(long maxMs, long nowMs) {
+        boolean isDamaged = log.repair().isRunning() || log.view().damaged();
+        if (isBusy() || isDamaged || state.level().dedupedEndOffset() < wantedOffset() || mayBeDueBy(nowMs)) return 0;
+        long idleMs = maxMs;
+        while (idleMs > 0 && mayBeDueBy(nowMs + idleMs)) idleMs /= 2;
+        return idleMs;
+    }
+
+    /// Assumes that all sealed segments are fsynced and stable by then. Once true, it is true for all later times.
+    private boolean mayBeDueBy(long timeMs) {
+        if (log.segments.rollsByAge(log.settings(), timeMs)) return true;
+        var then = new CompactionPolicy(log.settings(), Long.MAX_VALUE, firstDirtyOffset(), limit, timeMs);
+        List<Segment> cleanable = then.cleanable(log.segments.complete());
+        if (cleanable.isEmpty()) return false;
+        return hasExpiredLeft || then.isDue(cleanable) || then.isPurgeDue(state.firstExpiry());
+    }
+
+    private long firstDirtyOffset() {
+        return Math.max(state.firstDirtyOffset(), log.view().startOffset());
+    }
+
+    /// The leader waits for this replica, or a repair has put records back that were compacted away.
+    private long wantedOffset() {
+        return Math.max(limit.wantedEndOffset(), state.cleanEndOffset());
+    }
+
     /// In a tiered log, removing a tombstone would reveal older values.
     private boolean isSuspended() {
         return log.tiering().uploaded() != null || log.repair().isRunning();
@@ -117,11 +145,7 @@ public final class LogCompaction {
     private CompactionPolicy policy(long highWatermark, long keptOffset, long nowMs) {
         long limitOffset = Math.min(log.lastStableOffset(highWatermark).offset(), keptOffset);
         return new CompactionPolicy(
-                log.settings(),
-                Math.min(limitOffset, log.synced.endOffset()),
-                Math.max(state.firstDirtyOffset(), log.view().startOffset()),
-                limit,
-                nowMs);
+                log.settings(), Math.min(limitOffset, log.synced.endOffset()), firstDirtyOffset(), limit, nowMs);
     }
 
     /// The segments to compact now, if any.
@@ -129,8 +153,7 @@ public final class LogCompaction {
         if (!isEnabled() || isBusy() || !log.context.damage().ranges().isEmpty()) return List.of();
         Abandoned last = abandoned;
         if (last != null && Math.abs(policy.nowMs() - last.atMs) < PAUSE_AFTER_VIOLATION_MS) return List.of();
-        // The leader waits for this replica, or a repair has put records back that were compacted away.
-        long wantedOffset = Math.max(limit.wantedEndOffset(), state.cleanEndOffset());
+        long wantedOffset = wantedOffset();
         boolean isAwaited = state.level().dedupedEndOffset() < wantedOffset && wantedOffset <= policy.highWatermark();
         if (isAwaited && log.segments.sealedEndOffset(log.extent.end()) < wantedOffset) log.roll();
         log.segments.rollWhenOld(policy.settings(), policy.nowMs());

@@ -1,5 +1,7 @@
 package io.chronik.log;
 
+import java.util.LinkedHashMap;
+import java.util.Map;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
@@ -217,8 +219,12 @@ final class LogSegments {
 
     /// Rolls the active segment if it is too old, without waiting for an append.
     void rollWhenOld(LogSettings settings, long nowMs) {
+        if (rollsByAge(settings, nowMs)) roll();
+    }
+
+    boolean rollsByAge(LogSettings settings, long nowMs) {
         Segment last = last();
-        if (last != null && !rolled && RollPolicy.rollsByAge(last, settings, nowMs)) roll();
+        return last != null && !rolled && RollPolicy.rollsByAge(last, settings, nowMs);
     }
 
     /// Seals the active segment. The next append creates a new one.
@@ -239,7 +245,7 @@ final class LogSegments {
         SegmentIndex.Seal seal = segment.indexSeal();
         if (seal == null) return;
         context.later("could not write an index; it is rebuilt when needed", () -> {
-            if (!segment.isDeleted()) indexes.files().write(segment.baseOffset(), complete, seal);
+            if (segment.isIndexNeeded()) indexes.files().write(segment.baseOffset(), complete, seal);
         });
     }
 
@@ -301,15 +307,21 @@ final class LogSegments {
     /// [#deleteReplaced].
     List<Path> replace(List<Segment> sources, CompactionSwap swap) throws IOException {
         swap.decide(context.disk(), context.directory());
+        Map<Long, Segment> outputs = new LinkedHashMap<>();
+        for (Segment.Metadata metadata : swap.outputs()) {
+            long baseOffset = metadata.baseOffset();
+            outputs.put(baseOffset, Segment.of(metadata, context.files().segmentFile(baseOffset)));
+        }
         for (Segment source : sources) {
+            Segment output = outputs.get(source.baseOffset());
+            if (output != null) source.onReplacedBy(output);
             onDeleted(source);
             source.file().onReplaced();
         }
         List<Path> old = swap.apply(context.disk(), context.directory());
         int first = all.indexOf(sources.getFirst());
         List<Segment> next = new ArrayList<>(all.subList(0, first));
-        for (Segment.Metadata metadata : swap.outputs())
-            next.add(Segment.of(metadata, context.files().segmentFile(metadata.baseOffset())));
+        next.addAll(outputs.values());
         next.addAll(all.subList(first + sources.size(), all.size()));
         keep(next);
         return old;

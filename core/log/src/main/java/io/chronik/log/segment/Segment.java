@@ -1,5 +1,6 @@
 package io.chronik.log.segment;
 
+import java.util.Objects;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.file.SegmentFile;
@@ -45,6 +46,8 @@ public final class Segment implements SegmentInfo {
     private volatile boolean deleted;
 
     private volatile boolean outdated;
+    /// The segment that a swap has put in this one's place, if it has the same index.
+    private volatile @Nullable Segment successor;
 
     /// The position of the last batch, or -1 if it is indexed or unknown.
     private int unindexedPosition = -1;
@@ -296,5 +299,17 @@ public final class Segment implements SegmentInfo {
 
     public void onDeleted() {
         deleted = true;
+    }
+
+    /// Call it before [#onDeleted]. `next` has the same base offset.
+    public void onReplacedBy(Segment next) {
+        if (Objects.equals(indexSeal, next.indexSeal)) successor = next;
+    }
+
+    /// Whether the log still has a segment with this one's index. Any thread.
+    public boolean isIndexNeeded() {
+        if (!deleted) return true;
+        Segment next = successor;
+        return next != null && next.isIndexNeeded();
     }
 }

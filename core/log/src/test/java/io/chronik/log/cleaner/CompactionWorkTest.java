@@ -1,5 +1,6 @@
 package io.chronik.log.cleaner;
 
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
@@ -38,6 +39,7 @@ class CompactionWorkTest {
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));
     private final Map<Integer, Long> latest = new TreeMap<>();
     private final Set<Path> written = new HashSet<>();
+    private long nowMs = NOW_MS;
 
     @SuppressWarnings("NullAway.Init")
     private LogSettings settings;
@@ -68,7 +70,7 @@ class CompactionWorkTest {
 
     private Compaction prepare() {
         return log.compaction()
-                .prepare(log.view().endOffset(), Long.MAX_VALUE, NOW_MS)
+                .prepare(log.view().endOffset(), Long.MAX_VALUE, nowMs)
                 .orElseThrow();
     }
 
@@ -234,5 +236,68 @@ class CompactionWorkTest {
 
         // Then
         assertThat(log.appendAsLeader(batch, 1, Origin.CLIENT, NOW_MS)).isInstanceOf(AppendResult.Duplicate.class);
+    }
+
+    private void compactATombstone() throws IOException {
+        var tombstone = new SimpleRecord(1_000, new byte[1], null);
+        log.appendAsLeader(MemoryRecords.withRecords(Compression.NONE, tombstone), 1, Origin.CLIENT, NOW_MS);
+        putAndRoll(IntStream.of(0));
+        compact();
+    }
+
+    @Test
+    void anExpiredTombstoneAndSeveralMapsOfKeysTakeOneCompaction() throws IOException {
+        open(1_000, 40);
+        compactATombstone();
+        putAndRoll(new Random(1).ints(200, 0, 150));
+        nowMs += 1_000;
+
+        assertThat(compact().isPartial()).isFalse();
+        assertOnlyTheLatestSurviveAPowerCut();
+    }
+
+    @Test
+    void aQueuedIndexIsWrittenForASegmentThatIsKept() throws IOException {
+        // Given
+        open(100_000, 1_000);
+        List<Runnable> queued = new ArrayList<>();
+        logs.background = queued::add;
+        putAndRoll(IntStream.range(0, 200));
+
+        // When
+        compact();
+        while (!queued.isEmpty()) queued.removeFirst().run();
+
+        // Then
+        assertThat(written).isEmpty();
+        assertThat(disk.list(logs.directory())).contains("00000000000000000000.index");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tombstone", "min lag", "max lag", "roll"})
+    void anIdleLogIsCheckedAFewTimesAndMissesNoDeadline(String trigger) throws IOException {
+        // Given
+        open(1_000, 40);
+        if (trigger.equals("tombstone")) compactATombstone();
+        else putAndRoll(IntStream.of(1));
+        if (trigger.equals("roll")) {
+            compact();
+            var records = MemoryRecords.withRecords(Compression.NONE, Batches.record(1_000, "key", "v"));
+            log.appendAsLeader(records, 1, Origin.CLIENT, NOW_MS);
+            TestLogs.sync(log);
+        }
+        log.configure(settings.withCompaction(
+                trigger.equals("min lag")
+                        ? new LogSettings.CompactionSettings(true, 3_000, Long.MAX_VALUE, 0, 1_000)
+                        : new LogSettings.CompactionSettings(true, 0, 2_999, 1, 1_000)));
+
+        // When
+        for (int checks = 0; log.compaction().dueEndOffset(log.view().endOffset(), nowMs) == 0; checks++) {
+            assertThat(checks).isLessThan(15);
+            nowMs += Math.max(1, log.compaction().idleMs(3_600_000, nowMs));
+        }
+
+        // Then
+        assertThat(nowMs).isEqualTo(4_000);
     }
 }
