@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.LogCompaction;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SettledOffset;
@@ -12,6 +13,9 @@ import java.util.Optional;
 public final class ReplicaCompaction {
     /// A follower reports at most this often within `delete.retention.ms`.
     private static final int REPORTS_PER_RETENTION = 16;
+
+    /// Bounds the delay after an event that publishes no view, such as a follower's report.
+    private static final long MAX_IDLE_MS = 3_600_000;
 
     private final ReplicaState replica;
     private final SettledOffset settled = new SettledOffset();
@@ -38,6 +42,17 @@ public final class ReplicaCompaction {
         long nowMs = replica.wallClock.retentionNowMs();
         updateLimit(nowMs);
         return replica.log.compaction().dueEndOffset(replica.highWatermark(), nowMs);
+    }
+
+    /// Call it after [#dueEndOffset], which needs no further call before this time of the retention clock, unless the
+    /// replica publishes a view.
+    public long idleUntilMs() {
+        if (!mayCompact()) return 0;
+        LogCompaction compaction = replica.log.compaction();
+        boolean hasReports = replica.assignment().replicas().size() != 1 && replica.log.view().sizeBytes() > 0;
+        long pauseMs = hasReports ? compaction.deleteRetentionMs() / REPORTS_PER_RETENTION : MAX_IDLE_MS;
+        long nowMs = replica.wallClock.retentionNowMs();
+        return nowMs + compaction.idleMs(Math.min(pauseMs, MAX_IDLE_MS), nowMs);
     }
 
     /// Prepares a compaction if one is due. It leaves the records from `keptOffset` on alone. The caller runs it on a

@@ -1,5 +1,6 @@
 package io.chronik.partitions;
 
+import io.chronik.replication.WallClock;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
@@ -54,7 +55,7 @@ public final class PartitionMaintenance {
     private final Supplier<List<Partition>> changedSinceCheckpoint;
     private final Supplier<List<Partition>> blockedByTransactions;
     private final Supplier<List<Partition>> shareStates;
-    private final Supplier<List<Partition>> compacted;
+    private final CompactionSchedule<Partition> compacted;
 
     /// The replicas whose retention waits for their holds.
     private final Set<Partition> expiring = ConcurrentHashMap.newKeySet();
@@ -62,22 +63,22 @@ public final class PartitionMaintenance {
     /// The same for compaction.
     private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
 
-    /// A replica that is no longer compacted gets one more round, to clear what its holds have reported.
-    private volatile List<Partition> lastCompacted = List.of();
-
     /// `partitions` is a live view of the open replicas.
     PartitionMaintenance(
             LogStore store,
             Collection<Partition> partitions,
             ReplicaChanges changes,
             MemoryPool producers,
-            Holds holds) {
+            Holds holds,
+            WallClock clock) {
         this.changes = changes;
         this.changedSinceIsrCheck = changes.cursor();
         this.changedSinceCheckpoint = changes.cursor();
         this.blockedByTransactions = changes.selection(each -> each.view().lso().isBlocked());
         this.shareStates = changes.selection(each -> each.id().topic().equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME));
-        this.compacted = changes.selection(each -> each.compaction().isEnabled());
+        this.compacted = new CompactionSchedule<>(
+                changes.cursor(), each -> each.compaction().isEnabled(), clock::retentionNowMs);
+        changes.onRemoved(compacted::remove);
         this.holds = holds;
         this.producers = producers;
         this.store = store;
@@ -187,15 +188,11 @@ public final class PartitionMaintenance {
 
     /// Whether [#compact] may have anything to do. Does not block.
     public boolean hasCompactionWork() {
-        return !lastCompacted.isEmpty()
-                || !preparing.isEmpty()
-                || !compacted.get().isEmpty();
+        return !preparing.isEmpty() || !compacted.due().isEmpty();
     }
 
     private Set<Partition> nextCompactionRound() {
-        Set<Partition> round = new LinkedHashSet<>(lastCompacted);
-        lastCompacted = compacted.get();
-        round.addAll(lastCompacted);
+        Set<Partition> round = new LinkedHashSet<>(compacted.due());
         round.addAll(preparing.keySet());
         round.removeIf(partition -> !changes.isOpen(partition));
         preparing.keySet().retainAll(round);
@@ -234,12 +231,18 @@ public final class PartitionMaintenance {
 
     /// Prepares the compaction that is due, as far as the replica's holds allow. It completes on the replica's lane.
     public CompletableFuture<Optional<Compaction>> prepareCompaction(Partition partition) {
-        return beforeCompaction(partition, partition.compaction()::dueEndOffset, 0L)
+        return beforeCompaction(partition, () -> dueEndOffset(partition), 0L)
                 .thenCompose(endOffset -> holds.clear(
                         partition,
                         Deletion.of(Deleter.COMPACTION, partition.view().startOffset(), endOffset)))
                 .thenCompose(keptOffset -> beforeCompaction(
                         partition, () -> partition.compaction().prepare(keptOffset), Optional.empty()));
+    }
+
+    private long dueEndOffset(Partition partition) {
+        long endOffset = partition.compaction().dueEndOffset();
+        if (endOffset == 0) compacted.onChecked(partition, partition.compaction().idleUntilMs());
+        return endOffset;
     }
 
     private static <T> CompletableFuture<T> beforeCompaction(Partition partition, Supplier<T> step, T afterFailure) {
@@ -269,7 +272,8 @@ public final class PartitionMaintenance {
     }
 
     private long compactedBytes() {
-        return lastCompacted.stream()
+        return compacted
+                .replicas()
                 .mapToLong(partition -> partition.view().log().sizeBytes())
                 .sum();
     }

@@ -116,7 +116,8 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         this.opener = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, offline, memory);
         this.trashed = new TrashedReplicas(nodeId, store);
         this.holds = new Holds(wallClock, store::usage, workers);
-        this.maintenance = new PartitionMaintenance(store, all(), changes, memory.apply(MemoryKind.PRODUCERS), holds);
+        this.maintenance =
+                new PartitionMaintenance(store, all(), changes, memory.apply(MemoryKind.PRODUCERS), holds, wallClock);
     }
 
     /// The clock by which the replicas apply retention.

@@ -1,5 +1,7 @@
 package io.chronik.partitions;
 
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import io.chronik.replication.Partition;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,6 +16,7 @@ import java.util.function.Supplier;
 /// Each reading ends a round, and a replica takes the lock once in a round. Thread-safe.
 final class ReplicaChanges {
     private final SequencedMap<Partition, Entry> entries = new LinkedHashMap<>();
+    private final List<Consumer<Partition>> removalListeners = new CopyOnWriteArrayList<>();
     private volatile long round = 1;
 
     private final class Entry implements Runnable {
@@ -43,8 +46,16 @@ final class ReplicaChanges {
         entry.run();
     }
 
-    synchronized void remove(Partition partition) {
-        entries.remove(partition);
+    void remove(Partition partition) {
+        synchronized (this) {
+            entries.remove(partition);
+        }
+        removalListeners.forEach(listener -> listener.accept(partition));
+    }
+
+    /// `listener` is called without the lock, once no cursor supplies the replica any more.
+    void onRemoved(Consumer<Partition> listener) {
+        removalListeners.add(listener);
     }
 
     synchronized boolean isOpen(Partition partition) {

@@ -153,6 +153,25 @@ class PartitionMaintenanceTest {
         assertThat(failures).isEmpty();
     }
 
+    @Test
+    void anIdleCompactedReplicaIsNotCheckedUntilItChanges() throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, TestSettings.compacted(1_500), failures)) {
+            Partition partition = withExpiredRecords(node.registry);
+            PartitionMaintenance maintenance = node.registry.maintenance();
+
+            await().until(() -> {
+                maintenance.compact();
+                return !maintenance.hasCompactionWork();
+            });
+            assertThat(partition.view().log().cleanEndOffset()).isPositive();
+
+            configure(partition, COMPACT_AND_DELETE);
+            assertThat(maintenance.hasCompactionWork()).isTrue();
+        }
+        assertThat(failures).isEmpty();
+    }
+
     private static void configure(Partition partition, LogSettings settings) {
         CompletableFuture.runAsync(() -> partition.configure(settings, 1), partition.lane()::execute)
                 .join();
