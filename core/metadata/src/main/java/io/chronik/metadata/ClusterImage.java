@@ -1,5 +1,7 @@
 package io.chronik.metadata;
 
+import java.util.Set;
+import io.chronik.metadata.collect.TrackedMap;
 import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.recovery.RecoveryImage;
@@ -43,6 +45,11 @@ public record ClusterImage(
 
     public static final ClusterImage EMPTY = new ClusterImage(
             -1, HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), 0);
+
+    public ClusterImage {
+        topicsById = TrackedMap.of(topicsById);
+        configs = TrackedMap.of(configs);
+    }
 
     /// Derives the replica index from the topics.
     public ClusterImage(
@@ -94,6 +101,16 @@ public record ClusterImage(
 
     public Optional<PartitionImage> partition(TopicPartition id) {
         return topic(id.topic()).flatMap(topic -> partition(new TopicIdPartition(topic.id(), id)));
+    }
+
+    /// The topics that were created, changed or deleted. It visits the others only if `before` is long ago.
+    public Set<Uuid> topicsChangedSince(ClusterImage before) {
+        return TrackedMap.changedKeys(before.topicsById, topicsById);
+    }
+
+    /// The same for configs.
+    public Set<ConfigResource> configsChangedSince(ClusterImage before) {
+        return TrackedMap.changedKeys(before.configs, configs);
     }
 
     /// The image after `command`, at the next index. Commands must come in log order. One that does not fit the

@@ -26,14 +26,9 @@ final class GroupConfigs {
     void advanceTo(ClusterImage next, GroupCoordinator coordinator) {
         if (next.configs() != seen.configs()) {
             ofNode.follow(nodeId, next);
-            next.configs().forEach((resource, settings) -> {
-                if (isGroup(resource) && seen.configs().get(resource) != settings) {
-                    tell(coordinator, resource.name(), settings);
-                }
-            });
-            seen.configs().keySet().stream()
-                    .filter(resource -> isGroup(resource) && !next.configs().containsKey(resource))
-                    .forEach(resource -> tell(coordinator, resource.name(), Map.of()));
+            for (ConfigResource resource : next.configsChangedSince(seen)) {
+                if (isGroup(resource)) tell(coordinator, resource.name(), next.configOf(resource));
+            }
         }
         seen = next;
     }

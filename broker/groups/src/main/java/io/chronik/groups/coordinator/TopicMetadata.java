@@ -25,8 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// Converts our [ClusterImage] into the metadata that Kafka's group coordinator reads: topics, their ids and
 /// partition counts, and the racks of the replicas. Elections and ISR changes are not passed on.
 ///
-/// Images share structure, so each step compares topics by identity and builds records only for those that differ.
-/// Used by one thread.
+/// Each step visits only the topics that have changed. Used by one thread.
 @SuppressWarnings("ReferenceEquality") // What did not change is shared.
 final class TopicMetadata {
     private ClusterImage seen = ClusterImage.EMPTY;
@@ -106,25 +105,17 @@ final class TopicMetadata {
     /// Deletions come first: a topic may have been created anew under its name.
     private boolean replayTopics(MetadataDelta delta, ClusterImage next) {
         List<TopicImage> differing = new ArrayList<>();
-        int createdCount = 0;
-        for (TopicImage topic : next.topicsById().values()) {
-            TopicImage before = seen.topicsById().get(topic.id());
-            if (before == topic) continue;
-            if (before == null) createdCount++;
-            differing.add(topic);
+        boolean changed = false;
+        for (Uuid id : next.topicsChangedSince(seen)) {
+            TopicImage topic = next.topicsById().get(id);
+            if (topic != null) differing.add(topic);
+            else {
+                delta.replay(new RemoveTopicRecord().setTopicId(id));
+                changed = true;
+            }
         }
-        int deletedCount =
-                seen.topicsById().size() + createdCount - next.topicsById().size();
-        if (deletedCount > 0) replayDeletions(delta, next);
-        boolean changed = deletedCount > 0;
         for (TopicImage topic : differing) changed |= replayTopic(delta, topic);
         return changed;
-    }
-
-    private void replayDeletions(MetadataDelta delta, ClusterImage next) {
-        for (Uuid id : seen.topicsById().keySet()) {
-            if (!next.topicsById().containsKey(id)) delta.replay(new RemoveTopicRecord().setTopicId(id));
-        }
     }
 
     private boolean replayTopic(MetadataDelta delta, TopicImage topic) {

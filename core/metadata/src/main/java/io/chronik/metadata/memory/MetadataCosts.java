@@ -1,5 +1,10 @@
 package io.chronik.metadata.memory;
 
+import io.chronik.metadata.TopicImage;
+import org.apache.kafka.common.Uuid;
+import org.pcollections.PMap;
+import java.util.function.ToLongBiFunction;
+import io.chronik.metadata.collect.TrackedMap;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TrashImage;
@@ -56,16 +61,24 @@ public final class MetadataCosts {
     private static final long MIRROR_BYTES = 500;
     private static final long TRACKED_ACL_BYTES = 400;
 
+    // Constants, because a TrackedMap knows its sum by the function's identity.
+    @SuppressWarnings("UnnecessaryLambda")
+    private static final ToLongBiFunction<Uuid, TopicImage> TOPIC_COST =
+            (_, topic) -> topic(topic.name()) + partitions(topic.partitions().size());
+
+    private static final ToLongBiFunction<ConfigResource, PMap<String, String>> CONFIGS_COST = MetadataCosts::configs;
+
     private MetadataCosts() {}
 
-    /// What `kind` takes on the node where it takes most; 0 for a kind that is not metadata. Visits each object.
+    /// What `kind` takes on the node where it takes most; 0 for a kind that is not metadata. Visits each object,
+    /// except for topics and configs.
     public static long usedBytes(MemoryKind kind, ClusterImage image) {
         SecurityImage security = image.security();
         return switch (kind) {
             case TOPICS ->
                 topics(image) + REPLICA_BYTES * max(replicaCounts(image).values());
             case CONFIGS ->
-                sum(image.configs().entrySet(), entry -> configs(entry.getKey(), entry.getValue()))
+                TrackedMap.of(image.configs()).sum(CONFIGS_COST)
                         + sum(image.links().links().values(), MetadataCosts::link);
             case ACLS ->
                 sum(security.acls(), MetadataCosts::acl)
@@ -82,10 +95,7 @@ public final class MetadataCosts {
 
     /// Without their replicas.
     static long topics(ClusterImage image) {
-        return sum(
-                        image.topicsById().values(),
-                        topic -> topic(topic.name())
-                                + partitions(topic.partitions().size()))
+        return TrackedMap.of(image.topicsById()).sum(TOPIC_COST)
                 + sum(image.links().mirrors().values(), mirror -> MIRROR_BYTES + text(mirror.topic()));
     }
 

@@ -280,8 +280,8 @@ public final class CreateTopics {
 
     /// `.` and `_` are the same character in the names of metrics, so only one of `a.b` and `a_b` can exist.
     private void indexCollisions(CreateTopicsRequestData request) {
-        if (request.topics().stream().noneMatch(topic -> Topic.hasCollisionChars(topic.name()))) return;
-        for (String name : image.topicsByName().keySet()) {
+        List<String> names = request.topics().stream().map(CreatableTopic::name).toList();
+        for (String name : NameCollisions.candidates(names, image.topicsByName().keySet())) {
             if (Topic.hasCollisionChars(name)) namesByCollision.put(Topic.unifyCollisionChars(name), name);
         }
     }
