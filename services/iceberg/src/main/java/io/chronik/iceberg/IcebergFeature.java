@@ -108,17 +108,18 @@ public final class IcebergFeature implements Service, HoldSource {
         // Registered again, so that the child ends before the replicas close.
         node.node().lifecycle().onStop(tables);
         if (node.config().storage().directory().resolve("iceberg/keys").toFile().exists()) {
-            tables.get().onImage();
+            tables.get().onChanged(node.cluster().metadata().image().topicsById().keySet());
             tables.get().deleteUnusedKeys();
         }
         node.cluster().metadata().addListener(this::onImage);
     }
 
     private void onImage(ImageDelta delta) {
-        boolean mayMatter = tables.ifBuilt().isPresent() && !delta.topics().isEmpty();
-        for (ConfigResource resource : delta.configs())
-            mayMatter |= delta.after().configOf(resource).containsKey(TableSettings.ENABLE);
-        if (mayMatter) tables.get().onImage();
+        tables.ifBuilt().ifPresent(built -> built.onChanged(delta.topics()));
+        for (ConfigResource resource : delta.configs()) {
+            if (delta.after().configOf(resource).containsKey(TableSettings.ENABLE))
+                delta.after().topic(resource.name()).ifPresent(topic -> tables.get().onChanged(List.of(topic.id())));
+        }
     }
 
     @Override

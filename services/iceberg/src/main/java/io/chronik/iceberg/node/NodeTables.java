@@ -1,5 +1,6 @@
 package io.chronik.iceberg.node;
 
+import io.chronik.metadata.ClusterImage;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.api.ServiceCluster;
@@ -52,10 +53,12 @@ public final class NodeTables implements AutoCloseable {
         holds = new TableHolds(node, leaders);
     }
 
-    /// Starts the tables that have come to this node. The others end by themselves.
-    public synchronized void onImage() {
-        for (Assignment assignment : Assignment.all(cluster.metadata().image())) {
-            Uuid id = assignment.topic().id();
+    /// Starts the tables of `topicIds` that have come to this node. The others end by themselves.
+    public synchronized void onChanged(Collection<Uuid> topicIds) {
+        ClusterImage image = cluster.metadata().image();
+        for (Uuid id : topicIds) {
+            Assignment assignment = Assignment.of(image, id).orElse(null);
+            if (assignment == null) continue;
             if (isClosed || assignment.nodeId() != cluster.nodeId() || tasks.containsKey(id)) continue;
             TableTask task = new TableTask(assignment, new Committer(node), leaders);
             tasks.put(id, task);

@@ -1,5 +1,6 @@
 package io.chronik.search.node;
 
+import org.apache.kafka.common.config.ConfigResource;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.SearchConfig;
@@ -34,6 +35,10 @@ final class IndexedTopics {
         ClusterImage image = metadata.get();
         Snapshot known = snapshot;
         if (known.image().appliedIndex() == image.appliedIndex()) return known.topics();
+        if (!mayDiffer(known.image(), image)) {
+            snapshot = new Snapshot(image, known.topics());
+            return known.topics();
+        }
         Map<String, Placed> topics = new TreeMap<>();
         int copies = settings.copies(image);
         image.configs().forEach((resource, own) -> {
@@ -49,6 +54,20 @@ final class IndexedTopics {
         Snapshot next = new Snapshot(image, Collections.unmodifiableMap(topics));
         snapshot = next;
         return next.topics();
+    }
+
+    /// Whether the images can have other indexes, or place them elsewhere. A deleted topic loses its configs.
+    static boolean mayDiffer(ClusterImage before, ClusterImage after) {
+        return !before.nodes().equals(after.nodes())
+                || after.configsChangedSince(before).stream()
+                        .anyMatch(resource -> resource.type() == ConfigResource.Type.BROKER
+                                || before.configOf(resource).containsKey(SearchConfig.ENABLE)
+                                || after.configOf(resource).containsKey(SearchConfig.ENABLE))
+                || after.topicsChangedSince(before).stream()
+                        .filter(id -> before.topic(id).isEmpty())
+                        .flatMap(id -> after.topic(id).stream())
+                        .map(created -> new ConfigResource(ConfigResource.Type.TOPIC, created.name()))
+                        .anyMatch(resource -> after.configOf(resource).containsKey(SearchConfig.ENABLE));
     }
 
     private IndexSpec spec(ClusterImage image, TopicImage topic, SearchConfig config) {
