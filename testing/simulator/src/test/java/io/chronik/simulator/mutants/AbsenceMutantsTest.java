@@ -51,7 +51,7 @@ class AbsenceMutantsTest {
                         "LogCompaction",
                         " && !policy.isPurgeDue(state.firstExpiry())",
                         "",
-                        5L));
+                        10L));
     }
 
     @ParameterizedTest
