@@ -117,11 +117,12 @@ record ShareAdmission(GroupAdmission admission) {
                 });
     }
 
+    /// `StartOffsets` keeps each subscribed topic a second time.
     private static long member(
             String groupId, String memberId, String clientId, @Nullable String rackId, List<String> topics) {
         return GroupCosts.member(groupId, memberId, null, clientId)
                 + GroupCosts.text(rackId)
-                + GroupCosts.topicNames(topics);
+                + 2 * GroupCosts.topicNames(topics);
     }
 
     /// Of one topic.

@@ -28,7 +28,7 @@ public final class ShareGroups {
     /// `image` is the node's current one.
     public ShareGroups(Groups groups, Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, Lane timers) {
         this.groups = groups;
-        this.starts = new StartOffsets(Runtime.getRuntime().maxMemory(), timers::nowMs);
+        this.starts = new StartOffsets();
         this.image = image;
         this.heartbeats = new ShareHeartbeats(states, image, starts, timers);
     }
@@ -65,6 +65,7 @@ public final class ShareGroups {
             AuthorizableRequestContext context, AlterShareGroupOffsetsRequestData request) {
         return groups.ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
+            heartbeats.sweepSubscriptions(shards.library());
             return new ShareAdmission(shards.admission())
                     .reset(request, () -> shards.library().alterShareGroupOffsets(context, request.groupId(), request))
                     .thenApply(altered -> noteReset(request.groupId(), altered));
@@ -79,6 +80,11 @@ public final class ShareGroups {
 
     public CompletableFuture<DeleteShareGroupOffsetsResponseData> deleteOffsets(
             AuthorizableRequestContext context, DeleteShareGroupOffsetsRequestData request) {
-        return groups.ask(shards -> shards.library().deleteShareGroupOffsets(context, request));
+        return groups.ask(shards -> shards.library().deleteShareGroupOffsets(context, request))
+                .thenApply(deleted -> {
+                    for (var topic : deleted.responses())
+                        if (topic.errorCode() == 0) starts.onOffsetsDeleted(request.groupId(), topic.topicName());
+                    return deleted;
+                });
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Lane;
@@ -75,6 +76,12 @@ final class ShareHeartbeats {
     /// The partition of `__consumer_offsets` that holds one group.
     private record Target(
             CoordinatorRuntime<GroupCoordinatorShard, CoordinatorRecord> runtime, TopicPartition partition) {
+        static Target of(GroupCoordinator library, String groupId) {
+            return new Target(
+                    CoordinatorInternals.runtime(library),
+                    new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, library.partitionFor(groupId)));
+        }
+
         <T> CompletableFuture<T> write(
                 Function<GroupCoordinatorShard, CoordinatorResult<T, CoordinatorRecord>> operation) {
             return runtime.scheduleWriteOperation("share-group-heartbeat", partition, operation::apply);
@@ -91,9 +98,8 @@ final class ShareHeartbeats {
     CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(
             GroupCoordinator library, AuthorizableRequestContext context, ShareGroupHeartbeatRequestData request) {
         if (leavesOrIsInvalid(request)) return library.shareGroupHeartbeat(context, request);
-        Target target = new Target(
-                CoordinatorInternals.runtime(library),
-                new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, library.partitionFor(request.groupId())));
+        sweepSubscriptions(library);
+        Target target = Target.of(library, request.groupId());
         return beat(target, context, request, request.memberEpoch() == 0)
                 .thenCompose(first -> first.creation() == null
                         ? CompletableFuture.completedFuture(responseOf(first))
@@ -109,6 +115,24 @@ final class ShareHeartbeats {
                                 .setErrorCode(error.code())
                                 .setErrorMessage(message),
                         LOG));
+    }
+
+    /// Frees the [StartOffsets] of subscriptions that have ended, if a sweep is due.
+    void sweepSubscriptions(GroupCoordinator library) {
+        for (String groupId : starts.takeGroupsToSweep()) {
+            Target target = Target.of(library, groupId);
+            var _ = target.runtime()
+                    .scheduleReadOperation("share-subscription-sweep", target.partition(), (shard, _) -> {
+                        shareGroup(CoordinatorInternals.groups(shard), groupId)
+                                .ifPresentOrElse(
+                                        group -> starts.retain(image.get(), groupId, group::isSubscribedToTopic),
+                                        () -> starts.forget(groupId));
+                        return groupId;
+                    })
+                    .whenComplete((_, notCoordinator) -> {
+                        if (notCoordinator != null) starts.forget(groupId);
+                    });
+        }
     }
 
     private static boolean leavesOrIsInvalid(ShareGroupHeartbeatRequestData request) {
@@ -151,7 +175,8 @@ final class ShareHeartbeats {
     /// Call it after the heartbeat is decided, and before its records are applied.
     private boolean noteSubscription(GroupCoordinatorShard shard, ShareGroupHeartbeatRequestData request) {
         GroupMetadataManager groups = CoordinatorInternals.groups(shard);
-        Map<String, ShareGroupMember> members = membersOf(groups, request.groupId());
+        Map<String, ShareGroupMember> members =
+                shareGroup(groups, request.groupId()).map(ShareGroup::members).orElse(Map.of());
         Collection<String> topics = request.subscribedTopicNames();
         if (topics == null)
             topics = requireNonNull(members.get(request.memberId())).subscribedTopicNames();
@@ -162,11 +187,11 @@ final class ShareHeartbeats {
                 .anyMatch(topic -> groups.image().topicMetadata(topic).isEmpty());
     }
 
-    private static Map<String, ShareGroupMember> membersOf(GroupMetadataManager groups, String groupId) {
+    private static Optional<ShareGroup> shareGroup(GroupMetadataManager groups, String groupId) {
         try {
-            return groups.group(groupId) instanceof ShareGroup group ? group.members() : Map.of();
-        } catch (GroupIdNotFoundException created) {
-            return Map.of();
+            return groups.group(groupId) instanceof ShareGroup group ? Optional.of(group) : Optional.empty();
+        } catch (GroupIdNotFoundException _) {
+            return Optional.empty();
         }
     }
 

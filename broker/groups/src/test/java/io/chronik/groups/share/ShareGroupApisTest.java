@@ -1,5 +1,6 @@
 package io.chronik.groups.share;
 
+import java.util.stream.IntStream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
@@ -165,6 +166,18 @@ class ShareGroupApisTest {
         beatUntilAssigned(heartbeat(joining("a", "orders")), 3);
         // Then
         assertThat(startOffsets(orders)).isEqualTo(Map.of(0, 30L, 1, -1L, 2, 0L));
+    }
+
+    @Test
+    void aSweepOfSubscriptionsKeepsThatOfAWaitingMember() {
+        // Given
+        List<String> topics = IntStream.range(0, 1_001).mapToObj(i -> "t" + i).toList();
+        var waiting = heartbeat(joining("a", "t0").setSubscribedTopicNames(topics));
+        // When
+        Uuid created = server.metadata.addTopic("t0", 1).id();
+        beatUntilAssigned(waiting, 1);
+        // Then
+        assertThat(startOffsets(created)).isEqualTo(Map.of(0, 0L));
     }
 
     @Test

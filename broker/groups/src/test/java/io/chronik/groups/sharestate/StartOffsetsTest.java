@@ -9,10 +9,9 @@ import org.apache.kafka.server.share.SharePartitionKey;
 import org.junit.jupiter.api.Test;
 
 class StartOffsetsTest {
-    private static final int GROUPS = 12_000;
+    private static final int GROUPS = 70_000;
 
-    private long nowMs;
-    private final StartOffsets starts = new StartOffsets(256 << 20, () -> nowMs);
+    private final StartOffsets starts = new StartOffsets();
     private final InMemoryMetadata metadata = new InMemoryMetadata();
 
     @Test
@@ -25,12 +24,23 @@ class StartOffsetsTest {
     @Test
     void onlySubscriptionsThatHaveEndedAreForgotten() {
         createTopicWhileAllWait();
-        nowMs += 3_600_000;
+        for (String group : starts.takeGroupsToSweep()) starts.retain(metadata.image(), group, _ -> group.equals("g0"));
 
-        starts.onHeartbeat(metadata.image(), "g0", "jobs", true);
-
+        assertThat(starts.takeGroupsToSweep()).isEmpty();
         assertThat(startOf(0)).isZero();
         assertThat(startOf(1)).isEqualTo(-1);
+    }
+
+    @Test
+    void aResetOutlastsSweepsWhileTheGroupIsEmpty() {
+        metadata.addTopic("jobs", 2);
+        var topic = metadata.image().topic("jobs").orElseThrow();
+        starts.onReset("g", topic);
+
+        starts.retain(metadata.image(), "g", _ -> false);
+
+        var notReset = SharePartitionKey.getInstance("g", topic.id(), 1);
+        assertThat(starts.of(metadata.image(), notReset, Set.of(1))).isEqualTo(-1);
     }
 
     private void createTopicWhileAllWait() {
