@@ -1,5 +1,6 @@
 package io.chronik.log.producer;
 
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import java.util.Arrays;
 import java.util.List;
@@ -21,6 +22,10 @@ public record ProducerEntry(
         /// This batch with an empty range of offsets, because an operator has given up its records.
         Batch skipped() {
             return new Batch(firstSequence, lastSequence, lastOffset + 1, lastOffset, timestampMs);
+        }
+
+        boolean contains(int sequence) {
+            return !BatchHeader.precedes(sequence, firstSequence) && !BatchHeader.precedes(lastSequence, sequence);
         }
 
         boolean isSkipped() {
@@ -90,7 +95,7 @@ public record ProducerEntry(
                 epoch,
                 updatedMs,
                 batches.reversed().stream()
-                        .dropWhile(lost)
+                        .dropWhile(lost.or(Batch::isSkipped))
                         .map(batch -> lost.test(batch) ? batch.skipped() : batch)
                         .toList()
                         .reversed(),
@@ -107,10 +112,10 @@ public record ProducerEntry(
         return batches.stream().anyMatch(batch -> batch.firstSequence == sequence && hasEnded(batch));
     }
 
-    /// Whether the batch that began with `sequence` is skipped, and its producer may still await it.
+    /// Whether the batch with `sequence` is skipped, and its producer may still await it.
     boolean hasSkippedBatchAt(int sequence) {
         return batches.stream()
-                .anyMatch(batch -> batch.firstSequence == sequence && batch.isSkipped() && !hasEnded(batch));
+                .anyMatch(batch -> batch.isSkipped() && batch.contains(sequence) && !hasEnded(batch));
     }
 
     boolean isInTransaction(short ofEpoch) {

@@ -34,9 +34,16 @@ import org.jspecify.annotations.Nullable;
 /// never send a request here, so they have state only during a transaction.
 public final class ProducerStates {
     private static final String BEHIND_REJECTED = "an earlier batch was rejected, and must be retried first";
+    private static final String MAY_BE_FORGOTTEN = "the node lacked the memory to tell whether this is a retry"
+            + " (chronik.memory.producers.percent); it accepts such old timestamps again within 5 minutes";
+    private static final String AFTER_SKIPPED = "a batch of its last epoch was damaged and skipped; a new epoch waits"
+            + " up to 5 minutes, so that the later batches are not written twice";
     private static final String BEHIND_DROPPED = "an earlier batch may have been rejected, and must be retried first";
     /// How long a producer is idle before a node that is short of memory forgets it.
-    private static final long MIN_IDLE_MS = 300_000;
+    static final long MIN_IDLE_MS = 300_000;
+
+    /// How long after its append a client may send a batch again: librdkafka's default timeout, and time to notice it.
+    static final long RETRYING_MS = MIN_IDLE_MS + 5_000;
 
     private final int limit;
     private final ProducerTable entries = new ProducerTable();
@@ -44,6 +51,8 @@ public final class ProducerStates {
     private final UnstableTransactions unstable = new UnstableTransactions();
     private final VerifiedTransactions verified = new VerifiedTransactions();
     private final RejectedBatches rejectedBatches = new RejectedBatches();
+    private final SkippedSequences skipped = new SkippedSequences();
+    private UnprovenIdleness unproven = UnprovenIdleness.NONE;
     private boolean admitsFormer;
     private long restoredEndOffset;
     /// The offset of the last marker among the producers that have expired or been evicted.
@@ -86,6 +95,9 @@ public final class ProducerStates {
         }
         Optional<Rejected> outsideTransaction = verified.check(entry, buffer, at);
         if (outsideTransaction.isPresent()) return Optional.of(outsideTransaction.get());
+        if (entry == null && unproven.mayBeRetry(buffer, at, nowMs)) return retryLater(buffer, at, MAY_BE_FORGOTTEN);
+        if (entry != null && !sameEpoch && SkippedSequences.mayRepeatSuccessors(entry, buffer, at, nowMs))
+            return retryLater(buffer, at, AFTER_SKIPPED);
         if (entry == null) return checkFirst(buffer, at, complete).or(() -> checkMemory(buffer, at));
         if (sameEpoch && entry.batches().isEmpty()) return checkFirst(buffer, at, complete);
         boolean opensTransaction = BatchHeader.isTransactional(buffer, at) && entry.open() == null;
@@ -292,7 +304,10 @@ public final class ProducerStates {
 
     /// Applies the batch at `at`, which is now in the log.
     public void onAppended(ByteBuffer buffer, int at, long nowMs) {
-        if (!BatchHeader.hasProducerId(buffer, at)) return;
+        if (!BatchHeader.hasProducerId(buffer, at)) {
+            skipped.onBatchWithoutProducer(buffer, at);
+            return;
+        }
         long producerId = BatchHeader.producerId(buffer, at);
         boolean mirrored = MirroredProducerIds.contains(producerId);
         if (mirrored && !BatchHeader.isTransactional(buffer, at) && !BatchHeader.isControl(buffer, at)) return;
@@ -315,6 +330,7 @@ public final class ProducerStates {
                 BatchHeader.baseOffset(buffer, at),
                 BatchHeader.lastOffset(buffer, at),
                 BatchHeader.maxTimestamp(buffer, at));
+        if (!BatchHeader.isTransactional(buffer, at)) known = skipped.markBefore(batch, known, epoch, nowMs);
         // Compaction empties only batches of ended transactions, whose markers another replica may have removed.
         boolean mayBegin = BatchHeader.isTransactional(buffer, at) && BatchHeader.recordCount(buffer, at) > 0;
         ProducerEntry next = known.with(epoch, batch, mayBegin, nowMs);
@@ -371,7 +387,8 @@ public final class ProducerStates {
     /// Stores the entry of a producer that had no open transaction before.
     private void put(ProducerEntry entry) {
         if (entry.open() != null) unstable.begin(entry.open());
-        keep(entry);
+        if (entry.producerId() < 0) unproven = unproven.withStored(entry);
+        else keep(entry);
     }
 
     private void keep(ProducerEntry entry) {
@@ -430,6 +447,7 @@ public final class ProducerStates {
 
     /// Old batches bring back every producer that the log has ever had, and nothing can reject those. If they do not
     /// fit, this forgets the ones that are idle by their timestamps, and are in the older half by their offsets.
+    /// Their retries are then rejected; see [UnprovenIdleness].
     private void forgetReplayed(long nowMs) {
         if (entries.size() <= most) return;
         if (!(memory == null ? ProducerMemory.isOverdrawnBy(entries.size()) : memory.isOverdrawn())) return;
@@ -438,8 +456,10 @@ public final class ProducerStates {
                 all.stream().mapToLong(ProducerEntry::lastOffset).sorted().toArray();
         long keptOffset = offsets[offsets.length - Math.max(limit, offsets.length / 2)];
         for (ProducerEntry entry : all) {
-            boolean isOld = entry.lastOffset() < keptOffset && entry.lastTimestampMs() < nowMs - MIN_IDLE_MS;
-            if (isOld && entry.open() == null) remove(entry);
+            boolean isOld = entry.lastOffset() < keptOffset && UnprovenIdleness.looksIdle(entry, nowMs);
+            if (!isOld || entry.open() != null) continue;
+            remove(entry);
+            if (!MirroredProducerIds.contains(entry.producerId())) unproven = unproven.with(entry.producerId(), nowMs);
         }
         admitsFormer |= entries.size() < all.size();
         most = entries.size() + entries.size() / 4;
@@ -447,6 +467,7 @@ public final class ProducerStates {
 
     public void expire(long olderThanMs) {
         rejectedBatches.dropExcess();
+        if (unproven.atMs() < olderThanMs) unproven = UnprovenIdleness.NONE;
         expire(olderThanMs, RecordBatch.NO_PRODUCER_ID);
     }
 
@@ -468,6 +489,8 @@ public final class ProducerStates {
 
     public void clear() {
         forgottenMarkerOffset = -1;
+        unproven = UnprovenIdleness.NONE;
+        skipped.clear();
         rejectedBatches.clear();
         entries.clear();
         earlier.clear();
@@ -486,7 +509,8 @@ public final class ProducerStates {
 
     /// A snapshot at `endOffset`, the current end of the log. It is also kept in memory for later truncations.
     public ProducerSnapshot snapshot(long endOffset) {
-        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.all());
+        ProducerSnapshot now = new ProducerSnapshot(
+                endOffset, unproven.highestId() < 0 ? entries.all() : entries.allAfter(unproven.toEntry()));
         earlier.add(now);
         if (memory != null) earlier.keepNewest(memory.affordableSnapshots(entries.size()));
         return now;

@@ -83,6 +83,13 @@ final class ProducerTable {
         return new PackedProducers(packed());
     }
 
+    /// `first`, followed by [#all].
+    synchronized List<ProducerEntry> allAfter(ProducerEntry first) {
+        List<byte[]> all = packed();
+        all.addFirst(PackedProducers.pack(first));
+        return new PackedProducers(all);
+    }
+
     /// Those of [#all] that were last updated before `timeMs`. The others are not unpacked.
     synchronized List<ProducerEntry> updatedBefore(long timeMs) {
         return new PackedProducers(packed().stream()

@@ -1,5 +1,7 @@
 package io.chronik.log.producer;
 
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.compress.Compression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
@@ -131,5 +133,28 @@ class ManyProducersTest {
 
         assertThat(unstable.lastStableOffset(0, 1).offset()).isZero();
         assertThat(unstable.lastStableOffset(0, 101).offset()).isEqualTo(100);
+    }
+
+    @Test
+    void theRetryOfAProducerThatWasForgottenForItsTimestampsIsNotWrittenAgain() throws IOException {
+        // Given
+        limitTo(100);
+        copy(0, 14_000, NOW_MS);
+        assertThat(append(0, 0)).isInstanceOf(Rejected.class);
+
+        // When
+        logs.stop(log);
+        logs.begin();
+        log = logs.open(SETTINGS);
+
+        // Then
+        assertThat(append(0, 0)).isInstanceOf(Rejected.class);
+        assertThat(log.view().producers()).allMatch(producer -> producer.producerId() > 0);
+        assertThat(append(14_000, 0)).as("a new producer").isInstanceOf(Appended.class);
+        var recent = MemoryRecords.withIdempotentRecords(
+                Compression.NONE, 1, (short) 0, 0, Batches.record(NOW_MS, "k", "v"));
+        assertThat(log.appendAsLeader(recent, 1, Origin.CLIENT, NOW_MS)).isInstanceOf(Appended.class);
+        assertThat(log.appendAsLeader(Batches.idempotent(0, 1, 0, "v"), 1, Origin.CLIENT, NOW_MS + 310_000))
+                .isInstanceOf(Appended.class);
     }
 }

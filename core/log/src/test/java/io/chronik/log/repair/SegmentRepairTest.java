@@ -913,6 +913,38 @@ class SegmentRepairTest {
         assertThat(retry(own, 3)).isInstanceOf(AppendResult.Appended.class);
     }
 
+    @ParameterizedTest
+    @CsvSource({"false,7", "true,7", "true,8"})
+    void noLeaderLetsTheSuccessorOfASkippedBatchBeWrittenTwice(boolean failsOver, int firstProducer)
+            throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        int skipped = firstProducer == 7 ? 1 : 0;
+        own.append(Batches.idempotent(firstProducer, 0, 0, "v"));
+        own.append(Batches.idempotent(7, 0, skipped, "v"));
+        own.append(Batches.idempotent(7, 0, skipped + 1, "successor"));
+        TestLogs.sync(own.log);
+        skipTheUncommittedSecondBatch(own);
+        Replica leader = failsOver ? new Replica(PLAIN) : own;
+        if (failsOver) {
+            var copied = MemoryRecords.readableRecords(Patch.read(own.log.view(), 0, 3, 1_000).batches());
+            leader.log.appendAsFollower(copied, own.log.view().compactionLevel(), NOW_MS);
+        }
+        leader.append(Batches.idempotent(9, 0, 0, "another producer"));
+
+        // When: librdkafka starts a new epoch once the skipped batch has timed out.
+        AppendResult retried = retry(leader, skipped);
+        AppendResult resent = leader.log.appendAsLeader(
+                Batches.idempotent(7, 1, 0, "successor"), 5, PartitionLog.Origin.CLIENT, NOW_MS + 300_000);
+        AppendResult later = leader.log.appendAsLeader(
+                Batches.idempotent(7, 2, 0, "new"), 5, PartitionLog.Origin.CLIENT, NOW_MS + 310_000);
+
+        // Then
+        assertThat(List.of(retried, resent))
+                .allMatch(it -> it instanceof AppendResult.Rejected no && no.error() == Errors.NOT_ENOUGH_REPLICAS);
+        assertThat(later).isInstanceOf(AppendResult.Appended.class);
+    }
+
     private static AppendResult retry(Replica own, int sequence) {
         return own.log.appendAsLeader(Batches.idempotent(7, 0, sequence, "v"), 5, PartitionLog.Origin.CLIENT, NOW_MS);
     }
