@@ -1,5 +1,6 @@
 package io.chronik.queues.redrive;
 
+import java.util.Arrays;
 import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
@@ -170,6 +171,24 @@ class RedriveTest {
                         new RedriveFilter(empty(), empty(), empty(), empty(), empty(), none, Optional.of("count"))))
                 .map(filter -> fixture.redrive(GROUP, filter, true).redriven())
                 .containsExactly(0L, 5L, 0L, 1L, 4L, 2L, 5L, 5L, 0L);
+    }
+
+    @Test
+    @Tag("slow")
+    void copiesThatLieFarApartAreReturnedOnce() {
+        long first = fixture.topics.endOffset(RedriveFixture.JOBS);
+        SimpleRecord[] jobs = new SimpleRecord[1_000];
+        Arrays.fill(jobs, new SimpleRecord(1, new byte[1]));
+        for (int i = 0; i < 21_000; i += jobs.length) {
+            fixture.topics.append(RedriveFixture.JOBS, Compression.NONE, jobs);
+            fixture.fail("far", first + i, first + i + jobs.length - 1);
+        }
+        fixture.fail("far", first, first);
+
+        RedriveCounts counts = fixture.redrive("far", RedriveFilter.ALL, false);
+
+        assertThat(counts.redriven()).isEqualTo(21_000);
+        assertThat(counts.duplicates()).isOne();
     }
 
     @Test

@@ -9,12 +9,10 @@ import io.chronik.protocol.deadletter.DeadLetter;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.Iterator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.SequencedSet;
 import java.util.Set;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
@@ -31,9 +29,6 @@ import org.jspecify.annotations.Nullable;
 public final class Redrive {
     private static final Cap READ_BYTES = Cap.of("redrive.read.bytes", 256 << 10, 1);
     private static final Cap MAX_RECORDS_PER_STEP = Cap.of("redrive.step.records", 100_000, 1);
-
-    /// Copies of a dead letter lie close together.
-    private static final int REMEMBERED_FAILURES = 20_000;
 
     /// Where a pass continues.
     ///
@@ -55,7 +50,7 @@ public final class Redrive {
     private final String group;
     private final RedriveFilter filter;
     private final boolean dryRun;
-    private final SequencedSet<Identity> returned = new LinkedHashSet<>();
+    private final FingerprintSet returned = new FingerprintSet();
 
     public Redrive(RedriveCluster cluster, String group, RedriveFilter filter, boolean dryRun) {
         this.cluster = cluster;
@@ -91,6 +86,7 @@ public final class Redrive {
                     + at.offset() + " yet";
             throw new Failure(message, new OffsetNotAvailableException(message));
         }
+        returned.reserve(scan.letters.size());
         var request = new RedriveRequest(
                 group,
                 topic.name(),
@@ -114,8 +110,7 @@ public final class Redrive {
     private Kind onOutcome(Identity letter, RedriveResponse.Outcome outcome) {
         return switch (outcome) {
             case RETURNED -> {
-                returned.add(letter);
-                if (returned.size() > REMEMBERED_FAILURES) returned.removeFirst();
+                returned.add(letter.toString());
                 yield Kind.REDRIVEN;
             }
             case RETURNED_BEFORE -> Kind.ALREADY_REDRIVEN;
@@ -142,6 +137,7 @@ public final class Redrive {
                     if (!BatchDecoder.forEach(batch, this::add, this::addTooLarge)) return;
                     nextOffset = Math.max(nextOffset, batch.nextOffset());
                 }
+                if (nextOffset < endOffset && chunk.batches().sizeInBytes() > 0) READ_BYTES.noteReached();
             } catch (KafkaException e) {
                 throw new Failure("cannot read the dead-letter topic: " + e.getMessage());
             }
@@ -164,7 +160,7 @@ public final class Redrive {
             Identity letter = found.letter();
             if (letter != null) {
                 // Whether a second copy is a duplicate depends on what the node says about the first.
-                boolean isDuplicate = returned.contains(letter);
+                boolean isDuplicate = returned.contains(letter.toString());
                 if (!isDuplicate && !undecided.add(letter)) return false;
                 letters.add(new RedriveRequest.Letter(
                         record.offset(),
