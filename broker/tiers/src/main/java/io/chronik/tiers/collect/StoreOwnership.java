@@ -249,11 +249,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
             publish(new Ownership(Ownership.State.UNCLAIMED, text), claim);
             return Steps.done();
         }
-        return steps.then(store.list("", ""), listing -> {
-            Optional<String> found = listing.entries().stream()
-                    .map(ObjectStore.Entry::key)
-                    .filter(key -> !key.startsWith(PROBES))
-                    .min(Comparator.naturalOrder());
+        return steps.then(findObject(""), found -> {
             if (found.isPresent() && !found.get().startsWith(OwnerMarker.PREFIX)) {
                 publish(Ownership.occupied(store.url(), found.get()), claim);
                 return Steps.done();
@@ -271,6 +267,19 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
             CompletableFuture<?> claimed =
                     isBegun ? claims.mark(claim.orElseThrow()) : claims.change(claim, next, Ownership.NO_TOKEN);
             return steps.accept(claimed, _ -> check());
+        });
+    }
+
+    /// The key of some object that is no probe, from the page `continuation` on.
+    private CompletableFuture<Optional<String>> findObject(String continuation) {
+        return steps.then(store.list("", continuation), page -> {
+            Optional<String> found = page.entries().stream()
+                    .map(ObjectStore.Entry::key)
+                    .filter(key -> !key.startsWith(PROBES))
+                    .min(Comparator.naturalOrder());
+            return found.isEmpty() && page.hasMore()
+                    ? findObject(page.next())
+                    : CompletableFuture.completedFuture(found);
         });
     }
 
