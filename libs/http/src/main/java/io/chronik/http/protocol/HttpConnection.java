@@ -121,8 +121,8 @@ final class HttpConnection extends ChannelInboundHandlerAdapter implements Input
         RequestHead checked = RequestHead.of(start);
         if (checked.needsTls() && !isEncrypted())
             throw new HttpError(421, "an https URI cannot be requested over a connection without TLS");
-        port.connections()
-                .admit(channel, isPlainRead(start) ? port.handler().kindOf(checked.path()) : RequestKind.OTHER);
+        RequestKind kind = isPlainRead(start) ? port.handler().kindOf(checked.path()) : RequestKind.OTHER;
+        port.connections().admit(channel, channel.remoteAddress().getAddress(), kind);
         body.reserve(HttpUtil.getContentLength(start, 0L));
         head = checked;
         if (checked.expectsContinue()) {

@@ -1,5 +1,8 @@
 package io.chronik.http.protocol;
 
+import java.util.HashMap;
+import java.util.Map;
+import java.net.InetAddress;
 import io.netty.channel.Channel;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -16,7 +19,8 @@ final class OpenConnections {
     private final int maxRequests;
     private final Set<Channel> probes = new HashSet<>();
     private final Set<Channel> monitoring = new HashSet<>();
-    private final Set<Channel> others = new HashSet<>();
+    private final Map<Channel, InetAddress> others = new HashMap<>();
+    private final Map<InetAddress, Integer> othersByAddress = new HashMap<>();
     private final SequencedSet<Channel> replaceable = new LinkedHashSet<>();
 
     OpenConnections(int maxRequests) {
@@ -37,24 +41,35 @@ final class OpenConnections {
     /// A probe is never rejected. Beyond the reserved connections, it stays replaceable.
     ///
     /// @throws HttpError if too many requests of this kind are in progress
-    void admit(Channel connection, RequestKind kind) {
-        Set<Channel> admitted = switch (kind) {
-            case PROBE -> probes;
-            case MONITORING -> monitoring;
-            case OTHER -> others;
-        };
-        int max = kind == RequestKind.OTHER ? maxRequests : RESERVED;
-        replaceable.remove(connection);
-        if (admitted.size() < max) {
-            admitted.add(connection);
-            return;
+    void admit(Channel connection, InetAddress address, RequestKind kind) {
+        replaceable.addLast(connection);
+        switch (kind) {
+            case PROBE -> {
+                if (probes.size() >= RESERVED) return;
+                probes.add(connection);
+            }
+            case MONITORING -> {
+                if (monitoring.size() >= RESERVED) throw busy(RESERVED + " monitoring requests at a time");
+                monitoring.add(connection);
+            }
+            case OTHER -> admitOther(connection, address);
         }
-        replaceable.add(connection);
-        if (kind == RequestKind.PROBE) return;
-        throw new HttpError(
-                503,
-                "this node is busy: it serves at most " + max + (kind == RequestKind.OTHER ? " HTTP" : " monitoring")
-                        + " requests at a time; try again");
+        replaceable.remove(connection);
+    }
+
+    /// The last sixteenth is for addresses with few requests, so a proxy can use the rest and shuts nobody out.
+    private void admitOther(Channel connection, InetAddress address) {
+        int free = maxRequests - others.size();
+        int kept = maxRequests / 16;
+        if (free <= 0) throw busy(maxRequests + " HTTP requests at a time");
+        if (free <= kept && othersByAddress.getOrDefault(address, 0) >= free)
+            throw busy(maxRequests + " HTTP requests at a time, and keeps the last " + free + " for other addresses");
+        others.put(connection, address);
+        othersByAddress.merge(address, 1, Integer::sum);
+    }
+
+    private static HttpError busy(String limit) {
+        return new HttpError(503, "this node is busy: it serves at most " + limit + "; try again");
     }
 
     /// Whether a response should end its connection. Unlike a replacement, that cannot cross the next request.
@@ -76,7 +91,10 @@ final class OpenConnections {
     }
 
     private boolean release(Channel connection) {
-        return others.remove(connection) || probes.remove(connection) || monitoring.remove(connection);
+        InetAddress address = others.remove(connection);
+        if (address == null) return probes.remove(connection) || monitoring.remove(connection);
+        if (othersByAddress.merge(address, -1, Integer::sum) == 0) othersByAddress.remove(address);
+        return true;
     }
 
     private int count() {

@@ -1,5 +1,8 @@
 package io.chronik.http.protocol;
 
+import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.channel.Channel;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -92,6 +95,31 @@ class OpenConnectionsTest implements HttpPort.Handler {
         assertThat(HttpPort.Limits.of(256 << 20, 100_000).requests()).isEqualTo(200);
         assertThat(HttpPort.Limits.of(2L << 30, 100_000).requests()).isEqualTo(1_024);
         assertThat(HttpPort.Limits.of(2L << 30, 8_000).requests()).isEqualTo(500);
+    }
+
+    @Test
+    void oneAddressGetsNearlyAllRequestsAndLeavesSomeToOthers() {
+        OpenConnections connections = new OpenConnections(200);
+
+        assertThat(admitAll(connections, "127.0.0.1")).hasSize(188);
+        List<Channel> second = admitAll(connections, "127.0.0.2");
+        second.forEach(connections::onClosed);
+
+        assertThat(admitAll(connections, "127.0.0.2")).hasSize(6).hasSameSizeAs(second);
+        assertThat(admitAll(connections, "127.0.0.3")).hasSize(3);
+    }
+
+    private static List<Channel> admitAll(OpenConnections connections, String address) {
+        List<Channel> admitted = new ArrayList<>();
+        assertThatThrownBy(() -> {
+                    while (admitted.size() < 1_000) {
+                        Channel connection = new EmbeddedChannel();
+                        connections.admit(connection, InetAddress.ofLiteral(address), RequestKind.OTHER);
+                        admitted.add(connection);
+                    }
+                })
+                .hasMessageContaining("for other addresses");
+        return admitted;
     }
 
     private Socket connect() throws IOException {
