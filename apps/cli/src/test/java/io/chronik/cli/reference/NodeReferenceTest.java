@@ -78,7 +78,7 @@ class NodeReferenceTest {
                 .map(route -> row(
                         code(Stream.of(route.method() + " " + route.pattern())),
                         switch (route.scope()) {
-                            case NONE -> "None";
+                            case NONE, PUBLIC_STATE -> "None";
                             case SUBJECT -> route.access() + " on the subject";
                             case FILTERED -> route.access() + " on each subject returned";
                             case GLOBAL -> route.access() + " on the cluster";

@@ -50,7 +50,7 @@ public final class RegistryApi {
         Route route = exchange.call().route();
         Access access = route.access();
         switch (route.scope()) {
-            case NONE, FILTERED -> {}
+            case NONE, PUBLIC_STATE, FILTERED -> {}
             case GLOBAL -> exchange.authorize(access, SubjectName.GLOBAL);
             case SUBJECT -> {
                 // An empty segment must not reach the global config by a subject's route.

@@ -42,7 +42,7 @@ public enum Route {
             Scope.FILTERED,
             Access.DESCRIBE,
             "List the ids of a schema in all contexts"),
-    MAX_ID("GET /schemas/max-id", Scope.FILTERED, Access.READ, "Get the highest id that any context has had"),
+    MAX_ID("GET /schemas/max-id", Scope.PUBLIC_STATE, Access.READ, "Get the highest id that any context has had"),
     RESERVE_IDS(
             "PUT /schemas/max-id",
             Scope.GLOBAL,
@@ -145,8 +145,10 @@ public enum Route {
 
     /// What a route's [#access()] is checked on.
     public enum Scope {
-        /// Nothing: any authenticated user can call it.
+        /// Nothing: any authenticated user can call it. It is served without the registry's state.
         NONE,
+        /// Nothing either, but it reads the state.
+        PUBLIC_STATE,
         /// The subject in the path. Where the path names a whole context, the same as [#GLOBAL].
         SUBJECT,
         /// Each subject in the result. A schema needs the permission on one of the subjects that have it.
