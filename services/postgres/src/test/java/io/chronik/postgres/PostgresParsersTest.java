@@ -173,6 +173,16 @@ class PostgresParsersTest {
         assertThat(roundTrip("VARCHAR[]", "[\"a\\\"\",null,\"NULL\"]")).isEqualTo("[\"a\\\"\",NULL,\"NULL\"]");
     }
 
+    @Test
+    void aNumericOfThousandsOfDigitsIsRejectedEvenIfADoubleHoldsIt() {
+        var numeric = Optional.of(PgType.ofEngine("DECIMAL(38,19)"));
+        String longest = "1." + "0".repeat(3_998);
+
+        assertThat(Arguments.of(numeric, Optional.of(longest.getBytes(UTF_8)), false).text()).contains(longest);
+        assertThatThrownBy(() -> Arguments.of(numeric, Optional.of((longest + "0").getBytes(UTF_8)), false))
+                .hasMessageContaining("send it as float8");
+    }
+
     private static String roundTrip(String engineType, String cell) {
         PgType type = PgType.ofEngine(engineType);
         return Arguments.of(Optional.of(type), Optional.of(Cells.encode(type, cell, true)), true)

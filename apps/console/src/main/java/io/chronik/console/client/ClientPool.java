@@ -1,5 +1,6 @@
 package io.chronik.console.client;
 
+import java.util.function.Supplier;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.link.LinkClient;
@@ -35,6 +36,7 @@ public final class ClientPool {
     /// Each user's clients have a thread. Beyond this limit, the least recently used idle ones are closed.
     private static final Cap MAX_USERS = Cap.of("console.users", Math.clamp(HEAP_MIB / 32, 32, 512), 1);
 
+    static final int CLUSTER_READS = Math.clamp(HEAP_MIB / 512, 3, 16);
     private static final long TURN_WAIT_MS = 30_000;
 
     private static final Duration MAX_IDLE = Duration.ofMinutes(2);
@@ -53,7 +55,7 @@ public final class ClientPool {
     /// By client properties, the least recently used first.
     private final LinkedHashMap<Map<String, Object>, Entry> entries = new LinkedHashMap<>();
 
-    private final FairQueue clusterReads = new FairQueue(Math.clamp(HEAP_MIB / 512, 3, 16), 64);
+    private final FairQueue clusterReads = new FairQueue(CLUSTER_READS, 64);
 
     public ClientPool(Function<Impersonation, Map<String, Object>> clientProperties) {
         this.clientProperties = clientProperties;
@@ -61,16 +63,17 @@ public final class ClientPool {
 
     /// For a handler that reads all partitions or all groups into the heap. Only a few of those run at a time.
     public <T> Function<Call, T> inTurn(Function<Call, T> handler) {
-        return call -> {
-            FairQueue.Turn turn = clusterReads.enter(
-                    List.of(call.principal(), call.request().client().address()));
-            try {
-                if (turn.await(TURN_WAIT_MS)) return handler.apply(call);
-                throw new HttpError(429, "this node is busy with requests that read the whole cluster; try again");
-            } finally {
-                clusterReads.leave(turn);
-            }
-        };
+        return call -> inTurn(List.of(call.principal(), call.request().client().address()), () -> handler.apply(call));
+    }
+
+    <T> T inTurn(Object client, Supplier<T> work) {
+        FairQueue.Turn turn = clusterReads.enter(client);
+        try {
+            if (turn.await(TURN_WAIT_MS)) return work.get();
+            throw new HttpError(429, "this node is busy with requests that read the whole cluster; try again");
+        } finally {
+            clusterReads.leave(turn);
+        }
     }
 
     public Admin admin(Call call) {

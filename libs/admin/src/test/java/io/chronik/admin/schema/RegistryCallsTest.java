@@ -35,6 +35,12 @@ class RegistryCallsTest {
                 .hasMessageContaining("other");
     }
 
+    @Test
+    void aListThatNeverSettlesIsAnErrorInsteadOfAShorterList() {
+        assertThatThrownBy(() -> list(request -> RegistryResponse.ok(number(request, "offset") == 0 ? "[1,2]" : "[]")))
+                .hasMessageContaining("keeps changing");
+    }
+
     private static List<Integer> list(RegistryTransport registry) {
         return new RegistryClient(registry).versions("s", false);
     }

@@ -14,9 +14,9 @@ import java.util.concurrent.TimeUnit;
 /// keep its carrier from all other HTTP requests. The threads end when they are idle. Thread-safe.
 final class ParserThreads implements AutoCloseable {
     private static final long HEAP_MIB = Runtime.getRuntime().maxMemory() >> 20;
-    private static final int THREADS =
+    static final int THREADS =
             Math.clamp(Math.min(Runtime.getRuntime().availableProcessors() / 2, HEAP_MIB / 512), 2, Integer.MAX_VALUE);
-    private static final int MAX_WAITING = Math.clamp(HEAP_MIB / 2, 256, Integer.MAX_VALUE);
+    static final int MAX_WAITING = Math.clamp(HEAP_MIB / 2, 256, Integer.MAX_VALUE);
     private static final long IDLE_S = 60;
 
     private final FairQueue queue = new FairQueue(THREADS, MAX_WAITING);
