@@ -17,9 +17,18 @@ public final class BatchScanner implements AutoCloseable {
 
     private final FileWindow window;
     private final int end;
-    private final ByteBuffer header = ByteBuffer.allocate(EndMarker.MAX_BYTES);
+    private final byte[] headerBytes = new byte[EndMarker.MAX_BYTES];
+    private final ByteBuffer header = ByteBuffer.wrap(headerBytes);
     private final CRC32C crc = new CRC32C();
     private @Nullable ByteBuffer copies;
+
+    /// The position of `header` if it is plausible, or -1. A verified read asks for each header twice, and for these
+    /// fields many times.
+    private int plausibleAt = -1;
+
+    private int sizeBytes;
+    private long baseOffset;
+    private long nextOffset;
 
     public BatchScanner(FileWindow.Source file, int end) {
         this.window = new FileWindow(file, end);
@@ -46,15 +55,22 @@ public final class BatchScanner implements AutoCloseable {
 
     /// Whether there is a plausible header at `position` whose batch ends within the file.
     public boolean headerAt(int position) throws IOException {
+        if (position == plausibleAt) return true;
         if (end - position < BatchHeader.SIZE) return false;
         loadHeader(position, BatchHeader.SIZE);
         if (!BatchHeader.isPlausible(header, 0) || BatchHeader.sizeBytes(header, 0) > end - position) return false;
         if (EndMarker.isAt(header, 0)) loadHeader(position, sizeBytes());
-        return baseOffset() < nextOffset();
+        if (baseOffset >= nextOffset) return false;
+        plausibleAt = position;
+        return true;
     }
 
     private void loadHeader(int position, int count) throws IOException {
-        header.put(0, window.bytes(), window.load(position, count), count);
+        plausibleAt = -1;
+        window.bytes().get(window.load(position, count), headerBytes, 0, count);
+        sizeBytes = (int) BatchHeader.sizeBytes(header, 0);
+        baseOffset = BatchHeader.baseOffset(header, 0);
+        nextOffset = BatchHeader.lastOffset(header, 0) + 1;
     }
 
     /// Whether there is a complete batch with a valid CRC at `position`.
@@ -79,15 +95,15 @@ public final class BatchScanner implements AutoCloseable {
     }
 
     public int sizeBytes() {
-        return (int) BatchHeader.sizeBytes(header, 0);
+        return sizeBytes;
     }
 
     public long baseOffset() {
-        return BatchHeader.baseOffset(header, 0);
+        return baseOffset;
     }
 
     public long nextOffset() {
-        return BatchHeader.lastOffset(header, 0) + 1;
+        return nextOffset;
     }
 
     public int leaderEpoch() {
