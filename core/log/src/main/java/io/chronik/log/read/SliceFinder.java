@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// read at the end of the log needs no disk access, and otherwise from the index and the headers that follow.
 /// Batches that come from the file are verified on every read.
 final class SliceFinder {
+    /// [RecentBatches] can cover a whole segment of large batches, of which only the end was written lately.
+    private static final int NEWEST_BYTES = 8 << 20;
+
     private final LogState state;
     private final Segment segment;
     private final int index;
@@ -113,8 +116,9 @@ final class SliceFinder {
         if (offset < segment.baseOffset()) return false;
         long recent = recent(offset);
         Tail tail = segment.file().tail();
-        if (tail == null) return recent >= 0;
-        if (recent >= 0) return tail.isInMemory(RecentBatches.positionOf(recent)) || !tail.isExtended();
+        boolean isNewest = recent >= 0 && end - RecentBatches.positionOf(recent) <= NEWEST_BYTES;
+        if (tail == null) return isNewest;
+        if (recent >= 0) return tail.isInMemory(RecentBatches.positionOf(recent)) || (isNewest && !tail.isExtended());
         SegmentIndex growing = segment.index();
         return growing != null && tail.isInMemory(growing.offsets().floorPosition(offset));
     }

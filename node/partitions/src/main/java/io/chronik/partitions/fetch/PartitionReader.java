@@ -48,8 +48,7 @@ final class PartitionReader {
             int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
             if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0) && !terms.isFull(bytes)) {
                 LogView log = view.whole();
-                if (!mayBlock && needsDisk(log, view.log(), target.fetchOffset(), maxBytes, bytes))
-                    return Outcome.NEEDS_DISK;
+                if (!mayBlock && needsDisk(partition, log, view.log(), maxBytes, bytes)) return Outcome.NEEDS_DISK;
                 if (mayBlock) log.awaitReadTurn(target.fetchOffset(), maxBytes);
                 partition = read(partition, log, terms.client().limit(view), maxBytes, bytes == 0, terms.client());
                 partitions.set(i, partition);
@@ -63,8 +62,12 @@ final class PartitionReader {
         return enough ? Outcome.ENOUGH : Outcome.TOO_LITTLE;
     }
 
-    private static boolean needsDisk(LogView log, LogView local, long offset, int maxBytes, long readBytes) {
+    private static boolean needsDisk(
+            FetchedPartition partition, LogView log, LogView local, int maxBytes, long readBytes) {
+        long offset = partition.target().fetchOffset();
         if (log.isInMemory(offset)) return false;
+        ReadAhead ahead = partition.source().readAhead;
+        if (ahead != null && ahead.expectsMoreThan(VERIFIED_ON_LOOP_BYTES)) return true;
         if (!log.isCached(offset, (long) maxBytes + CACHED_BEYOND_BYTES)) return true;
         try (LogSlice slice = local.locate(offset, Long.MAX_VALUE, maxBytes, true)) {
             return readBytes + slice.sizeBytes() > VERIFIED_ON_LOOP_BYTES;
@@ -78,7 +81,8 @@ final class PartitionReader {
         long offset = partition.target().fetchOffset();
         ReadAhead ahead = partition.source().readAhead;
         PartitionView view = partition.readable();
-        LogSlice verified = ahead == null || view == null ? null : ahead.take(view, offset, limit, maxBytes);
+        LogSlice verified =
+                ahead == null || view == null ? null : ahead.take(view, offset, limit, maxBytes, atLeastOne);
         try {
             return switch (verified != null ? verified : log.tryRead(offset, limit, maxBytes, atLeastOne)) {
                 case LogSlice slice -> {

@@ -1,16 +1,12 @@
 package io.chronik.partitions.fetch;
 
-import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
-import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.net.response.SliceLoader;
 import io.chronik.partitions.fetch.FetchTerms.Client;
 import io.chronik.replication.PartitionView;
-import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -25,25 +21,19 @@ final class ReadAhead {
     /// The kernel's own read-ahead covers smaller reads.
     private static final int MIN_BYTES = 128 * 1024;
 
-    private static final int VALID_MS = 100;
-
-    private record Verified(long offset, int bytes) {}
-
-    private final LogView log;
-    private final int leaderEpoch;
+    private final PartitionView view;
     private final FetchTarget target;
     private final long limitOffset;
     private final int sentBytes;
     private final LongSupplier clock;
     private final long sinceMs;
     private final boolean verifies;
-    private volatile @Nullable Verified verified;
+    private volatile @Nullable VerifiedRange verified;
     private volatile boolean taken;
     private volatile boolean takenSoon;
 
     private ReadAhead(FetchedPartition sent, PartitionView view, Client client, LongSupplier clock) {
-        this.log = view.log();
-        this.leaderEpoch = view.leaderEpoch();
+        this.view = view;
         this.target = sent.target();
         this.limitOffset = client.limit(view);
         this.sentBytes = sent.sizeBytes();
@@ -64,44 +54,40 @@ final class ReadAhead {
         return next;
     }
 
+    /// Whether the next fetch will probably read more than `bytes`.
+    boolean expectsMoreThan(long bytes) {
+        return !taken && sentBytes > bytes;
+    }
+
     /// Blocks. It ends at the end of the segment.
     void load() {
+        LogView log = view.log();
+        long offset = target.fetchOffset();
         int bothBytes = Math.clamp(2L * sentBytes, 0, Integer.MAX_VALUE);
-        log.awaitReadTurn(target.fetchOffset(), bothBytes);
-        try (LogSlice both = log.locate(target.fetchOffset(), limitOffset, bothBytes, false)) {
-            SliceLoader.load(both, sentBytes);
-            if (!verifies || taken || both.sizeBytes() <= sentBytes) return;
-            ByteBuffer header = ByteBuffer.allocate(Long.BYTES);
-            both.copyTo(sentBytes, header);
-            long offset = BatchHeader.baseOffset(header, 0);
-            try (LogSlice next = log.read(offset, limitOffset, Math.min(target.maxBytes(), bothBytes), false)) {
-                verified = new Verified(offset, next.sizeBytes());
+        log.awaitReadTurn(offset, bothBytes);
+        if (taken) return;
+        if (verifies) {
+            int maxBytes = Math.min(target.maxBytes(), bothBytes);
+            verified = VerifiedRange.after(view, offset, sentBytes, limitOffset, maxBytes, clock);
+        } else if (!log.isCached(offset, bothBytes)) {
+            try (LogSlice both = log.locate(offset, limitOffset, bothBytes, false)) {
+                SliceLoader.load(both, sentBytes);
+            } catch (LogDamaged | LogFailure unreadable) {
+                // The fetch that needs these records reports the error.
             }
-        } catch (IOException | OffsetOutOfRange | LogDamaged | LogFailure unreadable) {
-            // The fetch that needs these records reports the error.
         }
     }
 
     /// The verified batches at `offset`. Null if the fetch has to read them itself.
     @Nullable
-    LogSlice take(PartitionView view, long offset, long limit, int maxBytes) {
+    LogSlice take(PartitionView current, long offset, long limit, int maxBytes, boolean atLeastOne) {
         if (taken) return null;
         taken = true;
-        long ageMs = clock.getAsLong() - sinceMs;
+        long nowMs = clock.getAsLong();
         // A consumer that is often just too late would have its records verified twice.
-        takenSoon = ageMs <= VALID_MS / 2;
-        Verified ready = verified;
-        if (ready == null || ageMs > VALID_MS || ready.offset != offset || ready.bytes == 0) return null;
-        // Aborted transactions come from `view`, which must still have these batches.
-        boolean sameLog = view.leaderEpoch() == leaderEpoch
-                && view.log().cleanEndOffset() == log.cleanEndOffset()
-                && view.log().startOffset() <= offset
-                && !log.damaged();
-        if (!sameLog || limit < limitOffset || maxBytes < ready.bytes) return null;
-        try {
-            return log.locate(offset, limitOffset, ready.bytes, false);
-        } catch (LogDamaged | LogFailure changedMeanwhile) {
-            return null;
-        }
+        takenSoon = nowMs - sinceMs <= VerifiedRange.VALID_MS / 2;
+        VerifiedRange ready = verified;
+        if (ready == null || limit < limitOffset || !ready.isValid(current, offset, nowMs)) return null;
+        return ready.slice(maxBytes, atLeastOne);
     }
 }

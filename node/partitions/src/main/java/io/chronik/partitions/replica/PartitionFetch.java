@@ -1,5 +1,8 @@
 package io.chronik.partitions.replica;
 
+import io.chronik.log.read.ReadResult;
+import io.chronik.log.read.LogSlice;
+import io.chronik.partitions.fetch.VerifiedRange;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.replication.FollowerCheck;
@@ -36,6 +39,10 @@ final class PartitionFetch {
 
     /// Whether [ColdFetches] has read its records from the disk.
     volatile boolean loaded;
+
+    /// Those records. Set before `loaded`.
+    @Nullable
+    VerifiedRange verified;
 
     PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested) {
         this.watched = watched;
@@ -74,6 +81,15 @@ final class PartitionFetch {
                 && view.leading()
                 && view.log().endOffset() > offset
                 && !view.log().isInMemory(offset);
+    }
+
+    /// Reads its records, unless [ColdFetches] has just verified them.
+    ReadResult read(PartitionView view, int leftBytes, boolean atLeastOne, long nowMs) {
+        long offset = position.fetchOffset();
+        int bytes = Math.min(leftBytes, maxBytes);
+        VerifiedRange range = verified;
+        LogSlice slice = range != null && range.isValid(view, offset, nowMs) ? range.slice(bytes, atLeastOne) : null;
+        return slice != null ? slice : view.log().tryRead(offset, view.log().endOffset(), bytes, atLeastOne);
     }
 
     /// Whether the high watermark or the log start offset has advanced beyond what the follower knows.

@@ -4,7 +4,6 @@ import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Cap;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
-import io.chronik.log.read.LogView;
 import io.chronik.log.read.ReadResult;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.net.response.SliceRecords;
@@ -150,7 +149,7 @@ final class ReadyFetches {
                     continue;
                 }
                 if (fetch.isCurrent()) {
-                    PartitionData data = read(fetch, Math.max(0, endBytes - bytes), bytes == 0);
+                    PartitionData data = read(fetch, Math.max(0, endBytes - bytes), bytes == 0, nowMs);
                     int size = data.records() == null ? 0 : data.records().sizeInBytes();
                     boolean noRoom = size == 0 && bytes > 0 && omitsRecords(data, fetch);
                     if (noRoom) return;
@@ -188,14 +187,12 @@ final class ReadyFetches {
         }
     }
 
-    private static PartitionData read(PartitionFetch fetch, int leftBytes, boolean atLeastOne) {
+    private static PartitionData read(PartitionFetch fetch, int leftBytes, boolean atLeastOne, long nowMs) {
         PartitionView view = fetch.watched.partition().view();
         if (!view.leading()) return fetch.failed(Errors.NOT_LEADER_OR_FOLLOWER);
         if (view.leaderEpoch() != fetch.position.leaderEpoch()) return fetch.failed(Errors.FENCED_LEADER_EPOCH);
-        LogView log = view.log();
         try {
-            int maxBytes = Math.min(leftBytes, fetch.maxBytes());
-            return switch (log.tryRead(fetch.position.fetchOffset(), log.endOffset(), maxBytes, atLeastOne)) {
+            return switch (fetch.read(view, leftBytes, atLeastOne, nowMs)) {
                 case LogSlice slice -> fetch.from(view).setRecords(SliceRecords.orEmpty(slice));
                 // The log start offset has just passed the follower. The partition rejects its next fetch.
                 case ReadResult.OutOfRange _, ReadResult.Pending _ -> fetch.from(view);

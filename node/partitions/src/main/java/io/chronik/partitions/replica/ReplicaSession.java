@@ -90,8 +90,8 @@ final class ReplicaSession {
         this.throttle = shared.throttle;
         this.ready = new ReadyFetches(throttle);
         this.changed = new Inbox<>(lane, this::onChanged, this::respondIfDue);
-        this.coldInSync = new ColdFetches(shared.diskReaders, false, changed);
-        this.coldCatchingUp = new ColdFetches(shared.pacedReaders, true, changed);
+        this.coldInSync = new ColdFetches(shared.diskReaders, false, changed, lane::nowMs);
+        this.coldCatchingUp = new ColdFetches(shared.pacedReaders, true, changed, lane::nowMs);
         this.deadline = new CoalescedTask(lane, this::onDeadline);
         this.news = new CoalescedTask(lane, this::respondIfDue);
         this.release = new CoalescedTask(lane, this::releaseHeld);

@@ -66,7 +66,7 @@ class ReadAheadTest {
 
     /// Sends the offsets 0 and 1, and returns the read-ahead of offset 2.
     private ReadAhead afterTwoFetches() {
-        assertThat(send(0).take(view, 1, END, MAX_BYTES)).isNull();
+        assertThat(send(0).take(view, 1, END, MAX_BYTES, true)).isNull();
         return send(1);
     }
 
@@ -85,10 +85,10 @@ class ReadAheadTest {
     void itsCheckStandsForOneRead() {
         ReadAhead ahead = afterTwoFetches();
 
-        assertThat(ahead.take(view, 2, END, END * MAX_BYTES))
+        assertThat(ahead.take(view, 2, END, END * MAX_BYTES, true))
                 .returns(2L, LogSlice::baseOffset)
                 .returns((int) view.log().sizeBytes() / END, LogSlice::sizeBytes);
-        assertThat(ahead.take(view, 2, END, MAX_BYTES)).isNull();
+        assertThat(ahead.take(view, 2, END, MAX_BYTES, true)).isNull();
     }
 
     @Test
@@ -97,19 +97,19 @@ class ReadAheadTest {
 
         nowMs += 101;
 
-        assertThat(ahead.take(view, 2, END, MAX_BYTES)).isNull();
+        assertThat(ahead.take(view, 2, END, MAX_BYTES, true)).isNull();
     }
 
     @Test
     void itsCheckStandsForNoOtherOffset() {
-        assertThat(afterTwoFetches().take(view, 3, END, MAX_BYTES)).isNull();
+        assertThat(afterTwoFetches().take(view, 3, END, MAX_BYTES, true)).isNull();
     }
 
     @Test
     void itFindsDamage() {
         disk.corrupt(logs.segment(0), 400_000, 1);
 
-        assertThat(afterTwoFetches().take(view, 2, END, MAX_BYTES)).isNull();
+        assertThat(afterTwoFetches().take(view, 2, END, MAX_BYTES, true)).isNull();
         assertThat(view.log().damagedFromOffset()).isEqualTo(2);
     }
 }
