@@ -21,6 +21,9 @@ public record ClusterConfig(
         boolean sentinel,
         Quorum quorum,
         Replication replication) {
+    /// Each fetch costs a round trip and an fsync, which bound the rate at which one partition is copied.
+    private static final int CATCH_UP_FETCH_BYTES = 4 << 20;
+
     public ClusterConfig {
         initialVoters = Collections.unmodifiableSortedMap(new TreeMap<>(initialVoters));
         members = List.copyOf(members);
@@ -43,6 +46,7 @@ public record ClusterConfig(
     public record Replication(
             long lagTimeMaxMs,
             int fetchMaxBytes,
+            int catchUpFetchMaxBytes,
             int fetchResponseMaxBytes,
             int fetchWaitMaxMs,
             long fetchBackoffMs,
@@ -84,9 +88,11 @@ public record ClusterConfig(
     }
 
     private static Replication replication(NodeSettings settings) {
+        int fetchMaxBytes = settings.number("replica.fetch.max.bytes");
         return new Replication(
                 settings.longNumber("replica.lag.time.max.ms"),
-                settings.number("replica.fetch.max.bytes"),
+                fetchMaxBytes,
+                settings.isSet("replica.fetch.max.bytes") ? fetchMaxBytes : CATCH_UP_FETCH_BYTES,
                 settings.number("replica.fetch.response.max.bytes"),
                 settings.number("replica.fetch.wait.max.ms"),
                 settings.number("replica.fetch.backoff.ms"),

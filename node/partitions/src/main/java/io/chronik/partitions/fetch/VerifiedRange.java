@@ -46,7 +46,7 @@ public final class VerifiedRange {
     /// Like [#at], for what follows the `sentBytes` from `offset` in the same segment.
     public static @Nullable VerifiedRange after(
             PartitionView view, long offset, int sentBytes, long limitOffset, int maxBytes, LongSupplier clock) {
-        // Any smaller limit would read a header ahead, and so interrupt the kernel's sequential read-ahead.
+        // Without limits, finding the end takes no read.
         try (LogSlice rest = view.log().locate(offset, Long.MAX_VALUE, Integer.MAX_VALUE, false)) {
             if (rest.sizeBytes() <= sentBytes) return null;
             ByteBuffer header = ByteBuffer.allocate(Long.BYTES);

@@ -66,6 +66,13 @@ final class MoveThrottle {
         }
     }
 
+    long bytesPerSecond(ReplicaKey partition, int replica) {
+        if (creditOf(partition, replica) == null) return ReplicationThrottle.UNLIMITED;
+        synchronized (this) {
+            return bytesPerSecond;
+        }
+    }
+
     /// How long held fetches should wait before they check again.
     synchronized long pauseMs(long nowMs) {
         return copies.isEmpty() ? 0 : Math.min(allowance(nowMs).usedUpForMs(nowMs), RECHECK_MS);

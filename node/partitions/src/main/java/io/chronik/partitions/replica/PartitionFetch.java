@@ -1,10 +1,10 @@
 package io.chronik.partitions.replica;
 
-import io.chronik.log.read.ReadResult;
-import io.chronik.log.read.LogSlice;
-import io.chronik.partitions.fetch.VerifiedRange;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
+import io.chronik.log.read.LogSlice;
+import io.chronik.log.read.ReadResult;
+import io.chronik.partitions.fetch.VerifiedRange;
 import io.chronik.replication.FollowerCheck;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.fetch.FetchPoint;
@@ -44,7 +44,7 @@ final class PartitionFetch {
     @Nullable
     VerifiedRange verified;
 
-    PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested) {
+    PartitionFetch(WatchedPartition watched, int replica, long nodeEpoch, FetchPartition requested, int maxBytes) {
         this.watched = watched;
         this.position = new FollowerPosition(
                 replica,
@@ -54,7 +54,7 @@ final class PartitionFetch {
                 requested.lastFetchedEpoch(),
                 requested.logStartOffset(),
                 CompactionFields.settledOffsetIn(requested));
-        this.maxBytes = requested.partitionMaxBytes();
+        this.maxBytes = maxBytes;
         this.highWatermark = requested.highWatermark();
     }
 

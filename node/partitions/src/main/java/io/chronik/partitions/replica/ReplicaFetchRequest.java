@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -32,7 +33,8 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
             ReplicaState follower,
             int sessionId,
             int sessionEpoch,
-            ReplicaFetchSettings settings) {
+            ReplicaFetchSettings settings,
+            ToIntFunction<PendingFetches.Fetch> partitionBytes) {
         return new ReplicaFetchRequest(new FetchRequestData()
                 .setReplicaState(follower)
                 .setMaxWaitMs(settings.maxWaitMs())
@@ -40,11 +42,12 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
                 .setMaxBytes(settings.responseBytes())
                 .setSessionId(sessionId)
                 .setSessionEpoch(sessionEpoch)
-                .setTopics(topics(sent.fetches(), settings.partitionBytes()))
+                .setTopics(topics(sent.fetches(), partitionBytes))
                 .setForgottenTopicsData(forgotten(sent.forgotten())));
     }
 
-    private static List<FetchTopic> topics(List<PendingFetches.Fetch> fetches, int partitionBytes) {
+    private static List<FetchTopic> topics(
+            List<PendingFetches.Fetch> fetches, ToIntFunction<PendingFetches.Fetch> partitionBytes) {
         Map<Uuid, FetchTopic> topics = new LinkedHashMap<>();
         for (PendingFetches.Fetch fetch : fetches) {
             ReplicaKey key = fetch.key();
@@ -58,7 +61,7 @@ final class ReplicaFetchRequest extends AbstractRequest.Builder<FetchRequest> {
                             .setLastFetchedEpoch(point.lastFetchedEpoch())
                             .setLogStartOffset(point.logStartOffset())
                             .setHighWatermark(point.highWatermark())
-                            .setPartitionMaxBytes(partitionBytes));
+                            .setPartitionMaxBytes(partitionBytes.applyAsInt(fetch)));
         }
         return new ArrayList<>(topics.values());
     }

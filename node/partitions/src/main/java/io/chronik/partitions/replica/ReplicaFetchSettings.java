@@ -4,8 +4,11 @@ package io.chronik.partitions.replica;
 /// response has at most `responseBytes` of records (`replica.fetch.response.max.bytes`), and at most
 /// `partitionBytes` per partition (`replica.fetch.max.bytes`), unless a single batch is larger. After a failure the
 /// follower backs off for 20 ms, doubling with each further failure up to `backoffMs`.
-public record ReplicaFetchSettings(int maxWaitMs, int partitionBytes, int responseBytes, int backoffMs) {
+///
+/// Outside the ISR, `catchUpBytes` replaces `partitionBytes`.
+public record ReplicaFetchSettings(
+        int maxWaitMs, int partitionBytes, int catchUpBytes, int responseBytes, int backoffMs) {
     public static ReplicaFetchSettings defaults() {
-        return new ReplicaFetchSettings(500, 1 << 20, 4 << 20, 500);
+        return new ReplicaFetchSettings(500, 1 << 20, 4 << 20, 4 << 20, 500);
     }
 }

@@ -114,6 +114,11 @@ final class ReplicaFetcher {
         return pending.partition().view().assignment().isr().contains(self);
     }
 
+    private int maxBytes(PendingFetches.Fetch pending) {
+        if (isInSync(pending)) return settings.partitionBytes();
+        return Math.min(settings.catchUpBytes(), throttle.maxFetchBytes(pending.key(), self));
+    }
+
     private void releaseHeld() {
         fetches.releaseHeld(this::isHeld);
         sendChanges();
@@ -150,7 +155,7 @@ final class ReplicaFetcher {
         awaitsCommitUntilMs = Long.MIN_VALUE;
         ReplicaState follower = new ReplicaState().setReplicaId(self).setReplicaEpoch(nodeEpoch.getAsLong());
         ReplicaFetchRequest request =
-                ReplicaFetchRequest.of(fetches.send(), follower, sessionId, sessionEpoch, settings);
+                ReplicaFetchRequest.of(fetches.send(), follower, sessionId, sessionEpoch, settings, this::maxBytes);
         sessionEpoch = FetchMetadata.nextEpoch(sessionEpoch);
         int sentIn = session;
         var _ = connection

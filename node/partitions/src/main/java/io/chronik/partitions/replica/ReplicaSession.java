@@ -173,7 +173,9 @@ final class ReplicaSession {
         // A replica that leads has not been closed, so no other has replaced it.
         WatchedPartition entry = known != null && known.partition().view().leading() ? known : watch(key);
         if (entry == null) return;
-        PartitionFetch fetch = new PartitionFetch(entry, replica, nodeEpoch, requested);
+        int maxBytes = requested.partitionMaxBytes();
+        if (catchesUp(entry.partition().view())) maxBytes = Math.min(maxBytes, throttle.maxFetchBytes(key, replica));
+        PartitionFetch fetch = new PartitionFetch(entry, replica, nodeEpoch, requested, maxBytes);
         entry.current = fetch;
         entry.partition().lane().execute(() -> entry.check(fetch));
     }

@@ -16,6 +16,11 @@ public final class ReplicationThrottle {
     /// A throttled fetch is checked again after at most this time, because the limit may have changed.
     private static final long RECHECK_MS = 200;
 
+    /// A fetch is charged after it was sent, so a large one would be a burst far above a low rate.
+    private static final int FETCHES_PER_SECOND = 10;
+
+    private static final int MIN_FETCH_BYTES = 1 << 20;
+
     /// The throttled partitions, by topic id.
     private volatile Map<Uuid, Partitions> listed = Map.of();
 
@@ -65,6 +70,12 @@ public final class ReplicationThrottle {
     /// Whether `replica`, which is not in the ISR, must wait now.
     boolean holds(ReplicaKey replica, long nowMs) {
         return limits(replica) && isUsedUp(nowMs);
+    }
+
+    /// The largest fetch for the replica on `node`, which is not in the ISR.
+    int maxFetchBytes(ReplicaKey replica, int node) {
+        long rate = Math.min(limits(replica) ? bytesPerSecond : UNLIMITED, moves.bytesPerSecond(replica, node));
+        return Math.clamp(rate / FETCHES_PER_SECOND, MIN_FETCH_BYTES, Integer.MAX_VALUE);
     }
 
     /// `bytes` were copied for a replica that is not in the ISR.

@@ -112,4 +112,9 @@ class ReadAheadTest {
         assertThat(afterTwoFetches().take(view, 2, END, MAX_BYTES, true)).isNull();
         assertThat(view.log().damagedFromOffset()).isEqualTo(2);
     }
+
+    @Test
+    void itsCheckStandsForNoFetchWithoutRoom() {
+        assertThat(afterTwoFetches().take(view, 2, END, 1_000, false)).isNull();
+    }
 }

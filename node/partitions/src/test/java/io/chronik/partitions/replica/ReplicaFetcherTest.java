@@ -496,4 +496,27 @@ class ReplicaFetcherTest {
         leader.answer(1, with(0, records(1, 0, "late")));
         assertThat(partition.view().log().endOffset()).isZero();
     }
+
+    @Test
+    void onlyAnUnthrottledReplicaOutsideTheIsrFetchesMore() {
+        // Given
+        throttle.list(Map.of(node.topicId, new ReplicationThrottle.Partitions(false, Set.of(2))));
+        throttle.limit(50_000);
+        asking(0);
+
+        // When
+        for (int index = 1; index <= 2; index++) {
+            Partition partition = node.follower(index, 1);
+            OneNode.assign(partition, LEADER, 2, List.of(LEADER));
+            fetcher.fetch(partition, node.points.getLast());
+        }
+        leader.answer(0, empty());
+
+        // Then
+        assertThat(leader.requests)
+                .flatMap(FetchRequestData::topics)
+                .flatMap(FetchRequestData.FetchTopic::partitions)
+                .map(FetchRequestData.FetchPartition::partitionMaxBytes)
+                .containsExactly(1 << 20, 4 << 20, 1 << 20);
+    }
 }

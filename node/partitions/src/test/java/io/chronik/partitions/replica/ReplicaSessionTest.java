@@ -13,13 +13,19 @@ import io.chronik.net.RecordedRequest;
 import io.chronik.replication.Assignment;
 import io.chronik.replication.Partition;
 import io.chronik.replication.append.AppendOutcome;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.FetchRequestData.FetchPartition;
@@ -770,5 +776,67 @@ class ReplicaSessionTest {
 
         assertThat(node.proposals).isEmpty();
         assertThat(changes).hasValue(0);
+    }
+
+    /// Ten batches of 1 MB in the active segment, for a follower outside the ISR.
+    private Partition leaderWithBacklog() {
+        Partition partition = node.leader(0, 1);
+        for (int i = 0; i < 10; i++) node.append(partition, "x".repeat(1_000_000));
+        OneNode.assign(partition, OneNode.SELF, 2, List.of(OneNode.SELF));
+        openSession();
+        return partition;
+    }
+
+    private void damageSecondBatch() throws IOException {
+        try (Stream<Path> files = Files.walk(directory)) {
+            Path segment = files.filter(file -> file.toString().endsWith(".log")).findFirst().orElseThrow();
+            try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
+                file.write(ByteBuffer.allocate(1), 1_500_000);
+            }
+        }
+    }
+
+    @Test
+    void oldBatchesOfTheActiveSegmentAreLeftToADiskReader() {
+        leaderWithBacklog();
+        pacedReader.hold();
+        assertThat(fetch(at(0, 2, 0, -1, 0)).waits()).isTrue();
+    }
+
+    @Test
+    void theNextRecordsAreVerifiedBeforeTheFollowerAsks() throws IOException {
+        // Given
+        Partition partition = leaderWithBacklog();
+        damageSecondBatch();
+
+        // When
+        assertThat(fetch(at(0, 2, 0, -1, 0)).only().records().sizeInBytes()).isPositive();
+
+        // Then
+        assertThat(partition.view().log().damagedFromOffset()).isEqualTo(1);
+        assertThat(fetch(at(0, 2, 1, 1, 0)).only().errorCode()).isEqualTo(Errors.CORRUPT_MESSAGE.code());
+    }
+
+    @Test
+    void recordsThatWereReadAheadAreVerifiedAgainForALateFetch() throws IOException {
+        // Given
+        leaderWithBacklog();
+        assertThat(fetch(at(0, 2, 0, -1, 0)).only().records().sizeInBytes()).isPositive();
+
+        // When
+        damageSecondBatch();
+        node.time.advance(101);
+
+        // Then
+        assertThat(fetch(at(0, 2, 1, 1, 0)).only().errorCode()).isEqualTo(Errors.CORRUPT_MESSAGE.code());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLowThrottleKeepsResponsesSmall(boolean isThrottled) {
+        leaderWithBacklog();
+        if (isThrottled) throttle(50_000);
+        Asked large = fetch(at(0, 2, 0, -1, 0).setPartitionMaxBytes(4 << 20));
+        assertThat(large.only().records().sizeInBytes() / 1_000_000).isEqualTo(isThrottled ? 1 : 4);
     }
 }

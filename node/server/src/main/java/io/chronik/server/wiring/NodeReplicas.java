@@ -50,6 +50,7 @@ record NodeReplicas(
                 new ReplicaFetchSettings(
                         replication.fetchWaitMaxMs(),
                         replication.fetchMaxBytes(),
+                        replication.catchUpFetchMaxBytes(),
                         replication.fetchResponseMaxBytes(),
                         (int) replication.fetchBackoffMs()),
                 member.isrProposals(meters),

@@ -70,4 +70,11 @@ class TranslatedSettingsTest {
         return new NodeConfigLoader(new KafkaConfigCatalog())
                 .load(null, environment, List.of(settings), StartFlags.NONE);
     }
+
+    @Test
+    void anExplicitReplicaFetchSizeAlsoAppliesOutsideTheIsr() {
+        var explicit = load(Map.of(), "replica.fetch.max.bytes=1048576").cluster();
+        assertThat(explicit.replication().catchUpFetchMaxBytes()).isEqualTo(1 << 20);
+        assertThat(load(Map.of()).cluster().replication().catchUpFetchMaxBytes()).isEqualTo(4 << 20);
+    }
 }
