@@ -1,7 +1,5 @@
 package io.chronik.log;
 
-import java.util.LinkedHashMap;
-import java.util.Map;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
@@ -21,7 +19,9 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;

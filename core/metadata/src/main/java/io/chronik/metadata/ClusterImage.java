@@ -1,6 +1,5 @@
 package io.chronik.metadata;
 
-import java.util.Set;
 import io.chronik.metadata.collect.TrackedMap;
 import io.chronik.metadata.election.FormerDirectory;
 import io.chronik.metadata.link.LinksImage;
@@ -12,6 +11,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;

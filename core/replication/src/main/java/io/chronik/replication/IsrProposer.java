@@ -41,7 +41,8 @@ final class IsrProposer {
         wanted.retainAll(assignment.replicas());
         // Proposing the same ISR drops the eligible leader replicas, which hold the high watermark back.
         boolean dropsElr = assignment.hasElr() && progress.hasEnoughInSync();
-        if (!dropsElr && wanted.size() == assignment.isr().size() && wanted.containsAll(assignment.isr())) return Optional.empty();
+        if (!dropsElr && wanted.size() == assignment.isr().size() && wanted.containsAll(assignment.isr()))
+            return Optional.empty();
         List<IsrProposal.Member> members = new ArrayList<>();
         for (int replica : wanted) members.add(new IsrProposal.Member(replica, progress.nodeEpoch(replica)));
         IsrProposal proposal =

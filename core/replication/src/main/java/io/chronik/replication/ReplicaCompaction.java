@@ -49,7 +49,8 @@ public final class ReplicaCompaction {
     public long idleUntilMs() {
         if (!mayCompact()) return 0;
         LogCompaction compaction = replica.log.compaction();
-        boolean hasReports = replica.assignment().replicas().size() != 1 && replica.log.view().sizeBytes() > 0;
+        boolean hasReports = replica.assignment().replicas().size() != 1
+                && replica.log.view().sizeBytes() > 0;
         long pauseMs = hasReports ? compaction.deleteRetentionMs() / REPORTS_PER_RETENTION : MAX_IDLE_MS;
         long nowMs = replica.wallClock.retentionNowMs();
         return nowMs + compaction.idleMs(Math.min(pauseMs, MAX_IDLE_MS), nowMs);

@@ -1,6 +1,7 @@
 package io.chronik.replication;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.isr.IsrProposal;
 import java.util.ArrayList;
@@ -31,7 +32,9 @@ final class RecordingPeers implements PartitionPeers {
 
     @Override
     public void proposeIsr(Partition partition, IsrProposal proposal) {
-        assertThat(partition.view().assignment().partitionEpoch()).as("the ISR with which the proposal is compared").isEqualTo(proposal.partitionEpoch());
+        assertThat(partition.view().assignment().partitionEpoch())
+                .as("the ISR with which the proposal is compared")
+                .isEqualTo(proposal.partitionEpoch());
         proposals.add(proposal);
     }
 

@@ -1,6 +1,5 @@
 package io.chronik.partitions;
 
-import io.chronik.replication.WallClock;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
@@ -13,6 +12,7 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import java.util.Collection;
@@ -241,7 +241,8 @@ public final class PartitionMaintenance {
 
     private long dueEndOffset(Partition partition) {
         long endOffset = partition.compaction().dueEndOffset();
-        if (endOffset == 0) compacted.onChecked(partition, partition.compaction().idleUntilMs());
+        if (endOffset == 0)
+            compacted.onChecked(partition, partition.compaction().idleUntilMs());
         return endOffset;
     }
 

@@ -108,7 +108,8 @@ public final class IcebergFeature implements Service, HoldSource {
         // Registered again, so that the child ends before the replicas close.
         node.node().lifecycle().onStop(tables);
         if (node.config().storage().directory().resolve("iceberg/keys").toFile().exists()) {
-            tables.get().onChanged(node.cluster().metadata().image().topicsById().keySet());
+            tables.get()
+                    .onChanged(node.cluster().metadata().image().topicsById().keySet());
             tables.get().deleteUnusedKeys();
         }
         node.cluster().metadata().addListener(this::onImage);
@@ -118,7 +119,9 @@ public final class IcebergFeature implements Service, HoldSource {
         tables.ifBuilt().ifPresent(built -> built.onChanged(delta.topics()));
         for (ConfigResource resource : delta.configs()) {
             if (delta.after().configOf(resource).containsKey(TableSettings.ENABLE))
-                delta.after().topic(resource.name()).ifPresent(topic -> tables.get().onChanged(List.of(topic.id())));
+                delta.after()
+                        .topic(resource.name())
+                        .ifPresent(topic -> tables.get().onChanged(List.of(topic.id())));
         }
     }
 

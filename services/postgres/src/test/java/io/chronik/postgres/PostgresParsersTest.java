@@ -178,7 +178,9 @@ class PostgresParsersTest {
         var numeric = Optional.of(PgType.ofEngine("DECIMAL(38,19)"));
         String longest = "1." + "0".repeat(3_998);
 
-        assertThat(Arguments.of(numeric, Optional.of(longest.getBytes(UTF_8)), false).text()).contains(longest);
+        assertThat(Arguments.of(numeric, Optional.of(longest.getBytes(UTF_8)), false)
+                        .text())
+                .contains(longest);
         assertThatThrownBy(() -> Arguments.of(numeric, Optional.of((longest + "0").getBytes(UTF_8)), false))
                 .hasMessageContaining("send it as float8");
     }

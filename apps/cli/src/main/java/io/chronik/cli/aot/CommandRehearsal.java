@@ -1,11 +1,9 @@
 package io.chronik.cli.aot;
 
 import io.chronik.cli.Chronik;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 
 /// The AOT training run for client commands. They get a cache of their own, because the JVM maps the whole cache at
 /// startup and a node's cache is half again as large. The commands run against a node in a separate process, which
@@ -17,8 +15,8 @@ final class CommandRehearsal {
         Chronik.prepare(args);
         Path directory = Files.createTempDirectory("chronik-commands");
         TrainingCommands commands = new TrainingCommands(directory);
-try (var node = new TrainingProcess(NodeRehearsal.class, NodeRehearsal.SERVE)) {
-String address = node.await(NodeRehearsal.SERVING);
+        try (var node = new TrainingProcess(NodeRehearsal.class, NodeRehearsal.SERVE)) {
+            String address = node.await(NodeRehearsal.SERVING);
             commands.run(address);
             commands.runQueries(address);
         } finally {
@@ -27,5 +25,4 @@ String address = node.await(NodeRehearsal.SERVING);
         }
         System.exit(0);
     }
-
 }

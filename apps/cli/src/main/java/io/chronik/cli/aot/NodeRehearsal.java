@@ -1,7 +1,7 @@
 package io.chronik.cli.aot;
 
-import io.chronik.cli.aot.TrainingClient.Load;
 import io.chronik.cli.Chronik;
+import io.chronik.cli.aot.TrainingClient.Load;
 import io.chronik.cli.node.NodeProcess;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.loader.NodeConfigLoader;
@@ -60,8 +60,9 @@ final class NodeRehearsal {
                 rehearsal.serve();
             } else {
                 try (var client = new TrainingClient(directory)) {
-rehearsal.trainSingleNode(client);
-                rehearsal.trainCluster(client);}
+                    rehearsal.trainSingleNode(client);
+                    rehearsal.trainCluster(client);
+                }
             }
         } finally {
             delete(directory);
@@ -94,7 +95,7 @@ rehearsal.trainSingleNode(client);
         try (Node node = startSingleNode(data)) {
             client.run(Load.COMMANDS, bootstrap(node));
             client.run(Load.BEFORE_CRASH, bootstrap(node));
-TrainingCrash.copy(data, killed);
+            TrainingCrash.copy(data, killed);
         }
         NodeProcess.rehearse(singleNodeConfig(data));
         recover(killed);

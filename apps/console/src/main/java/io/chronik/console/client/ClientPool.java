@@ -1,6 +1,5 @@
 package io.chronik.console.client;
 
-import java.util.function.Supplier;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.admin.link.LinkClient;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.acl.AclOperation;

@@ -1,6 +1,5 @@
 package io.chronik.groups.coordinator;
 
-import java.util.Optional;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Lane;
@@ -14,6 +13,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;

@@ -1,13 +1,13 @@
 package io.chronik.groups.sharestate;
 
-import java.util.function.Predicate;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Map;
 import io.chronik.base.Cap;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.server.share.SharePartitionKey;
@@ -47,7 +47,10 @@ public final class StartOffsets {
     /// The group's offsets were reset in some partitions of `topic`. The others are not new, even if they have no
     /// state yet.
     public synchronized void onReset(String groupId, TopicImage topic) {
-        remember(groupId, topic.name(), new Seen(topic.id(), false, topic.partitions().size()));
+        remember(
+                groupId,
+                topic.name(),
+                new Seen(topic.id(), false, topic.partitions().size()));
     }
 
     public synchronized void onOffsetsDeleted(String groupId, String topic) {
@@ -76,7 +79,8 @@ public final class StartOffsets {
     public synchronized void retain(ClusterImage image, String groupId, Predicate<String> isSubscribed) {
         Map<String, Seen> kept = new HashMap<>(2);
         topicsOf(groupId).forEach((topic, seen) -> {
-            boolean isReset = seen.partitionsAtReset() > 0 && image.topic(seen.topicId()).isPresent();
+            boolean isReset =
+                    seen.partitionsAtReset() > 0 && image.topic(seen.topicId()).isPresent();
             if (isReset || isSubscribed.test(topic)) kept.put(topic, seen);
         });
         forget(groupId);

@@ -1,6 +1,5 @@
 package io.chronik.queues.redrive;
 
-import java.util.Arrays;
 import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
@@ -21,6 +20,7 @@ import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.redrive.RedriveFixture.Fault;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

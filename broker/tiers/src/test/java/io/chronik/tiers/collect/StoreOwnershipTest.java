@@ -61,8 +61,10 @@ class StoreOwnershipTest {
     void aPageOfProbesHidesNoForeignObject() {
         String key = "photos/cat.jpg";
         store.objects().put(key, new byte[1]);
-        while (store.list("", "").join().entries().stream().anyMatch(entry -> entry.key().equals(key)))
-            for (int i = 0; i < 1_000; i++) store.objects().put("checks/" + store.objects().size(), new byte[1]);
+        while (store.list("", "").join().entries().stream()
+                .anyMatch(entry -> entry.key().equals(key)))
+            for (int i = 0; i < 1_000; i++)
+                store.objects().put("checks/" + store.objects().size(), new byte[1]);
         Node node = cluster.start(1, store);
 
         time.advance(1_000);

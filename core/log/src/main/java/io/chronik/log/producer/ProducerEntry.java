@@ -114,8 +114,7 @@ public record ProducerEntry(
 
     /// Whether the batch with `sequence` is skipped, and its producer may still await it.
     boolean hasSkippedBatchAt(int sequence) {
-        return batches.stream()
-                .anyMatch(batch -> batch.isSkipped() && batch.contains(sequence) && !hasEnded(batch));
+        return batches.stream().anyMatch(batch -> batch.isSkipped() && batch.contains(sequence) && !hasEnded(batch));
     }
 
     boolean isInTransaction(short ofEpoch) {

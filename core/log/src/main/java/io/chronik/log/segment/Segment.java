@@ -1,10 +1,10 @@
 package io.chronik.log.segment;
 
-import java.util.Objects;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.file.SegmentFile;
 import java.nio.ByteBuffer;
+import java.util.Objects;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,5 @@
 package io.chronik.log.cleaner;
 
-import org.apache.kafka.common.record.internal.SimpleRecord;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
@@ -27,6 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

@@ -1,7 +1,5 @@
 package io.chronik.log.producer;
 
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.compress.Compression;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.MemoryKind;
@@ -21,7 +19,9 @@ import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.config.LogSettings;
 import java.io.IOException;
 import java.nio.file.Path;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 

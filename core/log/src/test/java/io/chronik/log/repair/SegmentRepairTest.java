@@ -927,7 +927,8 @@ class SegmentRepairTest {
         skipTheUncommittedSecondBatch(own);
         Replica leader = failsOver ? new Replica(PLAIN) : own;
         if (failsOver) {
-            var copied = MemoryRecords.readableRecords(Patch.read(own.log.view(), 0, 3, 1_000).batches());
+            var copied = MemoryRecords.readableRecords(
+                    Patch.read(own.log.view(), 0, 3, 1_000).batches());
             leader.log.appendAsFollower(copied, own.log.view().compactionLevel(), NOW_MS);
         }
         leader.append(Batches.idempotent(9, 0, 0, "another producer"));

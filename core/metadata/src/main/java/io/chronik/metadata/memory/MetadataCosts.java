@@ -1,14 +1,11 @@
 package io.chronik.metadata.memory;
 
-import io.chronik.metadata.TopicImage;
-import org.apache.kafka.common.Uuid;
-import org.pcollections.PMap;
-import java.util.function.ToLongBiFunction;
-import io.chronik.metadata.collect.TrackedMap;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashImage;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.collect.TrackedMap;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.ScramKeys;
@@ -18,13 +15,16 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongBiFunction;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
+import org.pcollections.PMap;
 
 /// Estimates of the heap that each part of the metadata takes on a node, with everything that the node derives from it.
 /// They are rounded up from what `testing/integration-tests/limits.sh` measures. A character counts as two bytes, which

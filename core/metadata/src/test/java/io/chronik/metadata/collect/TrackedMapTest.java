@@ -47,7 +47,9 @@ class TrackedMapTest {
             versions.add(next);
 
             assertThat(next).isEqualTo(expected);
-            assertThat(next.sum(weight)).isEqualTo(expected.values().stream().mapToLong(value -> value).sum());
+            assertThat(next.sum(weight))
+                    .isEqualTo(
+                            expected.values().stream().mapToLong(value -> value).sum());
             assertThat(TrackedMap.changedKeys(other, next))
                     .hasSameElementsAs(IntStream.range(0, 100)
                             .filter(each -> !Objects.equals(other.get(each), expected.get(each)))

@@ -78,8 +78,8 @@ final class FingerprintSet {
             return file.map(FileChannel.MapMode.READ_WRITE, 0, sizeBytes, Arena.ofAuto());
         } catch (IOException e) {
             throw new Failure(
-                    "the redrive cannot write " + sizeBytes + " bytes to " + System.getProperty("java.io.tmpdir")
-                            + ": " + e.getMessage() + "; make room there, or narrow the filter",
+                    "the redrive cannot write " + sizeBytes + " bytes to " + System.getProperty("java.io.tmpdir") + ": "
+                            + e.getMessage() + "; make room there, or narrow the filter",
                     e);
         }
     }

@@ -1,11 +1,11 @@
 package io.chronik.http.protocol;
 
-import java.util.HashMap;
-import java.util.Map;
-import java.net.InetAddress;
 import io.netty.channel.Channel;
+import java.net.InetAddress;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.SequencedSet;
 import java.util.Set;
 

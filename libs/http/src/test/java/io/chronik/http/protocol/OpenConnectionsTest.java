@@ -1,14 +1,14 @@
 package io.chronik.http.protocol;
 
-import io.netty.channel.embedded.EmbeddedChannel;
-import io.netty.channel.Channel;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static java.nio.charset.StandardCharsets.US_ASCII;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.harness.Deadline;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.tls.Encryption;
+import io.netty.channel.Channel;
+import io.netty.channel.embedded.EmbeddedChannel;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

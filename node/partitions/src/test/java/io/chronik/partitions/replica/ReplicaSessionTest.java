@@ -789,7 +789,9 @@ class ReplicaSessionTest {
 
     private void damageSecondBatch() throws IOException {
         try (Stream<Path> files = Files.walk(directory)) {
-            Path segment = files.filter(file -> file.toString().endsWith(".log")).findFirst().orElseThrow();
+            Path segment = files.filter(file -> file.toString().endsWith(".log"))
+                    .findFirst()
+                    .orElseThrow();
             try (FileChannel file = FileChannel.open(segment, StandardOpenOption.WRITE)) {
                 file.write(ByteBuffer.allocate(1), 1_500_000);
             }

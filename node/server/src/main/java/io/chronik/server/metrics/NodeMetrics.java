@@ -210,8 +210,7 @@ public final class NodeMetrics implements MetricRegistry {
     /// For one thread only.
     public TrafficTotals traffic() {
         if (source.haveReplicasChanged()) messages = led.messages();
-        return new TrafficTotals(
-                System.nanoTime(), messages, topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
+        return new TrafficTotals(System.nanoTime(), messages, topics.bytesIn(), topics.bytesOut(), storage.fsyncs());
     }
 
     /// The media type of a scrape.

@@ -1,6 +1,5 @@
 package io.chronik.server.wiring;
 
-import io.chronik.partitions.api.cluster.PacedElections;
 import io.chronik.api.ComputedDefaults;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.memory.ProcessBudget;
@@ -21,6 +20,7 @@ import io.chronik.partitions.api.cluster.DescribeClusterHandler;
 import io.chronik.partitions.api.cluster.DescribeTopicPartitionsHandler;
 import io.chronik.partitions.api.cluster.LibrdkafkaMetadataHandler;
 import io.chronik.partitions.api.cluster.MetadataHandler;
+import io.chronik.partitions.api.cluster.PacedElections;
 import io.chronik.partitions.api.records.DeleteRecordsHandler;
 import io.chronik.partitions.api.records.DescribeLogDirsHandler;
 import io.chronik.partitions.api.records.DescribeProducersHandler;
@@ -94,7 +94,9 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
         Map<ApiKeys, ApiHandler> handlers = new ControllerHandlers(node.metadata()).ofClients();
         handlers.keySet()
                 .retainAll(CoreAuthorization.all().map(ApiAuthorization::api).toList());
-        handlers.put(ApiKeys.ELECT_LEADERS, new PacedElections(node.metadata(), node.resources().lanes().lane("elections")));
+        handlers.put(
+                ApiKeys.ELECT_LEADERS,
+                new PacedElections(node.metadata(), node.resources().lanes().lane("elections")));
         handlers.putAll(new ConfigApis(node.metadata(), config(), generatedSettings(), computedDefaults(), workers())
                 .handlers());
         handlers.forEach(apis::add);

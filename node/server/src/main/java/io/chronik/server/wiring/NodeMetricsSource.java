@@ -1,6 +1,5 @@
 package io.chronik.server.wiring;
 
-import java.util.function.BooleanSupplier;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.log.producer.LastStableOffset;
@@ -19,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.jspecify.annotations.Nullable;
 

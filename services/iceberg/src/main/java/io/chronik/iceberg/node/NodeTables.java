@@ -1,6 +1,5 @@
 package io.chronik.iceberg.node;
 
-import io.chronik.metadata.ClusterImage;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.api.ServiceCluster;
@@ -10,6 +9,7 @@ import io.chronik.iceberg.message.TableStatus;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableState;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.sql.copies.node.ClusterLeadership;
 import io.chronik.sql.process.EngineProcesses;

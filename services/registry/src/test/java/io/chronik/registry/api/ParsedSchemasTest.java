@@ -3,8 +3,8 @@ package io.chronik.registry.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Cap;
-import io.chronik.schemas.formats.SchemaParser;
 import io.chronik.schemas.InvalidSchemaException;
+import io.chronik.schemas.formats.SchemaParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;

@@ -1,6 +1,5 @@
 package io.chronik.search.node;
 
-import org.apache.kafka.common.config.ConfigResource;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.SearchConfig;
@@ -11,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.apache.kafka.common.config.ConfigResource;
 
 /// The topics that have search enabled in the current metadata, and where their indexes belong. Thread-safe.
 final class IndexedTopics {

@@ -17,9 +17,12 @@ class IndexedTopicsTest {
     void onlyATopicWithSearchMakesTheIndexesBeListedAgain() {
         ClusterImage one = ClusterImage.EMPTY.apply(create(1, SearchConfig.ENABLE));
 
-        assertThat(IndexedTopics.mayDiffer(one, one.apply(create(2, "preallocate")))).isFalse();
-        assertThat(IndexedTopics.mayDiffer(one, one.apply(create(2, SearchConfig.ENABLE)))).isTrue();
-        assertThat(IndexedTopics.mayDiffer(one, one.apply(new Command.DeleteTopic(new Uuid(7, 1))))).isTrue();
+        assertThat(IndexedTopics.mayDiffer(one, one.apply(create(2, "preallocate"))))
+                .isFalse();
+        assertThat(IndexedTopics.mayDiffer(one, one.apply(create(2, SearchConfig.ENABLE))))
+                .isTrue();
+        assertThat(IndexedTopics.mayDiffer(one, one.apply(new Command.DeleteTopic(new Uuid(7, 1)))))
+                .isTrue();
     }
 
     private static Command create(int id, String setting) {

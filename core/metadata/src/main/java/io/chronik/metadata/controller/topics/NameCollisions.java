@@ -19,7 +19,9 @@ final class NameCollisions {
         for (String name : names) {
             if (!Topic.hasCollisionChars(name) || !Topic.isValid(name)) continue;
             char[] chars = Topic.unifyCollisionChars(name).toCharArray();
-            int[] places = IntStream.range(0, chars.length).filter(i -> chars[i] == '_').toArray();
+            int[] places = IntStream.range(0, chars.length)
+                    .filter(i -> chars[i] == '_')
+                    .toArray();
             lookups += Math.pow(2, places.length);
             if (lookups > existing.size()) return existing;
             for (int dots = 0; dots < (1 << places.length); dots++) {

@@ -563,6 +563,10 @@ class NodeLifecycleTest {
 
         image = applied(image, membership(image).beginShutdown(2, 2));
 
-        assertThat(image.topicsById().values().stream().flatMap(topic -> topic.partitions().stream()).filter(state -> !state.isr().contains(2)).count()).isEqualTo(1_500);
+        assertThat(image.topicsById().values().stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .filter(state -> !state.isr().contains(2))
+                        .count())
+                .isEqualTo(1_500);
     }
 }

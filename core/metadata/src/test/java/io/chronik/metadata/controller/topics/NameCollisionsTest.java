@@ -15,6 +15,7 @@ class NameCollisionsTest {
 
         assertThat(NameCollisions.candidates(List.of("a.b_c", "d.e", "f_g", "h"), existing))
                 .containsExactly("a_b.c", "d_e", "f.g");
-        assertThat(NameCollisions.candidates(List.of("a.".repeat(64)), existing)).hasSize(103);
+        assertThat(NameCollisions.candidates(List.of("a.".repeat(64)), existing))
+                .hasSize(103);
     }
 }

@@ -75,6 +75,7 @@ class TranslatedSettingsTest {
     void anExplicitReplicaFetchSizeAlsoAppliesOutsideTheIsr() {
         var explicit = load(Map.of(), "replica.fetch.max.bytes=1048576").cluster();
         assertThat(explicit.replication().catchUpFetchMaxBytes()).isEqualTo(1 << 20);
-        assertThat(load(Map.of()).cluster().replication().catchUpFetchMaxBytes()).isEqualTo(4 << 20);
+        assertThat(load(Map.of()).cluster().replication().catchUpFetchMaxBytes())
+                .isEqualTo(4 << 20);
     }
 }

@@ -1,16 +1,15 @@
 package io.chronik.partitions.api.cluster;
 
+import io.chronik.api.request.ApiHandler;
+import io.chronik.api.request.AsyncResponses;
+import io.chronik.base.Cap;
+import io.chronik.base.Lane;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.ClusterImage;
-import io.chronik.api.request.AsyncResponses;
 import io.chronik.net.ClientRequest;
-import io.chronik.api.request.ApiHandler;
-import io.chronik.base.Lane;
-import io.chronik.base.Cap;
 import io.chronik.quorum.controller.ControllerRequests;
 import io.chronik.quorum.controller.MetadataService;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,8 @@ public record PacedElections(MetadataService metadata, Lane timers) implements A
 
     @Override
     public void handle(ClientRequest request) {
-        AsyncResponses.reply(request, elect((ElectLeadersRequestData) request.body().data()), ElectLeadersResponse::new);
+        AsyncResponses.reply(
+                request, elect((ElectLeadersRequestData) request.body().data()), ElectLeadersResponse::new);
     }
 
     CompletableFuture<ElectLeadersResponseData> elect(ElectLeadersRequestData request) {
@@ -51,7 +51,10 @@ public record PacedElections(MetadataService metadata, Lane timers) implements A
     }
 
     private CompletableFuture<ElectLeadersResponseData> elect(
-            ElectLeadersRequestData request, List<List<TopicPartition>> steps, long endMs, Map<String, Set<Integer>> elected) {
+            ElectLeadersRequestData request,
+            List<List<TopicPartition>> steps,
+            long endMs,
+            Map<String, Set<Integer>> elected) {
         if (steps.size() <= 1 || timers.nowMs() + PAUSE_MS > endMs)
             return metadata.submit(ControllerRequests.ELECT_LEADERS, request).thenApply(last -> merge(last, elected));
         return metadata.submit(ControllerRequests.ELECT_LEADERS, requestFor(steps.getFirst(), request.timeoutMs()))
@@ -67,10 +70,12 @@ public record PacedElections(MetadataService metadata, Lane timers) implements A
     private static List<TopicPartition> movable(ElectLeadersRequestData request, ClusterImage image) {
         if (request.topicPartitions() == null)
             return image.topicsById().values().stream()
-                    .flatMap(topic -> movable(topic, IntStream.range(0, topic.partitions().size()).boxed()))
+                    .flatMap(topic -> movable(
+                            topic, IntStream.range(0, topic.partitions().size()).boxed()))
                     .toList();
         return request.topicPartitions().stream()
-                .flatMap(named -> image.topic(named.topic()).stream().flatMap(topic -> movable(topic, named.partitions().stream())))
+                .flatMap(named -> image.topic(named.topic()).stream()
+                        .flatMap(topic -> movable(topic, named.partitions().stream())))
                 .distinct()
                 .toList();
     }
@@ -80,7 +85,8 @@ public record PacedElections(MetadataService metadata, Lane timers) implements A
                 .filter(index -> index >= 0 && index < topic.partitions().size())
                 .filter(index -> {
                     PartitionImage state = topic.partitions().get(index);
-                    return state.replicas().indexOf(state.leader()) > 0 && state.isr().contains(state.replicas().getFirst());
+                    return state.replicas().indexOf(state.leader()) > 0
+                            && state.isr().contains(state.replicas().getFirst());
                 })
                 .map(index -> new TopicPartition(topic.name(), index));
     }
@@ -121,6 +127,8 @@ public record PacedElections(MetadataService metadata, Lane timers) implements A
     }
 
     private static List<PartitionResult> successes(Set<Integer> partitions) {
-        return partitions.stream().map(index -> new PartitionResult().setPartitionId(index).setErrorMessage(null)).toList();
+        return partitions.stream()
+                .map(index -> new PartitionResult().setPartitionId(index).setErrorMessage(null))
+                .toList();
     }
 }

@@ -1,15 +1,15 @@
 package io.chronik.partitions.api.cluster;
 
-import io.chronik.metadata.Command;
-import java.util.TreeMap;
-import java.util.Collections;
-import io.chronik.host.lane.VirtualTime;
-import io.chronik.metadata.PartitionImage;
-import io.chronik.quorum.controller.InMemoryMetadata;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.host.lane.VirtualTime;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.quorum.controller.InMemoryMetadata;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
@@ -30,7 +30,9 @@ class PacedElectionsTest {
     @BeforeEach
     void twoTopicsAreLedByTheirSecondReplica() {
         var state = new PartitionImage(List.of(1, 2), List.of(1, 2), 2, 0, 0);
-for (String name : List.of("a", "b")) metadata.apply(new Command.CreateTopic(name, Uuid.randomUuid(), Collections.nCopies(COUNT, state), new TreeMap<>()));
+        for (String name : List.of("a", "b"))
+            metadata.apply(new Command.CreateTopic(
+                    name, Uuid.randomUuid(), Collections.nCopies(COUNT, state), new TreeMap<>()));
     }
 
     @Test
@@ -47,18 +49,23 @@ for (String name : List.of("a", "b")) metadata.apply(new Command.CreateTopic(nam
     @Test
     void onlyNamedPartitionsMoveAndUnknownOnesAreReported() {
         ElectLeadersRequestData request = new ElectLeadersRequestData();
-        request.topicPartitions().add(new TopicPartitions().setTopic("a").setPartitions(IntStream.rangeClosed(-1, COUNT).boxed().toList()));
+        request.topicPartitions()
+                .add(new TopicPartitions()
+                        .setTopic("a")
+                        .setPartitions(IntStream.rangeClosed(-1, COUNT).boxed().toList()));
 
         var response = elections.elect(request);
         time.advance(1_000);
 
         assertThat(moved()).isEqualTo(COUNT);
-        assertThat(errors(response.resultNow())).isEqualTo(Map.of(Errors.NONE, (long) COUNT, Errors.UNKNOWN_TOPIC_OR_PARTITION, 2L));
+        assertThat(errors(response.resultNow()))
+                .isEqualTo(Map.of(Errors.NONE, (long) COUNT, Errors.UNKNOWN_TOPIC_OR_PARTITION, 2L));
     }
 
     @Test
     void theRestMovesAtOnceAfterHalfOfTheTimeout() {
-        var response = elections.elect(new ElectLeadersRequestData().setTopicPartitions(null).setTimeoutMs(800));
+        var response = elections.elect(
+                new ElectLeadersRequestData().setTopicPartitions(null).setTimeoutMs(800));
 
         time.advance(400);
 
