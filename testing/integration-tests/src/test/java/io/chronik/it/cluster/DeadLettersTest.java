@@ -1,5 +1,9 @@
 package io.chronik.it.cluster;
 
+import java.util.HashMap;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.JsonNode;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -94,7 +98,7 @@ class DeadLettersTest extends ClusterTestBase {
 
                 // Then each came back once, as it was, and the next record that either group gets is a new one
                 assertThat(redriven).containsExactlyInAnyOrderElementsOf(originals);
-                assertThat(redriveInConsole()).contains("\"redriven\":0", "\"alreadyRedriven\":12");
+                assertThat(redriveInConsole()).containsEntry("redriven", 0).containsEntry("alreadyRedriven", 12);
                 produce("jobs", 1, null);
                 for (var consumer : List.of(workers, audit)) {
                     assertThat(take(consumer, 1, AcknowledgeType.ACCEPT))
@@ -139,15 +143,24 @@ class DeadLettersTest extends ClusterTestBase {
         });
     }
 
-    private String redriveInConsole() throws IOException, InterruptedException {
+    /// Follows the cursor, as the page does, and adds up the counts.
+    private Map<String, Integer> redriveInConsole() throws IOException, InterruptedException {
         String address = cluster.node(cluster.leaderOf("jobs", 0)).httpAddress();
-        HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/v1/redrive"))
-                .header("Content-Type", "application/json")
-                .POST(HttpRequest.BodyPublishers.ofString("{\"group\": \"workers\", \"header\": \"tenant=acme\"}"))
-                .build();
+        ObjectMapper json = new ObjectMapper();
+        ObjectNode body = json.createObjectNode().put("group", "workers").put("header", "tenant=acme");
+        Map<String, Integer> counts = new HashMap<>();
         try (HttpClient http = HttpClient.newHttpClient()) {
-            return http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+            do {
+                HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/v1/redrive"))
+                    .header("Content-Type", "application/json")
+                    .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
+                    .build();
+                JsonNode step = json.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+                step.required("counts").properties().forEach(each -> counts.merge(each.getKey(), each.getValue().asInt(), Integer::sum));
+                body.set("cursor", step.get("cursor"));
+            } while (body.hasNonNull("cursor"));
         }
+        return counts;
     }
 
     /// Describes the next `count` records, or more if they come together, and commits `type` for them.
