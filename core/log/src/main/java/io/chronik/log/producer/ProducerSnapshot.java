@@ -25,7 +25,7 @@ import java.util.Optional;
 ///
 /// Version 1 predates transactions and lacks the last line. -1 means none. In [#FILE], `lastEpoch int32 | owner utf8`
 /// follow, which older releases neither write nor read. A skipped batch has a base offset above its last offset.
-/// A first entry with a negative id is an [UnprovenIdleness].
+/// The first entries can have negative ids, and then stand for an [UnprovenIdleness] or the [SkippedSequences].
 public record ProducerSnapshot(long offset, List<ProducerEntry> entries) {
     public static final String FILE = "producers.snapshot";
     private static final short VERSION = 2;

@@ -13,6 +13,7 @@ import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.segment.HeaderReplay;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -305,7 +306,7 @@ public final class ProducerStates {
     /// Applies the batch at `at`, which is now in the log.
     public void onAppended(ByteBuffer buffer, int at, long nowMs) {
         if (!BatchHeader.hasProducerId(buffer, at)) {
-            skipped.onBatchWithoutProducer(buffer, at);
+            skipped.onBatchWithoutProducer(buffer, at, nowMs);
             return;
         }
         long producerId = BatchHeader.producerId(buffer, at);
@@ -387,8 +388,8 @@ public final class ProducerStates {
     /// Stores the entry of a producer that had no open transaction before.
     private void put(ProducerEntry entry) {
         if (entry.open() != null) unstable.begin(entry.open());
-        if (entry.producerId() < 0) unproven = unproven.withStored(entry);
-        else keep(entry);
+        if (entry.producerId() >= 0) keep(entry);
+        else if (!skipped.restore(entry)) unproven = unproven.withStored(entry);
     }
 
     private void keep(ProducerEntry entry) {
@@ -467,6 +468,7 @@ public final class ProducerStates {
 
     public void expire(long olderThanMs) {
         rejectedBatches.dropExcess();
+        skipped.expire(olderThanMs);
         if (unproven.atMs() < olderThanMs) unproven = UnprovenIdleness.NONE;
         expire(olderThanMs, RecordBatch.NO_PRODUCER_ID);
     }
@@ -509,8 +511,10 @@ public final class ProducerStates {
 
     /// A snapshot at `endOffset`, the current end of the log. It is also kept in memory for later truncations.
     public ProducerSnapshot snapshot(long endOffset) {
-        ProducerSnapshot now = new ProducerSnapshot(
-                endOffset, unproven.highestId() < 0 ? entries.all() : entries.allAfter(unproven.toEntry()));
+        List<ProducerEntry> first = new ArrayList<>();
+        if (unproven.highestId() >= 0) first.add(unproven.toEntry());
+        skipped.toEntry().ifPresent(first::add);
+        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.allAfter(first));
         earlier.add(now);
         if (memory != null) earlier.keepNewest(memory.affordableSnapshots(entries.size()));
         return now;

@@ -84,9 +84,9 @@ final class ProducerTable {
     }
 
     /// `first`, followed by [#all].
-    synchronized List<ProducerEntry> allAfter(ProducerEntry first) {
+    synchronized List<ProducerEntry> allAfter(List<ProducerEntry> first) {
         List<byte[]> all = packed();
-        all.addFirst(PackedProducers.pack(first));
+        for (ProducerEntry entry : first.reversed()) all.addFirst(PackedProducers.pack(entry));
         return new PackedProducers(all);
     }
 

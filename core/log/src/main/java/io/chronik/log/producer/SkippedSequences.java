@@ -4,6 +4,8 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.GapBatch;
 import io.chronik.log.producer.ProducerEntry.Batch;
 import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
 
 /// Finds the batches that an operator has skipped, on a replica that has never seen them. A [GapBatch] names no
 /// producer, but the producer's next batch leaves out their sequence numbers. Owned by the log's lane.
@@ -13,8 +15,11 @@ final class SkippedSequences {
     /// At least the number of offsets in the gaps that were seen.
     private long gapOffsets;
 
-    void onBatchWithoutProducer(ByteBuffer buffer, int at) {
+    private long lastGapMs;
+
+    void onBatchWithoutProducer(ByteBuffer buffer, int at, long nowMs) {
         if (!GapBatch.isAt(buffer, at)) return;
+        lastGapMs = nowMs;
         lastGapOffset = BatchHeader.lastOffset(buffer, at);
         gapOffsets += lastGapOffset - BatchHeader.baseOffset(buffer, at) + 1;
     }
@@ -22,6 +27,28 @@ final class SkippedSequences {
     void clear() {
         lastGapOffset = -1;
         gapOffsets = 0;
+    }
+
+    /// Gaps expire like producers. An expired producer that returns also leaves out sequence numbers.
+    void expire(long olderThanMs) {
+        if (lastGapMs < olderThanMs) clear();
+    }
+
+    /// The form in a [ProducerSnapshot]: a producer with a negative id, which an older release lets expire. Its
+    /// coordinator epoch is the number of offsets.
+    Optional<ProducerEntry> toEntry() {
+        if (lastGapOffset < 0) return Optional.empty();
+        var offsets = new ProducerEntry.Transactions(Math.clamp(gapOffsets, 1, Integer.MAX_VALUE), -1, null);
+        return Optional.of(new ProducerEntry(-2 - lastGapOffset, (short) 0, lastGapMs, List.of(), offsets));
+    }
+
+    /// Returns false, and changes nothing, unless `stored` is a result of [#toEntry].
+    boolean restore(ProducerEntry stored) {
+        if (stored.producerId() >= 0 || stored.transactions().coordinatorEpoch() < 1) return false;
+        lastGapOffset = -2 - stored.producerId();
+        gapOffsets = stored.transactions().coordinatorEpoch();
+        lastGapMs = stored.updatedMs();
+        return true;
     }
 
     /// `known` with a skipped batch for the sequence numbers that `next` leaves out, if a gap can have held them.

@@ -1,5 +1,6 @@
 package io.chronik.log.repair;
 
+import io.chronik.log.batch.GapBatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -944,6 +945,61 @@ class SegmentRepairTest {
         assertThat(List.of(retried, resent))
                 .allMatch(it -> it instanceof AppendResult.Rejected no && no.error() == Errors.NOT_ENOUGH_REPLICAS);
         assertThat(later).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0", "1"})
+    void aFollowerRemembersAGapOverARestart(int skipped) throws IOException {
+        // Given
+        Replica follower = new Replica(PLAIN);
+        if (skipped > 0) follower.append(Batches.idempotent(7, 0, 0, "v"));
+        copy(follower, GapBatch.of(skipped, skipped + 1L, 5));
+        follower.checkpoint();
+
+        // When
+        follower.restart();
+        copy(follower, successorAt(skipped + 1));
+
+        // Then
+        assertThat(List.of(retry(follower, skipped), startNewEpoch(follower, NOW_MS)))
+                .allMatch(it -> it instanceof AppendResult.Rejected no && no.error() == Errors.NOT_ENOUGH_REPLICAS);
+    }
+
+    @Test
+    void anOldGapDoesNotBlockAProducerThatReturnsAfterItHasExpired() throws IOException {
+        // Given
+        long laterMs = NOW_MS + 2 * 86_400_000L;
+        Replica own = new Replica(PLAIN);
+        copy(own, GapBatch.of(0, 100, 5));
+        own.append(Batches.idempotent(7, 0, 0, "v"));
+        own.log.retention().deleteOldSegments(0, laterMs);
+
+        // When: an unknown producer may have to send its batch twice.
+        for (int i = 0; i < 2; i++)
+            own.log.appendAsLeader(Batches.idempotent(7, 0, 1, "v"), 5, PartitionLog.Origin.CLIENT, laterMs);
+
+        // Then
+        assertThat(own.log.view().endOffset()).isEqualTo(102);
+        assertThat(startNewEpoch(own, laterMs)).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    private static void copy(Replica to, ByteBuffer batch) throws IOException {
+        to.log.appendAsFollower(MemoryRecords.readableRecords(batch), to.log.view().compactionLevel(), NOW_MS);
+        TestLogs.sync(to.log);
+    }
+
+    /// Its sequence number is its offset.
+    private static ByteBuffer successorAt(int offset) {
+        MemoryRecords records = Batches.idempotent(7, 0, offset, "successor");
+        records.batches().forEach(batch -> {
+            batch.setLastOffset(offset);
+            batch.setPartitionLeaderEpoch(5);
+        });
+        return records.buffer();
+    }
+
+    private static AppendResult startNewEpoch(Replica own, long nowMs) {
+        return own.log.appendAsLeader(Batches.idempotent(7, 1, 0, "successor"), 5, PartitionLog.Origin.CLIENT, nowMs);
     }
 
     private static AppendResult retry(Replica own, int sequence) {
