@@ -1,5 +1,6 @@
 package io.chronik.console;
 
+import io.chronik.admin.redrive.PausedRedrives;
 import io.chronik.console.api.BalancingRoutes;
 import io.chronik.console.api.ClientRoutes;
 import io.chronik.console.api.ClusterRoutes;
@@ -51,7 +52,7 @@ final class ConsoleApi {
                                 .routes(),
                         new GroupRoutes(clients).routes(),
                         new ShareGroupRoutes(clients).routes(),
-                        new RedriveRoutes(clients).routes(),
+                        new RedriveRoutes(clients, new PausedRedrives()).routes(),
                         new StreamsRoutes(clients).routes(),
                         new SubjectRoutes(clients).routes(),
                         new VersionRoutes(clients).routes(),

@@ -2,6 +2,7 @@ package io.chronik.console.api;
 
 import static io.chronik.http.AccessLevel.WRITE;
 
+import io.chronik.admin.redrive.PausedRedrives;
 import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveClients;
 import io.chronik.admin.redrive.RedriveCounts;
@@ -17,11 +18,12 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 
 /// Returns dead letters to their share group. One request works for about a second, and the caller repeats it with
 /// the response's cursor, at the pace that it wants.
-public record RedriveRoutes(ClientPool clients) {
+public record RedriveRoutes(ClientPool clients, PausedRedrives paused) {
     private static final long WORK_NS = TimeUnit.SECONDS.toNanos(1);
 
     private static final List<Parameter> PARAMETERS = List.of(
@@ -60,11 +62,22 @@ public record RedriveRoutes(ClientPool clients) {
         return clients.withNodeClient(call, nodes -> {
             var cluster = new RedriveClients(
                     admin, nodes, request -> clients.send(call, RedriveRequest.extension(), request), topic);
-            return work(new Redrive(cluster, group, filter, DRY_RUN.isSet(call)), from, limit);
+            String pass = passOf(call, topic);
+            return work(pass, paused.resume(pass, from, cluster, group, filter, DRY_RUN.isSet(call)), from, limit);
         });
     }
 
-    private static RedriveProgress work(Redrive redrive, Redrive.Cursor from, long limit) {
+    /// What the requests of one pass have in common. It has the filter as text, because a time can be relative.
+    private static String passOf(Call call, String topic) {
+        JsonObject given = call.parameters();
+        var texts = Stream.of("group", "topic", "since", "until", "key", "header", "error")
+                .map(given::find)
+                .toList();
+        var partition = given.number("partition", 0, Integer.MAX_VALUE);
+        return List.of(call.principal(), DRY_RUN.isSet(call), topic, partition, texts).toString();
+    }
+
+    private RedriveProgress work(String pass, Redrive redrive, Redrive.Cursor from, long limit) {
         long startNs = System.nanoTime();
         RedriveCounts counts = RedriveCounts.NONE;
         Optional<Redrive.Cursor> next = Optional.of(from);
@@ -73,6 +86,7 @@ public record RedriveRoutes(ClientPool clients) {
             counts = counts.plus(step.counts());
             next = step.next();
         } while (next.isPresent() && counts.redriven() < limit && System.nanoTime() - startNs < WORK_NS);
+        next.ifPresent(at -> paused.pause(pass, at, redrive));
         return new RedriveProgress(counts, next.map(at -> at.partition() + ":" + at.offset() + ":" + at.endOffset()));
     }
 

@@ -1,5 +1,8 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.admin.redrive.Redrive;
+import io.chronik.admin.redrive.PausedRedrives;
+import java.util.Arrays;
 import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
@@ -198,6 +201,24 @@ class RedriveTest {
 
         assertThat(redrive()).isEqualTo(new RedriveCounts(3, 0, 3, 0, 0, 0));
         assertThat(fixture.lead(GROUP, 0, PLAIN).waiting()).isEqualTo(3);
+    }
+
+    @Test
+    void copiesInDifferentRequestsOfTheConsoleAreReturnedOnce() {
+        failed(3);
+        fixture.fail(GROUP, 0, 2);
+        PausedRedrives paused = new PausedRedrives();
+        RedriveCounts counts = RedriveCounts.NONE;
+
+        for (var next = Optional.of(Redrive.Cursor.START); next.isPresent(); ) {
+            Redrive redrive = paused.resume("pass", next.get(), fixture, GROUP, RedriveFilter.ALL, false);
+            Redrive.Step step = redrive.step(next.get(), 1);
+            counts = counts.plus(step.counts());
+            next = step.next();
+            next.ifPresent(at -> paused.pause("pass", at, redrive));
+        }
+
+        assertThat(counts).isEqualTo(new RedriveCounts(3, 0, 3, 0, 0, 0));
     }
 
     @Test

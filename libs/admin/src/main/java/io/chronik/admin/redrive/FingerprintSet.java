@@ -37,6 +37,10 @@ final class FingerprintSet {
         count++;
     }
 
+    long sizeBytes() {
+        return slots.byteSize();
+    }
+
     /// Makes room, so that adding `more` texts cannot fail.
     void reserve(int more) {
         long neededBytes = 2 * (count + more) * SLOT_BYTES;

@@ -50,9 +50,14 @@ public final class Redrive {
     private final String group;
     private final RedriveFilter filter;
     private final boolean dryRun;
-    private final FingerprintSet returned = new FingerprintSet();
+    final FingerprintSet returned;
 
     public Redrive(RedriveCluster cluster, String group, RedriveFilter filter, boolean dryRun) {
+        this(cluster, group, filter, dryRun, new FingerprintSet());
+    }
+
+    Redrive(RedriveCluster cluster, String group, RedriveFilter filter, boolean dryRun, FingerprintSet returned) {
+        this.returned = returned;
         this.cluster = cluster;
         this.group = group;
         this.filter = filter;
