@@ -372,11 +372,16 @@ public final class ProducerStates {
 
     /// The state that a log needs which starts at `offset` and then gets the rest of this log's batches.
     public ProducerSnapshot before(long offset) {
-        return new ProducerSnapshot(
-                offset,
-                entries.all().stream()
-                        .flatMap(entry -> entry.before(offset).stream())
-                        .toList());
+        List<ProducerEntry> known = entriesWithoutProducer();
+        for (ProducerEntry entry : entries.all()) entry.before(offset).ifPresent(known::add);
+        return new ProducerSnapshot(offset, known);
+    }
+
+    private List<ProducerEntry> entriesWithoutProducer() {
+        List<ProducerEntry> found = new ArrayList<>();
+        if (unproven.highestId() >= 0) found.add(unproven.toEntry());
+        skipped.toEntry().ifPresent(found::add);
+        return found;
     }
 
     /// Takes over the result of [#before]. Truncations return to it.
@@ -511,10 +516,7 @@ public final class ProducerStates {
 
     /// A snapshot at `endOffset`, the current end of the log. It is also kept in memory for later truncations.
     public ProducerSnapshot snapshot(long endOffset) {
-        List<ProducerEntry> first = new ArrayList<>();
-        if (unproven.highestId() >= 0) first.add(unproven.toEntry());
-        skipped.toEntry().ifPresent(first::add);
-        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.allAfter(first));
+        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.allAfter(entriesWithoutProducer()));
         earlier.add(now);
         if (memory != null) earlier.keepNewest(memory.affordableSnapshots(entries.size()));
         return now;

@@ -157,4 +157,16 @@ class ManyProducersTest {
         assertThat(log.appendAsLeader(Batches.idempotent(0, 1, 0, "v"), 1, Origin.CLIENT, NOW_MS + 310_000))
                 .isInstanceOf(Appended.class);
     }
+
+    @Test
+    void aReplicaThatAdoptsTheLeadersProducersAlsoRejectsSuchARetry() throws IOException {
+        limitTo(100);
+        copy(0, 14_000, NOW_MS);
+        var atStart = log.tiering().producersAtStart();
+        log.restartAt(0);
+
+        log.tiering().adoptProducers(atStart);
+
+        assertThat(append(0, 0)).isInstanceOf(Rejected.class);
+    }
 }
