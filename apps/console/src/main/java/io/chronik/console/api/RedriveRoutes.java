@@ -74,7 +74,8 @@ public record RedriveRoutes(ClientPool clients, PausedRedrives paused) {
                 .map(given::find)
                 .toList();
         var partition = given.number("partition", 0, Integer.MAX_VALUE);
-        return List.of(call.principal(), DRY_RUN.isSet(call), topic, partition, texts).toString();
+        return List.of(call.principal(), DRY_RUN.isSet(call), topic, partition, texts)
+                .toString();
     }
 
     private RedriveProgress work(String pass, Redrive redrive, Redrive.Cursor from, long limit) {

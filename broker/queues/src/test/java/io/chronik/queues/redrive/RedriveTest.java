@@ -1,8 +1,5 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.admin.redrive.Redrive;
-import io.chronik.admin.redrive.PausedRedrives;
-import java.util.Arrays;
 import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
@@ -13,6 +10,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.redrive.PausedRedrives;
+import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.base.Backoff;

@@ -1,6 +1,5 @@
 package io.chronik.log.repair;
 
-import io.chronik.log.batch.GapBatch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
@@ -13,6 +12,7 @@ import io.chronik.log.TestSettings;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.batch.GapBatch;
 import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
@@ -984,7 +984,8 @@ class SegmentRepairTest {
     }
 
     private static void copy(Replica to, ByteBuffer batch) throws IOException {
-        to.log.appendAsFollower(MemoryRecords.readableRecords(batch), to.log.view().compactionLevel(), NOW_MS);
+        to.log.appendAsFollower(
+                MemoryRecords.readableRecords(batch), to.log.view().compactionLevel(), NOW_MS);
         TestLogs.sync(to.log);
     }
 

@@ -1,13 +1,12 @@
 package io.chronik.it.cluster;
 
-import java.util.HashMap;
-import com.fasterxml.jackson.databind.node.ObjectNode;
-import com.fasterxml.jackson.databind.ObjectMapper;
-import com.fasterxml.jackson.databind.JsonNode;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.it.manual.ManualPage;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
@@ -20,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -152,11 +152,15 @@ class DeadLettersTest extends ClusterTestBase {
         try (HttpClient http = HttpClient.newHttpClient()) {
             do {
                 HttpRequest request = HttpRequest.newBuilder(URI.create("http://" + address + "/v1/redrive"))
-                    .header("Content-Type", "application/json")
-                    .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
-                    .build();
-                JsonNode step = json.readTree(http.send(request, HttpResponse.BodyHandlers.ofString()).body());
-                step.required("counts").properties().forEach(each -> counts.merge(each.getKey(), each.getValue().asInt(), Integer::sum));
+                        .header("Content-Type", "application/json")
+                        .POST(HttpRequest.BodyPublishers.ofString(body.toString()))
+                        .build();
+                JsonNode step = json.readTree(
+                        http.send(request, HttpResponse.BodyHandlers.ofString()).body());
+                step.required("counts")
+                        .properties()
+                        .forEach(each ->
+                                counts.merge(each.getKey(), each.getValue().asInt(), Integer::sum));
                 body.set("cursor", step.get("cursor"));
             } while (body.hasNonNull("cursor"));
         }

@@ -1,9 +1,9 @@
 package io.chronik.it.recovery;
 
-import io.chronik.base.Cap;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.base.Cap;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.cluster.network.LoopbackNetwork;
@@ -129,8 +129,8 @@ class RestoreClusterTest {
         assertThat(lostMs).isLessThanOrEqualTo(Math.max(0, destroyedMs - recoveryPointMs));
         // With shrunk caps, a backup takes longer than its interval, and its recovery point says so.
         if (System.getProperty(Cap.SEED_PROPERTY) == null) {
-        assertThat(serving).isLessThan(RESTORE_LIMIT);
-        assertThat(lostMs).isLessThanOrEqualTo(INTERVAL_MS);
+            assertThat(serving).isLessThan(RESTORE_LIMIT);
+            assertThat(lostMs).isLessThanOrEqualTo(INTERVAL_MS);
         }
         groupsAclsAndSchemasWork();
         TOPICS.forEach(restored::awaitInSync);
