@@ -364,9 +364,9 @@ public final class ControllerSession {
         }
     }
 
-    /// The controller never fences itself. It needs its own heartbeats only for its index and condition.
+    /// The controller never fences itself. It needs its own heartbeats only for its index, condition and shutdown.
     private long beatMs() {
-        return log.leader().nodeId() == node.nodeId() && condition.equals(NodeCondition.GOOD)
+        return log.leader().nodeId() == node.nodeId() && condition.equals(NodeCondition.GOOD) && !isLeaving()
                 ? node.sessionTimeoutMs()
                 : node.heartbeatMs();
     }

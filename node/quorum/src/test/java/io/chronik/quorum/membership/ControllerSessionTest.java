@@ -423,4 +423,17 @@ class ControllerSessionTest {
         time.advance(5_000);
         assertThat(controller(2).asked).isEmpty();
     }
+
+    @Test
+    void theControllerWaitsForAllStepsOfItsOwnShutdown() {
+        servingAsTheController();
+        CompletableFuture<Void> mayStop = session.shutDown();
+
+        for (int i = 0; i < 100; i++) {
+            time.advance(50);
+            while (!controller(1).asked.isEmpty()) beat(controller(1).next(), false);
+        }
+
+        assertThat(mayStop).isNotDone();
+    }
 }
