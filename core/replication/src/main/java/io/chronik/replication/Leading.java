@@ -49,6 +49,9 @@ final class Leading implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Leading.class);
     private static final int EXPIRY_CHECK_MS = 500;
 
+    /// A timer keeps a deleted replica in memory, and clients choose their timeouts.
+    private static final int MAX_TIMER_MS = 60_000;
+
     /// Even a request with a timeout of 0 waits this long, so that it can learn that its records are durable.
     private static final int MIN_WAIT_MS = 1_000;
 
@@ -223,13 +226,14 @@ final class Leading implements ReplicaRole {
     private void acknowledge(
             long endOffset, Acks acks, int timeoutMs, AppendOutcome.Committed outcome, AppendReply reply) {
         int waitMs = Math.max(MIN_WAIT_MS, timeoutMs);
-        long deadlineMs = replica.lane.nowMs() + waitMs;
+        long nowMs = replica.lane.nowMs();
+        long deadlineMs = nowMs + waitMs;
         switch (acks) {
             case NONE -> {}
             case LEADER -> leaderAcks.add(endOffset, deadlineMs, outcome, reply);
             case ALL -> allAcks.add(endOffset, deadlineMs, outcome, reply);
         }
-        if (acks != Acks.NONE) replica.expireAt(deadlineMs);
+        if (acks != Acks.NONE) replica.expireAt(Math.min(deadlineMs, nowMs + MAX_TIMER_MS));
         afterAppend();
         if (acks == Acks.NONE) reply.on(outcome);
     }

@@ -95,6 +95,7 @@ final class ColdFetches {
         PartitionView view = fetch.watched.partition().view();
         long offset = fetch.position.fetchOffset();
         int maxBytes = Math.min(responseBytes, fetch.maxBytes());
+        if (sent.sizeBytes() < maxBytes / 4) return; // Most likely the end of the log.
         if (isPaced) view.log().awaitReadTurn(offset, (long) sent.sizeBytes() + maxBytes);
         VerifiedRange next =
                 VerifiedRange.after(view, offset, sent.sizeBytes(), view.log().endOffset(), maxBytes, clock);

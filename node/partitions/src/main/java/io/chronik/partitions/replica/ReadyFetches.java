@@ -29,6 +29,9 @@ final class ReadyFetches {
     /// The follower appends on an event loop, and may have to create a directory for each partition.
     private static final Cap PARTITIONS_PER_RESPONSE = Cap.of("replication.response-partitions", 1_000, 1);
 
+    /// Writes to the partitions where the follower is in sync wait while it appends to these others.
+    private static final Cap CATCH_UP_PARTITIONS = Cap.of("replication.catch-up-partitions", 100, 1);
+
     /// How long news wait for the partition's next records, which make an entry of their own unnecessary. After that
     /// they join any response.
     private static final int NEWS_HELD_MS = 5;
@@ -74,7 +77,13 @@ final class ReadyFetches {
         fetch.queued = true;
         if (!catchesUp) inSync.add(fetch);
         else if (isHeld(fetch, nowMs)) held.add(fetch);
+        else if (CATCH_UP_PARTITIONS.isReachedBy(catchingUp.size()) && mayBeJoining(fetch)) catchingUp.addFirst(fetch);
         else catchingUp.add(fetch);
+    }
+
+    /// `acks=all` waits for a replica once it is proposed for the ISR, so it must not queue behind a backlog.
+    private static boolean mayBeJoining(PartitionFetch fetch) {
+        return fetch.position.fetchOffset() >= fetch.watched.partition().view().highWatermark();
     }
 
     private boolean isHeld(PartitionFetch fetch, long nowMs) {
@@ -138,10 +147,9 @@ final class ReadyFetches {
         }
 
         void readFrom(Deque<PartitionFetch> ready, int endBytes, boolean throttled) {
+            Cap partitions = throttled ? CATCH_UP_PARTITIONS : PARTITIONS_PER_RESPONSE;
             int count = 0;
-            while (!ready.isEmpty()
-                    && (bytes < endBytes || bytes == 0)
-                    && !PARTITIONS_PER_RESPONSE.isReachedBy(count)) {
+            while (!ready.isEmpty() && (bytes < endBytes || bytes == 0) && !partitions.isReachedBy(count)) {
                 PartitionFetch fetch = ready.peek();
                 ReplicaKey key = fetch.watched.key();
                 if (throttled && isHeld(fetch, nowMs)) {

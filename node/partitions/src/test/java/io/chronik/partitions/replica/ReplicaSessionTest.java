@@ -841,4 +841,30 @@ class ReplicaSessionTest {
         Asked large = fetch(at(0, 2, 0, -1, 0).setPartitionMaxBytes(4 << 20));
         assertThat(large.only().records().sizeInBytes() / 1_000_000).isEqualTo(isThrottled ? 1 : 4);
     }
+
+    @Test
+    void aReplicaThatIsJoiningTheIsrOvertakesABacklogWhichComesInParts() {
+        // Given
+        List<Partition> partitions =
+                IntStream.range(0, 150).mapToObj(index -> node.leader(index, 1)).toList();
+        for (Partition partition : partitions) {
+            OneNode.assign(partition, OneNode.SELF, 2, List.of(OneNode.SELF));
+            node.append(partition, "committed");
+        }
+        node.syncer.runRound();
+        node.append(partitions.getLast(), "waits for the follower");
+        openSession();
+
+        // When
+        Asked first = fetch(IntStream.range(0, 150)
+                .mapToObj(index -> index < 149 ? at(index, 2, 0, -1, 0) : at(index, 2, 1, 2, 1))
+                .toArray(FetchPartition[]::new));
+
+        // Then
+        assertThat(first.partitions())
+                .extracting(PartitionData::partitionIndex)
+                .hasSize(100)
+                .startsWith(149);
+        assertThat(fetch().partitions()).hasSize(50);
+    }
 }
