@@ -34,7 +34,8 @@ class AbsenceMutantsTest {
                         "a follower goes on although it has missed tombstones",
                         "LogCompaction",
                         "source.purgedEndOffset() <= safeOffset",
-                        "safeOffset >= 0"),
+                        "safeOffset >= 0",
+                        6L),
                 mutant(
                         "a purged tombstone is not noted",
                         "CompactionFilter",
@@ -45,7 +46,8 @@ class AbsenceMutantsTest {
                         "an outdated replica keeps its files",
                         "OfflineReplicas",
                         "isLost(id, loss)) discardOutdated(id);",
-                        "isLost(id, loss)) lost.remove(id);"),
+                        "isLost(id, loss)) lost.remove(id);",
+                        6L),
                 mutant(
                         "an idle log keeps its tombstones",
                         "LogCompaction",

@@ -29,7 +29,7 @@ class BalancingMutantsTest {
                         "Obstacles",
                         "return inactiveNode(image).or(() -> drain(image))",
                         "return drain(image)",
-                        1L),
+                        10L),
                 mutant(
                         "a stale plan overrides an operator's reassignment",
                         "Balancer",

@@ -30,7 +30,7 @@ class ClockMutantsTest {
                         "ClusterClock",
                         "if (!isConfirmed) return UNCONFIRMED;",
                         "",
-                        1_000_120L),
+                        1_000_043L),
                 mutant(
                         "the latest clock decides",
                         "ClusterClock",

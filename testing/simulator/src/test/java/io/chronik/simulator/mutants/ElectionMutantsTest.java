@@ -26,7 +26,7 @@ class ElectionMutantsTest {
                         "NodeLifecycle",
                         "before.get().epoch() == process.cleanEpoch()",
                         "true",
-                        1_000_006L),
+                        1_000_007L),
                 mutant(
                         "the first candidate that returns leads",
                         "partitions/LogComparison",
@@ -44,13 +44,13 @@ class ElectionMutantsTest {
                         "Elr",
                         "if (!eligible.contains(node)) return this;",
                         "if (true) return this;",
-                        1_000_078L),
+                        1_000_007L),
                 mutant(
                         "a replica that lagged becomes eligible",
                         "PartitionImage",
                         "isr.contains(node) || elr.eligible().contains(node)",
                         "!elr.lastKnown().contains(node)",
-                        1_000_003L));
+                        1_000_024L));
     }
 
     @ParameterizedTest

@@ -31,7 +31,7 @@ class HoldMutantsTest {
                         "LogScan",
                         "partition.view().whole()",
                         "partition.view().log()",
-                        37L));
+                        43L));
     }
 
     @ParameterizedTest

@@ -38,7 +38,7 @@ final class LinkMutants {
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
                     "knownEpoch < -1",
                     155L),
-            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 2L),
+            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 5L),
             mutant(
                     "a mirror accepts producers",
                     "Leading",
@@ -54,13 +54,13 @@ final class LinkMutants {
                     "PromotionCheck",
                     "if (row.openTransactions() > 0) {",
                     "if (row.openTransactions() < 0) {",
-                    11L),
+                    6L),
             mutant(
                     "a promotion does not wait for the last records",
                     "PromotionCheck",
                     "if (row.logEndOffset() < row.sourceEndOffset()) {",
                     "if (row.lagRecords() > 0) { if (row.partition() == 0) return Optional.empty();",
-                    10L));
+                    2L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);

@@ -84,7 +84,7 @@ final class Mutants {
                         replica.become(anew);
                         anew.advanceSelf();
                     }""",
-                        132L),
+                        94L),
                 mutant(
                         "a new leader says at once where the log ends",
                         "Leading",
@@ -127,7 +127,7 @@ final class Mutants {
                                 + " node.incarnationId(), node.endpoints(), node.rack(), NodeImage.State.ACTIVE,"
                                 + " node.draining(), node.reportedIndex(), node.metadataVersions())),"
                                 + " lostData ? rule : (elections, nodeId) -> List.of(), process.nodeId())",
-                        3L),
+                        9L),
                 mutant(
                         "a proposal on an older basis is committed",
                         "AlterPartitions",
@@ -139,13 +139,13 @@ final class Mutants {
                         "AlterPartitions",
                         "return present && node.orElseThrow().mayJoinIsr();",
                         "return true;",
-                        274L),
+                        4L),
                 mutant(
                         "anybody is elected",
                         "PartitionElections",
                         "if (eligible.contains(replica) && mayLead(replica)) return replica;",
                         "if (mayLead(replica)) return replica;",
-                        21L),
+                        6L),
                 new Mutant(
                         "a snapshot forgets settings",
                         "ImageSnapshot",
@@ -173,7 +173,7 @@ final class Mutants {
                         "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
                         "",
-                        5L),
+                        27L),
                 mutant(
                         "a commit of offsets is acknowledged when it is appended",
                         "ReplicaCoordinatorLog",
@@ -187,9 +187,7 @@ final class Mutants {
                         "CoordinatorElections",
                         "coordinator.onResignation(partition.id().partition(), OptionalInt.of(leaderEpoch));",
                         "",
-                        21L,
-                        30L,
-                        32L));
+                        6L));
     }
 
     public static void main(String[] args) {

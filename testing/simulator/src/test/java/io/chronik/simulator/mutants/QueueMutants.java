@@ -17,7 +17,7 @@ final class QueueMutants {
                     "Acknowledgements",
                     "run == null || !run.isHeldBy(memberId)",
                     "run == null",
-                    20L),
+                    1L),
             mutant(
                     "a key is free before its record's end is stored",
                     "partition/Lifecycle",
@@ -48,20 +48,20 @@ final class QueueMutants {
                     "Waits",
                     "dueIndex.takeDue(dueMs)",
                     "dueIndex.takeDue(Math.max(dueMs, nowMs + 200))",
-                    4L),
+                    22L),
             mutant(
                     "a new leader forgets back-offs and due times",
                     "StoredRuns",
                     "if (range.notBeforeMs() == 0) return State.READY;",
                     "if (range.notBeforeMs() >= 0) return State.READY;",
-                    82L),
+                    268L),
             mutant(
                     "a new leader skips the records that were in flight",
                     "StoredRuns",
                     "if (range.firstOffset() > next) runs.add(",
                     "if (range.firstOffset() < 0) runs.add(",
                     7L),
-            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 97L),
+            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 7L),
             mutant(
                     "an acknowledgement is confirmed before it is stored",
                     "ActivePartition",
@@ -73,31 +73,31 @@ final class QueueMutants {
                     "QueueConfig",
                     "view.lastStableOffset()",
                     "view.highWatermark()",
-                    25L),
+                    48L),
             mutant(
                     "a connection that the node closes uses an attempt",
                     "ShareSession",
                     "connection.closedByPeer() && ",
                     "",
-                    7L),
+                    5L),
             mutant(
                     "a share partition outlasts its leader epoch",
                     "Leadership",
                     "view.leading() && view.leaderEpoch() == leaderEpoch",
                     "true",
-                    0L),
+                    6L),
             mutant(
                     "a snapshot of the state leaves out the extension",
                     "StateShard",
                     "whole ? states.extensionOf(key).merge(change) : change",
                     "change",
-                    0L),
+                    1L),
             mutant(
                     "a repeated initialization erases the state",
                     "StateShard",
                     "StateTags.replacedEpochOf(request).orElse(storedEpoch) != storedEpoch",
                     "storedEpoch < 0",
-                    42L),
+                    7L),
             mutant(
                     "the state topic is never pruned",
                     "StateRecords",
@@ -115,7 +115,7 @@ final class QueueMutants {
                     "PartitionOutbox",
                     "onFailed(dead, new Obstacle(Obstacle.Scope.TOPIC, reason));",
                     "onWritten(new Letters.Batch(dead, org.apache.kafka.common.record.internal.MemoryRecords.EMPTY, 0, 0, false));",
-                    9L));
+                    17L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);

@@ -37,13 +37,13 @@ class RecoveryMutantsTest {
                         "RecoveryPlanner",
                         "PRODUCER_ID_SKIP = 1_000_000_000",
                         "PRODUCER_ID_SKIP = 1",
-                        166L),
+                        158L),
                 mutant(
                         "every survivor counts as in sync",
                         "RecoveryPlanner",
                         "inSync ? Status.IN_SYNC : Status.BEHIND",
                         "Status.IN_SYNC",
-                        0L),
+                        3L),
                 mutant("topics do not regrow", "RecoveryPlanner", "fewestLeft < factor", "fewestLeft < 0"),
                 mutant(
                         "open transactions stay open",

@@ -22,7 +22,7 @@ final class TierMutants {
                     "CopyCommit",
                     "return state.leader() == change.leader && state.leaderEpoch() == change.leaderEpoch;",
                     "return true;",
-                    7L),
+                    5L),
             mutant(
                     "records of open transactions are uploaded",
                     "Planner",
@@ -46,13 +46,13 @@ final class TierMutants {
                     "TieredLog",
                     "if (fromOffset >= remote.endOffset()) throw context.poll().later();",
                     "if (fromOffset >= remote.endOffset()) return new ReadResult.OutOfRange(localStartOffset, endOffset());",
-                    9L),
+                    104L),
             mutant(
                     "a lookup by timestamp finds deleted records",
                     "RemoteTimeLookup",
                     "timestampMs, startOffset, endOffset);",
                     "timestampMs, 0, endOffset);",
-                    19L),
+                    10L),
             mutant(
                     "the checksum of a downloaded block is not verified",
                     "BlockCache",
@@ -64,13 +64,13 @@ final class TierMutants {
                     "Marks",
                     "if (!mark(page, start) && skipKnown) return Steps.done();",
                     "",
-                    9L),
+                    1L),
             mutant(
                     "the collector deletes objects of the generations that can still be committed",
                     "Collector",
                     "key.generation() > generation - 2 || marks.isUsed(key)) return false;",
                     "marks.isUsed(key)) return false; if (key.generation() > generation - 2) return true;",
-                    3L),
+                    1L),
             mutant(
                     "a replica that copies only the tail gets no producer state",
                     "Following",
@@ -82,7 +82,7 @@ final class TierMutants {
                     "Partition",
                     "RemoteContinuation.alignLog(replica);",
                     "",
-                    44L));
+                    10L));
 
     public static void main(String[] args) {
         long first = Long.parseLong(args[0]);

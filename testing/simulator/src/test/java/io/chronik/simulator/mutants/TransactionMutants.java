@@ -21,13 +21,14 @@ final class TransactionMutants {
                     "a coordinator forgets the ends that the one before it has begun",
                     "TransactionShard",
                     "if (transaction.isEnding()) surroundings.ending.accept(id, transaction);",
-                    "if (transaction.isEnding()) return;"),
+                    "if (transaction.isEnding()) return;",
+                    14L),
             mutant(
                     "a coordinator does not watch what the one before it has left open",
                     "TransactionShard",
                     "else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);",
                     "",
-                    79L),
+                    96L),
             mutant(
                     "a transaction whose time is over stays open",
                     "TransactionShard",
