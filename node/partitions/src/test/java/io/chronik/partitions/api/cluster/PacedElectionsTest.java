@@ -72,6 +72,21 @@ class PacedElectionsTest {
         assertThat(errors(response.resultNow())).isEqualTo(Map.of(Errors.NONE, 2L * COUNT));
     }
 
+    @Test
+    void theRestMovesAtOnceAfterTwelveSecondsOfALongTimeout() {
+        var state = new PartitionImage(List.of(1, 2), List.of(1, 2), 2, 0, 0);
+        metadata.apply(
+                new Command.CreateTopic("c", Uuid.randomUuid(), Collections.nCopies(21_000, state), new TreeMap<>()));
+        var response = elections.elect(
+                new ElectLeadersRequestData().setTopicPartitions(null).setTimeoutMs(600_000));
+
+        time.advance(11_000);
+        assertThat(response).isNotDone();
+        time.advance(1_000);
+
+        assertThat(errors(response.resultNow())).isEqualTo(Map.of(Errors.NONE, 21_000 + 2L * COUNT));
+    }
+
     private long moved() {
         return metadata.image().topicsById().values().stream()
                 .flatMap(topic -> topic.partitions().stream())
