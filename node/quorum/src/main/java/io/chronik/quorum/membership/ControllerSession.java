@@ -366,7 +366,8 @@ public final class ControllerSession {
 
     /// The controller never fences itself. It needs its own heartbeats only for its index, condition and shutdown.
     private long beatMs() {
-        return log.leader().nodeId() == node.nodeId() && condition.equals(NodeCondition.GOOD) && !isLeaving()
+        if (isLeaving()) return Math.min(node.heartbeatMs(), LEAVE_ALONE_MS / 3);
+        return log.leader().nodeId() == node.nodeId() && condition.equals(NodeCondition.GOOD)
                 ? node.sessionTimeoutMs()
                 : node.heartbeatMs();
     }

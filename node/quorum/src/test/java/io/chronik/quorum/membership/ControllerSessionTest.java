@@ -27,7 +27,7 @@ import org.apache.kafka.common.requests.BrokerRegistrationResponse;
 import org.junit.jupiter.api.Test;
 
 class ControllerSessionTest {
-    private static final SessionSettings NODE = settings(2_000);
+    private static final SessionSettings NODE = settings(250, 2_000);
 
     private final VirtualTime time = new VirtualTime();
     private final VirtualTime.PausableLane lane = time.pausableLane();
@@ -37,9 +37,9 @@ class ControllerSessionTest {
     private final List<Throwable> fatal = new ArrayList<>();
     private double runnablePerCpu;
     private final LoadMonitor load = new LoadMonitor(lane, () -> runnablePerCpu, 2_000);
-    private final ControllerSession session = session(NODE);
+    private ControllerSession session = session(NODE);
 
-    private static SessionSettings settings(int sessionTimeoutMs) {
+    private static SessionSettings settings(int heartbeatMs, int sessionTimeoutMs) {
         return new SessionSettings(
                 1,
                 "cluster",
@@ -51,7 +51,7 @@ class ControllerSessionTest {
                 "r1",
                 41,
                 -1,
-                250,
+                heartbeatMs,
                 sessionTimeoutMs);
     }
 
@@ -432,6 +432,23 @@ class ControllerSessionTest {
         for (int i = 0; i < 100; i++) {
             time.advance(50);
             while (!controller(1).asked.isEmpty()) beat(controller(1).next(), false);
+        }
+
+        assertThat(mayStop).isNotDone();
+    }
+
+    @Test
+    void aNodeWithKafkasHeartbeatIntervalWaitsForAllStepsOfItsShutdown() {
+        session = session(settings(2_000, 9_000));
+        log.lead(2);
+        var _ = session.start();
+        time.settle();
+        register(controller(2).next(), Errors.NONE, 57);
+        CompletableFuture<Void> mayStop = session.shutDown();
+
+        for (int i = 0; i < 100; i++) {
+            time.advance(50);
+            while (!controller(2).asked.isEmpty()) beat(controller(2).next(), false);
         }
 
         assertThat(mayStop).isNotDone();
