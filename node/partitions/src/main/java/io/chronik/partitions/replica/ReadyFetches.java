@@ -50,6 +50,7 @@ final class ReadyFetches {
     private final Map<ReplicaKey, PartitionData> decided = new LinkedHashMap<>();
 
     private final Deque<PartitionFetch> inSync = new ArrayDeque<>();
+    private final Deque<PartitionFetch> joining = new ArrayDeque<>();
     private final Deque<PartitionFetch> catchingUp = new ArrayDeque<>();
     /// Fetches of replicas outside the ISR that the throttle holds back.
     private final Deque<PartitionFetch> held = new ArrayDeque<>();
@@ -77,7 +78,7 @@ final class ReadyFetches {
         fetch.queued = true;
         if (!catchesUp) inSync.add(fetch);
         else if (isHeld(fetch, nowMs)) held.add(fetch);
-        else if (CATCH_UP_PARTITIONS.isReachedBy(catchingUp.size()) && mayBeJoining(fetch)) catchingUp.addFirst(fetch);
+        else if (mayBeJoining(fetch)) joining.add(fetch);
         else catchingUp.add(fetch);
     }
 
@@ -110,7 +111,11 @@ final class ReadyFetches {
 
     /// Whether anything should be sent immediately.
     boolean hasDue(long nowMs) {
-        return !decided.isEmpty() || !inSync.isEmpty() || !catchingUp.isEmpty() || newsDueMs() <= nowMs;
+        return !decided.isEmpty() || !inSync.isEmpty() || hasOutsideIsr() || newsDueMs() <= nowMs;
+    }
+
+    private boolean hasOutsideIsr() {
+        return !joining.isEmpty() || !catchingUp.isEmpty();
     }
 
     /// When the oldest news are due, or Long.MAX_VALUE if there are none.
@@ -125,8 +130,9 @@ final class ReadyFetches {
         ResponseBuilder response = new ResponseBuilder(nowMs);
         decided.forEach(response::add);
         decided.clear();
-        int reserved = catchingUp.isEmpty() ? 0 : maxBytes / CATCH_UP_SHARE;
+        int reserved = hasOutsideIsr() ? maxBytes / CATCH_UP_SHARE : 0;
         response.readFrom(inSync, maxBytes - reserved, false);
+        response.readFrom(joining, maxBytes - reserved / 2, true);
         response.readFrom(catchingUp, maxBytes, true);
         while (!news.isEmpty() && nowMs - news.element().sinceMs >= NEWS_HELD_MS) {
             News next = news.remove();

@@ -863,8 +863,8 @@ class ReplicaSessionTest {
         // Then
         assertThat(first.partitions())
                 .extracting(PartitionData::partitionIndex)
-                .hasSize(100)
+                .hasSize(101)
                 .startsWith(149);
-        assertThat(fetch().partitions()).hasSize(50);
+        assertThat(fetch().partitions()).hasSize(49);
     }
 }
