@@ -372,15 +372,15 @@ public final class ProducerStates {
 
     /// The state that a log needs which starts at `offset` and then gets the rest of this log's batches.
     public ProducerSnapshot before(long offset) {
-        List<ProducerEntry> known = entriesWithoutProducer();
+        List<ProducerEntry> known = entriesWithoutProducer(offset);
         for (ProducerEntry entry : entries.all()) entry.before(offset).ifPresent(known::add);
         return new ProducerSnapshot(offset, known);
     }
 
-    private List<ProducerEntry> entriesWithoutProducer() {
+    private List<ProducerEntry> entriesWithoutProducer(long endOffset) {
         List<ProducerEntry> found = new ArrayList<>();
         if (unproven.highestId() >= 0) found.add(unproven.toEntry());
-        skipped.toEntry().ifPresent(found::add);
+        skipped.toEntry(endOffset).ifPresent(found::add);
         return found;
     }
 
@@ -516,7 +516,7 @@ public final class ProducerStates {
 
     /// A snapshot at `endOffset`, the current end of the log. It is also kept in memory for later truncations.
     public ProducerSnapshot snapshot(long endOffset) {
-        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.allAfter(entriesWithoutProducer()));
+        ProducerSnapshot now = new ProducerSnapshot(endOffset, entries.allAfter(entriesWithoutProducer(endOffset)));
         earlier.add(now);
         if (memory != null) earlier.keepNewest(memory.affordableSnapshots(entries.size()));
         return now;

@@ -35,11 +35,12 @@ final class SkippedSequences {
     }
 
     /// The form in a [ProducerSnapshot]: a producer with a negative id, which an older release lets expire. Its
-    /// coordinator epoch is the number of offsets.
-    Optional<ProducerEntry> toEntry() {
-        if (lastGapOffset < 0) return Optional.empty();
+    /// coordinator epoch is the number of offsets. A gap beyond `endOffset` may hide an earlier one, so it moves there.
+    Optional<ProducerEntry> toEntry(long endOffset) {
+        long gapOffset = Math.min(lastGapOffset, endOffset - 1);
+        if (gapOffset < 0) return Optional.empty();
         var offsets = new ProducerEntry.Transactions(Math.clamp(gapOffsets, 1, Integer.MAX_VALUE), -1, null);
-        return Optional.of(new ProducerEntry(-2 - lastGapOffset, (short) 0, lastGapMs, List.of(), offsets));
+        return Optional.of(new ProducerEntry(-2 - gapOffset, (short) 0, lastGapMs, List.of(), offsets));
     }
 
     /// Returns false, and changes nothing, unless `stored` is a result of [#toEntry].
