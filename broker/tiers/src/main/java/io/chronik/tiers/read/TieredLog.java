@@ -288,6 +288,11 @@ final class TieredLog implements LogView {
     }
 
     @Override
+    public boolean hasCurrentFiles() {
+        return local.hasCurrentFiles();
+    }
+
+    @Override
     public long damagedFromOffset() {
         return local.damagedFromOffset();
     }

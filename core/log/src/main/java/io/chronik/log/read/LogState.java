@@ -106,6 +106,11 @@ public record LogState(
     }
 
     @Override
+    public boolean hasCurrentFiles() {
+        return latest.get().layout == layout && !isTruncated();
+    }
+
+    @Override
     public long damagedFromOffset() {
         return damaged() ? files.damage().ranges().getFirst().fromOffset() : Long.MAX_VALUE;
     }

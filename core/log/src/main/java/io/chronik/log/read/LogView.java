@@ -51,6 +51,10 @@ public interface LogView {
     /// Whether recovery or a read has found damage in data that was durable. See [#damage()].
     boolean damaged();
 
+    /// Whether no segment has been added, replaced or truncated since this view. If not, two reads of the same offsets
+    /// may use different files.
+    boolean hasCurrentFiles();
+
     /// The first damaged offset, or `Long.MAX_VALUE` if there is no damage.
     long damagedFromOffset();
 

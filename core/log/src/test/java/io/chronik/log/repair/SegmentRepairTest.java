@@ -966,6 +966,38 @@ class SegmentRepairTest {
     }
 
     @Test
+    void aReplicaThatAdoptsProducersKnowsOfAGapBeforeItsStartDespiteALaterOne() throws IOException {
+        // Given
+        Replica leader = new Replica(PLAIN);
+        leader.append(Batches.idempotent(7, 0, 0, "v"));
+        copy(leader, GapBatch.of(1, 2, 5));
+        copy(leader, successorAt(2));
+        copy(leader, GapBatch.of(3, 4, 5));
+        Replica added = new Replica(PLAIN);
+        added.log.restartAt(2);
+        var producers = ((LogState) leader.log.view()).producerStates();
+
+        // When
+        added.log.tiering().adoptProducers(producers.before(2));
+        copy(added, successorAt(2));
+
+        // Then
+        assertThat(startNewEpoch(added, NOW_MS)).isInstanceOf(AppendResult.Rejected.class);
+    }
+
+    @Test
+    void aViewKnowsThatARepairHasReplacedItsFiles() throws IOException {
+        Replica own = new Replica(PLAIN).filled();
+        own.flipAt(4);
+        var view = own.log.view();
+        assertThat(view.hasCurrentFiles()).isTrue();
+
+        own.repairFrom(new Replica(PLAIN).filled(), NOW_MS);
+
+        assertThat(view.hasCurrentFiles()).isFalse();
+    }
+
+    @Test
     void anOldGapDoesNotBlockAProducerThatReturnsAfterItHasExpired() throws IOException {
         // Given
         long laterMs = NOW_MS + 2 * 86_400_000L;

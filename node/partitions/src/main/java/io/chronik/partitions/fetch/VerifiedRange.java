@@ -74,7 +74,8 @@ public final class VerifiedRange {
                 && current.leaderEpoch() == view.leaderEpoch()
                 && current.log().cleanEndOffset() == log.cleanEndOffset()
                 && current.log().startOffset() <= offset
-                && !log.damaged();
+                && !log.damaged()
+                && log.hasCurrentFiles();
     }
 
     /// The first `maxBytes` of a valid range. Null if the fetch has to read the log itself.
