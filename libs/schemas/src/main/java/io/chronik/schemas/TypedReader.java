@@ -14,4 +14,14 @@ public interface TypedReader {
     String toJson(ByteBuffer payload) throws InvalidPayloadException;
 
     DataType dataType();
+
+    /// Whether [#toJson] has all that a valid payload says. It lacks unknown Protobuf fields, for example.
+    default boolean showsAll(ByteBuffer payload) {
+        return true;
+    }
+
+    /// @param former a reader of the same schema and message, with any later versions
+    default FormChange changeSince(TypedReader former) {
+        throw new UnsupportedOperationException();
+    }
 }

@@ -31,6 +31,7 @@ public final class MemberPositions {
     private final Predicate<String> isNew;
     private int current;
     private boolean hasNew;
+    private boolean hasRepeated;
 
     /// The names must be distinct.
     public MemberPositions(List<String> wanted) {
@@ -71,7 +72,13 @@ public final class MemberPositions {
         return hasNew;
     }
 
+    /// Whether a wanted name has occurred twice.
+    public boolean hasRepeated() {
+        return hasRepeated;
+    }
+
     void clear() {
+        hasRepeated = false;
         hasNew = false;
         Arrays.fill(ends, 0);
     }
@@ -114,6 +121,7 @@ public final class MemberPositions {
             hasNew |= current == NEW;
             return;
         }
+        hasRepeated |= ends[current] != 0;
         starts[current] = start;
         ends[current] = end;
     }

@@ -1,0 +1,33 @@
+package io.chronik.schemas;
+
+
+import java.util.List;
+import java.util.Map;
+
+/// How the typed form of one schema's payloads changes when the schema's later versions do. It lets a program that has
+/// kept only the typed form follow them. Safe to share between threads.
+public interface FormChange {
+    /// In a path, the elements of a list or the values of a map.
+    String ELEMENTS = "[]";
+
+    /// What changes besides [#renames]. Each includes those before it.
+    enum Extent {
+        /// Nothing, or only fields that are null.
+        NONE,
+        /// The values of fields that the payloads lack.
+        DEFAULTS,
+        /// The notation or the shape of values, or names within a part whose type is any JSON.
+        VALUES
+    }
+
+    /// The new name of each renamed field, by its path of former names.
+    Map<List<String>, String> renames();
+
+    Extent extent();
+
+    /// Turns the former typed form into the new one. Fields that the payloads lack get their new defaults, whatever
+    /// `json` has for them. It also takes the form as columns of wider types give it back: in another order, without
+    /// nulls, with other notations of numbers and times, or with numbers and booleans as strings. Whatever it does not
+    /// understand stays as it is.
+    String apply(String json);
+}
