@@ -4,6 +4,8 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.connect.ConnectEnvelope;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.columns.ValueSchema;
@@ -25,6 +27,7 @@ public final class RecordJson {
     private int end;
     private ValueSchema schema = ValueSchema.NONE;
     private TopicSchemas.@Nullable Payload payload;
+    private @Nullable TypedReader typedReader;
     private @Nullable String schemaProblem;
 
     public RecordJson(TopicSchemas schemas, MemberPositions members) {
@@ -63,6 +66,7 @@ public final class RecordJson {
     private boolean readTyped(TopicSchemas.Payload found) throws InvalidPayloadException {
         TopicSchemas.Reader reader = schemas.reader(found.id(), found.body().messagePath());
         payload = found;
+        typedReader = reader.typed();
         schema = reader.schema();
         try {
             return scan(reader.typed().toJson(found.body().payload()));
@@ -118,6 +122,22 @@ public final class RecordJson {
         return schemaProblem != null
                 ? schemaProblem
                 : "it is not valid JSON in UTF-8, or has more than " + JsonScanner.MAX_DEPTH + " levels";
+    }
+
+    /// Whether the value says that its key's row was deleted.
+    public boolean isDelete() {
+        return false;
+    }
+
+    /// Null for plain JSON and for an envelope.
+    public @Nullable SchemaType schemaType() {
+        return payload == null ? null : payload.schema().type();
+    }
+
+    /// Whether the typed form has all that the value says.
+    public boolean showsAll() {
+        return payload == null
+                || (typedReader != null && typedReader.showsAll(payload.body().payload()));
     }
 
     /// The same object for records with the same schema.
