@@ -16,12 +16,8 @@ public interface TypedReader {
     DataType dataType();
 
     /// Whether [#toJson] has all that a valid payload says. It lacks unknown Protobuf fields, for example.
-    default boolean showsAll(ByteBuffer payload) {
-        return true;
-    }
+    boolean showsAll(ByteBuffer payload);
 
     /// @param former a reader of the same schema and message, with any later versions
-    default FormChange changeSince(TypedReader former) {
-        throw new UnsupportedOperationException();
-    }
+    FormChange changeSince(TypedReader former);
 }

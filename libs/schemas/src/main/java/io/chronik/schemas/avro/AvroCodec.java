@@ -2,10 +2,14 @@ package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.base.Lazy;
+import io.chronik.schemas.BoundedText;
 import io.chronik.schemas.DataType;
+import io.chronik.schemas.FormChange;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.PayloadCodec;
 import io.chronik.schemas.TypedReader;
+import io.chronik.schemas.change.ConvertingChange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
@@ -44,10 +48,20 @@ final class AvroCodec implements PayloadCodec {
 
     TypedReader typedReader(List<AvroType> later) throws InvalidPayloadException {
         AvroType typed = TypedAvro.derive(root, later);
-        return new Typed(this, typed, AvroDataTypes.of(typed));
+        return new Typed(this, typed, AvroDataTypes.of(typed), new Lazy<>(() -> new LossCheck(typed)));
     }
 
-    private record Typed(AvroCodec codec, AvroType type, DataType dataType) implements TypedReader {
+    private record Typed(AvroCodec codec, AvroType type, DataType dataType, Lazy<LossCheck> losses) implements TypedReader {
+        @Override
+        public boolean showsAll(ByteBuffer payload) {
+            return losses.get().showsAll(payload);
+        }
+
+        @Override
+        public FormChange changeSince(TypedReader former) {
+            return ConvertingChange.of(new AvroConversions().of(((Typed) former).type, type), former.dataType());
+        }
+
         @Override
         public String toJson(ByteBuffer payload) throws InvalidPayloadException {
             return codec.toJson(payload, type);

@@ -3,6 +3,7 @@ package io.chronik.schemas.avro;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.DataType.Member;
 import io.chronik.schemas.DataType.Scalar;
+import io.chronik.schemas.avro.LogicalForm.UuidForm;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

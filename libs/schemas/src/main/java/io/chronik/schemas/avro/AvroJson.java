@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectReader;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.schemas.BoundedText;
 import io.chronik.schemas.ExactNumberParser;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.InvalidSchemaException;

@@ -1,6 +1,8 @@
 package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.chronik.schemas.BoundedText;
+import io.chronik.schemas.avro.LogicalForm.UuidForm;
 import io.chronik.schemas.connect.ConnectType;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -16,6 +18,14 @@ final class AvroToJson {
     AvroToJson(BinaryInput in, JsonGenerator out) {
         this.in = in;
         this.out = out;
+    }
+
+    static String text(AvroType type, BinaryInput in) throws Mismatch, IOException {
+        BoundedText text = new BoundedText();
+        try (JsonGenerator out = AvroJson.generator(text)) {
+            new AvroToJson(in, out).copy(type, 0);
+        }
+        return text.toString();
     }
 
     void copy(AvroType type, int depth) throws Mismatch, IOException {
@@ -82,7 +92,7 @@ final class AvroToJson {
         else out.writeNumber(number);
     }
 
-    private static String symbol(AvroType type, int ordinal) {
+    static String symbol(AvroType type, int ordinal) {
         String symbol = type.schema().getEnumSymbols().get(ordinal);
         String otherwise = type.shownAs().getEnumDefault();
         return otherwise == null || type.shownAs().hasEnumSymbol(symbol) ? symbol : otherwise;

@@ -14,7 +14,9 @@ final class AvroType {
     record Field(String name, AvroType type, @Nullable JsonNode defaultValue) {}
 
     /// A field that only a later version has, with its encoded default.
-    record Default(String name, AvroType type, ByteBuffer value) {}
+    ///
+    /// @param allNames its names and aliases in all later versions
+    record Default(String name, Set<String> allNames, AvroType type, ByteBuffer value) {}
 
     private final Schema schema;
     private final Schema shownAs;

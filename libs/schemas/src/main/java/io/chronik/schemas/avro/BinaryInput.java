@@ -26,6 +26,11 @@ final class BinaryInput {
         return position;
     }
 
+    /// Another cursor at the same position.
+    BinaryInput rest() {
+        return new BinaryInput(buffer.slice(position, end - position));
+    }
+
     void expectEnd() throws Mismatch {
         if (position != end) {
             throw new Mismatch("the payload has " + (end - position) + " more bytes after the end of the value");

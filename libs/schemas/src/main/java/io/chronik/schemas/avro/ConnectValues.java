@@ -87,7 +87,7 @@ final class ConnectValues {
         }
     }
 
-    private static TimeForm.Kind kind(Scalar type) {
+    static TimeForm.Kind kind(Scalar type) {
         return switch (type) {
             case DATE -> TimeForm.Kind.DATE;
             case TIME -> TimeForm.Kind.TIME;

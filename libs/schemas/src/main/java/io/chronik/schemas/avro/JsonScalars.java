@@ -1,6 +1,7 @@
 package io.chronik.schemas.avro;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.schemas.avro.LogicalForm.UuidForm;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;

@@ -1,12 +1,16 @@
 package io.chronik.schemas.avro;
 
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.UUID;
+import java.util.regex.Pattern;
 import org.apache.avro.LogicalType;
 import org.apache.avro.LogicalTypes;
 import org.apache.avro.Schema;
 import org.jspecify.annotations.Nullable;
 
 /// The notation that people use for the values of a logical type.
-sealed interface LogicalForm permits DecimalForm, TimeForm, UuidForm {
+sealed interface LogicalForm permits DecimalForm, TimeForm, LogicalForm.UuidForm {
     /// Null if values are written as those of the underlying type. The specification asks for this when a logical type
     /// is unknown or invalid.
     static @Nullable LogicalForm of(Schema schema) {
@@ -23,5 +27,31 @@ sealed interface LogicalForm permits DecimalForm, TimeForm, UuidForm {
             return schema.getType() == Schema.Type.FIXED ? new UuidForm() : null;
         }
         return TimeForm.named(logicalType.getName());
+    }
+
+    /// A `uuid` that is stored as 16 bytes.
+    record UuidForm() implements LogicalForm {
+        private static final Pattern TEXT = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
+
+        static void require(String text) throws Mismatch {
+            if (!TEXT.matcher(text).matches()) {
+                throw new Mismatch("expected a UUID such as 123e4567-e89b-12d3-a456-426614174000");
+            }
+        }
+
+        String decode(byte[] bytes) {
+            ByteBuffer buffer = ByteBuffer.wrap(bytes);
+            return new UUID(buffer.getLong(), buffer.getLong()).toString();
+        }
+
+        /// Also takes the 16 bytes of Avro's own JSON encoding, unless they read as text.
+        byte[] encode(String text) throws Mismatch {
+            if (text.length() == 16
+                    && text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {
+                return JsonScalars.latin1(text);
+            }
+            require(text);
+            return HexFormat.of().parseHex(text.replace("-", ""));
+        }
     }
 }

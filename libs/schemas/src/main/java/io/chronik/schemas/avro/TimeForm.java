@@ -85,7 +85,7 @@ record TimeForm(Kind kind, int fractionDigits) implements LogicalForm {
                 Math.floorDiv(value, unitsPerSecond()), Math.floorMod(value, unitsPerSecond()) * nanosPerUnit);
     }
 
-    private long units(Instant instant) {
+    long units(Instant instant) {
         return BigDecimal.valueOf(instant.getEpochSecond())
                 .add(BigDecimal.valueOf(instant.getNano(), NANO_DIGITS))
                 .movePointRight(fractionDigits)

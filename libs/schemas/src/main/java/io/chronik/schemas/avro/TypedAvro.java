@@ -164,12 +164,14 @@ final class TypedAvro {
         List<List<AvroType>> readers =
                 written.stream().<List<AvroType>>map(_ -> new ArrayList<>()).toList();
         List<AvroType.Field> added = new ArrayList<>();
+        Map<String, Set<String>> allNames = new HashMap<>();
         for (AvroType version : place.readers) {
             added.clear();
             for (AvroType.Field field : version.fields()) {
                 int index = indexOf(field.name(), version.schema(), names, place.writer.schema());
                 if (index < 0) {
                     added.add(field);
+                    addNames(version.schema().getField(field.name()), allNames);
                 } else {
                     names.set(index, field.name());
                     readers.get(index).add(field.type());
@@ -180,7 +182,12 @@ final class TypedAvro {
         for (int i = 0; i < written.size(); i++)
             fields.add(new AvroType.Field(names.get(i), of(written.get(i).type(), readers.get(i)), null));
         type.completeWithFields(fields);
-        type.completeWithDefaults(added.stream().flatMap(this::defaultOf).toList());
+        type.completeWithDefaults(added.stream().flatMap(field -> defaultOf(field, allNames.getOrDefault(field.name(), Set.of()))).toList());
+    }
+
+    private static void addNames(Schema.Field field, Map<String, Set<String>> allNames) {
+        Set<String> names = allNames.computeIfAbsent(field.name(), name -> new HashSet<>(Set.of(name)));
+        for (String alias : field.aliases()) names.addAll(allNames.getOrDefault(alias, Set.of(alias)));
     }
 
     /// Which of the writer's fields, whose names so far are `names`, a field of a later version reads; -1 if none.
@@ -195,12 +202,13 @@ final class TypedAvro {
         return index;
     }
 
-    private Stream<AvroType.Default> defaultOf(AvroType.Field field) {
+    private Stream<AvroType.Default> defaultOf(AvroType.Field field, Set<String> allNames) {
         try {
             return field.defaultValue() == null
                     ? Stream.of()
                     : Stream.of(new AvroType.Default(
                             field.name(),
+                            allNames,
                             of(field.type(), List.of()),
                             ByteBuffer.wrap(new JsonToAvro(0).encodeDefault(field))));
         } catch (Mismatch invalid) {

@@ -4,6 +4,7 @@ import io.chronik.base.Lazy;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
 import io.chronik.schemas.DataType;
+import io.chronik.schemas.FormChange;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.PayloadCodec;
@@ -15,6 +16,7 @@ import io.chronik.schemas.json.graph.JsonTreeReader;
 import io.chronik.schemas.json.graph.SchemaGraph;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -77,6 +79,24 @@ final class ParsedJsonSchema implements ParsedSchema {
         @Override
         public String toJson(ByteBuffer payload) throws InvalidPayloadException {
             return codec.toJson(payload);
+        }
+
+        /// Whoever parses the JSON keeps only one of two properties with the same name.
+        @Override
+        public boolean showsAll(ByteBuffer payload) {
+            return JsonText.hasUniqueNames(payload);
+        }
+
+        @Override
+        public FormChange changeSince(TypedReader former) {
+            return new Unchanged(Map.of(), FormChange.Extent.NONE);
+        }
+    }
+
+    private record Unchanged(Map<List<String>, String> renames, FormChange.Extent extent) implements FormChange {
+        @Override
+        public String apply(String json) {
+            return json;
         }
     }
 

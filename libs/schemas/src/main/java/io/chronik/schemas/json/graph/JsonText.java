@@ -1,5 +1,7 @@
 package io.chronik.schemas.json.graph;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
@@ -15,6 +17,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
+import java.nio.ByteBuffer;
 import java.util.Map;
 
 /// Prints JSON that [JsonTreeReader] has accepted.
@@ -46,6 +49,20 @@ public final class JsonText {
         var text = new StringBuilder();
         appendSorted(value, text);
         return escapeLoneSurrogates(text.toString());
+    }
+
+    /// Whether no object has a name twice.
+    public static boolean hasUniqueNames(ByteBuffer json) {
+        byte[] bytes = new byte[json.remaining()];
+        json.get(json.position(), bytes);
+        try (JsonParser parser = FACTORY.createParser(new String(bytes, UTF_8))) {
+            parser.enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
+            parser.nextToken();
+            parser.skipChildren();
+            return true;
+        } catch (IOException duplicate) {
+            return false;
+        }
     }
 
     /// A user's text for a message: quoted, on one line, and shortened.

@@ -1,5 +1,6 @@
 package io.chronik.schemas.protobuf.payload;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor.JavaType;
 import java.util.Collections;
@@ -59,6 +60,41 @@ final class FieldLayout {
     /// Whether a later version has made a list of this single value.
     boolean becameList() {
         return !descriptor.isRepeated() && latest.isRepeated() && !latest.isMapField();
+    }
+
+    /// The typed form of the field in a payload that does not set it; null if it is left out.
+    @Nullable
+    String absentJson() {
+        if (latest.hasPresence() && descriptor.hasPresence()) return null;
+        if (descriptor.isMapField()) return "{}";
+        if (descriptor.isRepeated() || becameList()) return "[]";
+        return switch (shownAs.getJavaType()) {
+            case MESSAGE -> "null";
+            case STRING, BYTE_STRING -> "\"\"";
+            case BOOLEAN -> "false";
+            case INT, LONG -> "0";
+            case FLOAT, DOUBLE -> "0.0";
+            case ENUM -> {
+                String name = constantName(0);
+                yield WellKnownType.isNullValue(this) ? "null" : name == null ? "0" : "\"" + name + "\"";
+            }
+        };
+    }
+
+    /// For a field that is shown as an enum. A constant that was removed keeps the writer's name.
+    @Nullable
+    String constantName(int value) {
+        EnumValueDescriptor constant = shownAs.getEnumType().findValueByNumber(value);
+        if (constant == null && type == FieldDescriptor.Type.ENUM)
+            constant = descriptor.getEnumType().findValueByNumber(value);
+        return constant == null ? null : constant.getName();
+    }
+
+    /// The opposite of [#constantName].
+    @Nullable
+    EnumValueDescriptor constant(String name) {
+        EnumValueDescriptor constant = shownAs.getEnumType().findValueByName(name);
+        return constant == null && type == FieldDescriptor.Type.ENUM ? descriptor.getEnumType().findValueByName(name) : constant;
     }
 
     String name() {

@@ -5,7 +5,6 @@ import static com.google.protobuf.WireFormat.WIRETYPE_LENGTH_DELIMITED;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.chronik.base.JsonFactories;
 import io.chronik.schemas.SchemaLimits;
@@ -101,10 +100,12 @@ final class JsonPrinter {
             FieldLayout field = member.field();
             boolean isPresent = field.equals(message.layout().find(field.number))
                     && !message.spans(field).isEmpty();
-            if (!isPresent && field.latest.hasPresence() && field.descriptor.hasPresence()) continue;
+            String absent = isPresent ? null : field.absentJson();
+            if (!isPresent && absent == null) continue;
             out.writeFieldName(member.name());
-            if (!isPresent) {
-                printZero(field);
+            if (absent != null) {
+                requireRoom(0);
+                out.writeRawValue(absent);
             } else if (field.becameList()) {
                 out.writeStartArray();
                 printField(message, field);
@@ -113,15 +114,6 @@ final class JsonPrinter {
                 printField(message, field);
             }
         }
-    }
-
-    /// A field without presence is left out of the payload when it has this value.
-    private void printZero(FieldLayout field) throws IOException, Mismatch {
-        if (field.descriptor.isMapField()) out.writeRawValue("{}");
-        else if (field.descriptor.isRepeated() || field.becameList()) out.writeRawValue("[]");
-        else if (field.isMessage()) out.writeNull();
-        else if (field.wireType == WIRETYPE_LENGTH_DELIMITED) out.writeString("");
-        else printNumber(field, 0);
     }
 
     private void printMembers(MessageView message) throws IOException, Mismatch {
@@ -221,13 +213,17 @@ final class JsonPrinter {
 
     private void printNumber(FieldLayout field, long bits) throws IOException, Mismatch {
         requireRoom(0);
+        printNumber(field, bits, isTyped, out);
+    }
+
+    static void printNumber(FieldLayout field, long bits, boolean isTyped, JsonGenerator out) throws IOException {
         FieldDescriptor.Type type = field.shownAs.getType();
         switch (type) {
             case BOOL -> out.writeBoolean(bits != 0);
             // Jackson quotes NaN and the infinities, as the mapping demands.
             case FLOAT -> out.writeNumber(Float.intBitsToFloat((int) bits));
             case DOUBLE -> out.writeNumber(Double.longBitsToDouble(bits));
-            case ENUM -> printEnum(field, (int) bits);
+            case ENUM -> printEnum(field, (int) bits, out);
             case INT64, UINT64, SINT64, FIXED64, SFIXED64 -> {
                 if (isTyped) out.writeNumber(integer(type, bits));
                 else out.writeString(integer(type, bits));
@@ -236,13 +232,11 @@ final class JsonPrinter {
         }
     }
 
-    private void printEnum(FieldLayout field, int number) throws IOException {
-        EnumValueDescriptor constant = field.shownAs.getEnumType().findValueByNumber(number);
-        if (constant == null && field.type == FieldDescriptor.Type.ENUM)
-            constant = field.descriptor.getEnumType().findValueByNumber(number);
+    private static void printEnum(FieldLayout field, int number, JsonGenerator out) throws IOException {
+        String constant = field.constantName(number);
         if (WellKnownType.isNullValue(field)) out.writeNull();
         else if (constant == null) out.writeNumber(number);
-        else out.writeString(constant.getName());
+        else out.writeString(constant);
     }
 
     private static String integer(FieldDescriptor.Type type, long bits) {

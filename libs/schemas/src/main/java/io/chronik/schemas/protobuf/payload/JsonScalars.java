@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -20,7 +21,12 @@ final class JsonScalars {
 
     /// The bits that are written for a field of any numeric, boolean or enum type.
     static long bits(FieldLayout field, JsonNode json) throws Mismatch {
-        return switch (field.type) {
+        return bits(field, field.type, json);
+    }
+
+    /// The same, as if the field had another type.
+    static long bits(FieldLayout field, FieldDescriptor.Type type, JsonNode json) throws Mismatch {
+        return switch (type) {
             case INT32, SFIXED32 -> integer(json, Integer.SIZE, true);
             case INT64, SFIXED64 -> integer(json, Long.SIZE, true);
             case UINT32, FIXED32 -> integer(json, Integer.SIZE, false);
@@ -31,7 +37,7 @@ final class JsonScalars {
             case DOUBLE -> Double.doubleToLongBits(floatingPoint(json, false));
             case BOOL -> bool(json) ? 1 : 0;
             case ENUM -> constant(field, json);
-            case STRING, BYTES, MESSAGE, GROUP -> throw new IllegalArgumentException("not a number: " + field.type);
+            case STRING, BYTES, MESSAGE, GROUP -> throw new IllegalArgumentException("not a number: " + type);
         };
     }
 

@@ -19,6 +19,7 @@ final class MessageLayout {
     private final int[] numbers;
     private final FieldLayout[] fields;
     private final List<FieldLayout> required = new ArrayList<>();
+    private final List<FieldLayout> withoutPresenceNow = new ArrayList<>();
     private final Map<String, FieldLayout> byName = new HashMap<>();
 
     private final List<Member> members = new ArrayList<>();
@@ -43,6 +44,8 @@ final class MessageLayout {
             fields[i] = new FieldLayout(
                     field, versionsOf(field, later), field.isRequired() ? required.size() : -1, layouts);
             if (field.isRequired()) required.add(fields[i]);
+            if (field.hasPresence() && !fields[i].latest.hasPresence() && !fields[i].becameList())
+                withoutPresenceNow.add(fields[i]);
             byName.putIfAbsent(field.getJsonName(), fields[i]);
             byName.put(field.getName(), fields[i]);
         }
@@ -109,5 +112,10 @@ final class MessageLayout {
 
     List<FieldLayout> required() {
         return required;
+    }
+
+    /// The fields for which the writer tells zero from absent, and the typed form does not.
+    List<FieldLayout> withoutPresenceNow() {
+        return withoutPresenceNow;
     }
 }

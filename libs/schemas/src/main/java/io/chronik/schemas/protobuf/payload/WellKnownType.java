@@ -62,6 +62,11 @@ enum WellKnownType {
                 && scale.type == FieldDescriptor.Type.INT32;
     }
 
+    /// Whether a field that is set can be JSON's null.
+    static boolean canBeNull(FieldLayout field) {
+        return isNullValue(field) || (field.isMessage() && of(field.message()) == VALUE);
+    }
+
     static boolean isNullValue(FieldLayout field) {
         return field.type == FieldDescriptor.Type.ENUM
                 && field.descriptor.getEnumType().equals(NullValue.getDescriptor());

@@ -1,11 +1,10 @@
-package io.chronik.schemas.avro;
+package io.chronik.schemas;
 
-import io.chronik.schemas.SchemaLimits;
 import java.io.IOException;
 import java.io.Writer;
 
 /// Collects text, and fails instead of growing past [SchemaLimits#MAX_DECODED_CHARS].
-final class BoundedText extends Writer {
+public final class BoundedText extends Writer {
     private final StringBuilder text = new StringBuilder();
 
     @Override
