@@ -71,6 +71,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <iceberg.version>1.12.0</iceberg.version>
+    <parquet.version>1.17.0</parquet.version>
     <jackson.version>2.21.7</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <picocli.version>4.7.7</picocli.version>
@@ -213,6 +214,13 @@
         <!-- Only Avro's container files use these. -->
         <exclusions>
           <exclusion><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId></exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId><version>${parquet.version}</version>
+        <!-- The jar contains Thrift, and needs only SLF4J at run time. -->
+        <exclusions>
+          <exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion>
         </exclusions>
       </dependency>
       <!-- Without it, javac warns about some of Iceberg's classes. -->

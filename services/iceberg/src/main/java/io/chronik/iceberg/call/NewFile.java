@@ -10,8 +10,11 @@ import java.util.Optional;
 ///
 /// @param columns by field id, for some of the columns
 public record NewFile(String key, long sizeBytes, long records, Map<Integer, ColumnStats> columns) {
-    /// The bounds are in DuckDB's notation.
-    public record ColumnStats(long nulls, Optional<String> min, Optional<String> max) {}
+    /// A bound is text, a number, a boolean, bytes in base64, or ISO 8601 in UTC without an offset.
+    ///
+    /// @param nans 0 for other types than doubles. Empty from a node of an older release, whose bounds are in DuckDB's
+    ///     notation.
+    public record ColumnStats(long nulls, Optional<String> min, Optional<String> max, Optional<Long> nans) {}
 
     public long errorRecords() {
         return records - requireNonNull(columns.get(Columns.ERROR_ID)).nulls();

@@ -11,9 +11,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Properties;
-import java.util.TreeMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Collectors;
 import org.duckdb.DuckDBConnection;
@@ -26,10 +24,6 @@ import org.duckdb.DuckDBTableFunctionBuilder;
 final class Database implements AutoCloseable {
     private static final ReentrantLock TURN = new ReentrantLock(true);
 
-    /// Each column that has statistics adds to every entry of the manifests.
-    private static final int MAX_STATS_COLUMNS = 100;
-
-    private static final int MAX_BOUND_CHARS = 64;
     private static final long ROW_GROUP_VALUES = 2_000_000;
 
     /// What a thread needs for the vectors of one field, and for its row group.
@@ -106,29 +100,16 @@ final class Database implements AutoCloseable {
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
                 + " RETURN_STATS, ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
                 + ids(fields) + "})";
+        Map<?, ?> reported;
         try (var _ = new Writeback(path)) {
-            return query(copy, result -> describe(result, fields, path));
+            reported = query(copy, result -> {
+                if (!result.next()) throw new Failure("DuckDB has written no file");
+                return (Map<?, ?>) result.getObject("column_statistics");
+            });
         }
-    }
-
-    private static LocalFile describe(ResultSet result, List<Field> fields, Path path) throws SQLException {
-        if (!result.next()) throw new Failure("DuckDB has written no file");
-        Map<?, ?> all = (Map<?, ?>) result.getObject("column_statistics");
-        Map<Integer, NewFile.ColumnStats> columns = new TreeMap<>();
-        for (int i = 0; i < Math.min(fields.size(), MAX_STATS_COLUMNS); i++) {
-            if (fields.get(i).children().isEmpty()
-                    && all.get(SqlNames.quoted(fields.get(i).label())) instanceof Map<?, ?> stats
-                    && stats.get("null_count") instanceof String nulls)
-                columns.put(
-                        fields.get(i).id(),
-                        new NewFile.ColumnStats(Long.parseLong(nulls), bound(stats, "min"), bound(stats, "max")));
-        }
-        return new LocalFile(path, result.getLong("count"), columns);
-    }
-
-    private static Optional<String> bound(Map<?, ?> stats, String name) {
-        return Optional.ofNullable((String) stats.get(name))
-                .filter(text -> text.length() <= MAX_BOUND_CHARS && "true".equals(stats.get(name + "_is_exact")));
+        ParquetFooter footer = ParquetFooter.read(path);
+        footer.complete();
+        return new LocalFile(path, footer.records(), new FileStatistics(this, path, reported).of(fields, footer));
     }
 
     private static String ids(List<Field> fields) {

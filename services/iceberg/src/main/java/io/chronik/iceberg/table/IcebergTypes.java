@@ -10,9 +10,11 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.time.DateTimeException;
+import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DataFiles;
@@ -31,6 +33,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Describes columns and files in Iceberg's terms. Pure.
 final class IcebergTypes {
+    /// Nodes of an older release send bounds of these types in another notation, or without regard to NaN.
+    private static final Set<Type.TypeID> NOT_FROM_OLDER_NODES =
+            Set.of(Type.TypeID.DOUBLE, Type.TypeID.BOOLEAN, Type.TypeID.BINARY);
+
     private IcebergTypes() {}
 
     static Schema schema(Columns columns) {
@@ -90,14 +96,19 @@ final class IcebergTypes {
     static DataFile dataFile(NewFile file, TableKeys keys, Schema schema) {
         Map<Integer, Long> values = new TreeMap<>();
         Map<Integer, Long> nulls = new TreeMap<>();
+        Map<Integer, Long> nans = new TreeMap<>();
         Map<Integer, ByteBuffer> lower = new TreeMap<>();
         Map<Integer, ByteBuffer> upper = new TreeMap<>();
         file.columns().forEach((id, stats) -> {
+            Type type = schema.findType(id);
+            if (type == null) return;
             values.put(id, file.records());
             nulls.put(id, stats.nulls());
-            Optional<ByteBuffer> min = stats.min().flatMap(text -> bound(schema.findType(id), text));
-            Optional<ByteBuffer> max = stats.max().flatMap(text -> bound(schema.findType(id), text));
-            if (id == Columns.VALUE_ID || min.isEmpty() || max.isEmpty()) return;
+            if (type.typeId() == Type.TypeID.DOUBLE) stats.nans().ifPresent(count -> nans.put(id, count));
+            if (stats.nans().isEmpty() && NOT_FROM_OLDER_NODES.contains(type.typeId())) return;
+            Optional<ByteBuffer> min = stats.min().flatMap(text -> bound(type, text));
+            Optional<ByteBuffer> max = stats.max().flatMap(text -> bound(type, text));
+            if (min.isEmpty() || max.isEmpty()) return;
             lower.put(id, min.get());
             upper.put(id, max.get());
         });
@@ -105,12 +116,11 @@ final class IcebergTypes {
                 .withPath(keys.urlOf(file.key()))
                 .withFormat(FileFormat.PARQUET)
                 .withFileSizeInBytes(file.sizeBytes())
-                .withMetrics(new Metrics(file.records(), null, values, nulls, null, lower, upper))
+                .withMetrics(new Metrics(file.records(), null, values, nulls, nans, lower, upper))
                 .build();
     }
 
-    /// A wrong bound hides rows from filtered queries. So there is none where engines could order values differently:
-    /// for doubles, which have NaN and two zeros, and for text beyond ASCII.
+    /// Also reads DuckDB's notation of times, which nodes of an older release send.
     private static Optional<ByteBuffer> bound(Type type, String text) {
         try {
             Object value = switch (type.typeId()) {
@@ -121,7 +131,10 @@ final class IcebergTypes {
                 case DATE -> DateTimeUtil.isoDateToDays(text);
                 case TIMESTAMP ->
                     DateTimeUtil.isoTimestampToMicros(text.replace(' ', 'T').replaceFirst("\\+00$", ""));
-                case STRING -> text.matches("[ -~]*") ? text : null;
+                case STRING -> text;
+                case DOUBLE -> Double.valueOf(text);
+                case BOOLEAN -> Boolean.valueOf(text);
+                case BINARY -> ByteBuffer.wrap(Base64.getDecoder().decode(text));
                 default -> null;
             };
             return Optional.ofNullable(value).map(known -> Conversions.toByteBuffer(type, known));
