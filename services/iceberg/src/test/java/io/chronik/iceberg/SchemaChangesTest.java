@@ -4,16 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.iceberg.commit.Committer;
+import io.chronik.iceberg.state.TableSettings;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
 import io.chronik.sql.table.MemorySubject;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.iceberg.Snapshot;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SchemaChangesTest {
     private final MemorySubject subject = new MemorySubject("t-value");
@@ -70,14 +73,11 @@ class SchemaChangesTest {
     }
 
     @Test
-    void aRewriteKeepsTheValuesOfADeletedSchema() throws Exception {
+    void aConversionKeepsTheValuesOfADeletedSchema() throws Exception {
         commit("'long'", "1");
         subject.status = 404;
         t.commit("{'v':2.5}");
-        assertThat(t.rows("v")).containsExactly("1", "-");
-        assertThat(t.version().state().decoding().obstacle()).isPresent();
-        subject.status = 200;
-        t.round(new Committer(t));
+        
         assertThat(t.rows("v")).containsExactly("1.0", "2.5");
     }
 
@@ -94,5 +94,68 @@ class SchemaChangesTest {
             keys.status = 200;
         }
         assertThat(t.rows("_key, _offset")).containsExactly("7|2");
+    }
+
+    private void append(SchemaType type, String schema, String json) throws InvalidPayloadException {
+        t.topics.append("t", 0, new SimpleRecord(1L, subject.encode(type, schema, json)));
+    }
+
+    private void commitRecord(String fields, String json) throws InvalidPayloadException {
+        append(SchemaType.AVRO, "{'type':'record','name':'R','fields':[" + fields + "]}", json);
+        t.round();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void renamesAndOptionalFieldsChangeOnlyMetadata(boolean allowsFormat2) throws Exception {
+        // Given
+        t.allowsFormat2 = allowsFormat2;
+        String items = "{'name':'items','type':{'type':'array','items':{'type':'record','name':'I','fields':[{'type':'long',$}]}}},";
+        commitRecord(items.replace("$", "'name':'q'") + "{'name':'amt','type':'int'}", "{'items':[{'q':1}],'amt':100}");
+        String first = t.objects(".parquet").getFirst();
+        String renamed = items.replace("$", "'name':'qty','aliases':['q']") + "{'name':'amount','type':'long','aliases':['amt']},{'name':'note','type':['null','string'],'default':null}";
+
+        // When
+        commitRecord(renamed, "{'items':[{'qty':2}],'amount':5}");
+
+        // Then
+        assertThat(t.rows("items[1].qty, amount, note")).containsExactly("1|100|-", "2|5|-");
+        assertThat(t.table().snapshots()).map(Snapshot::operation).containsExactly("append", "append");
+        assertThat(t.table().newScan().planFiles()).anyMatch(task -> task.file().location().endsWith(first));
+        assertThat(t.version().state().format()).isEqualTo(allowsFormat2 ? 2 : 1);
+        for (int i = 0; i < 6; i++) commitRecord(renamed, "{'items':[],'amount':0}");
+        assertThat(t.version().files()).as("merged").isOne();
+        assertThat(t.rows("items[1].qty, amount")).startsWith("1|100", "2|5");
+    }
+
+    @Test
+    void rowsThatARenameDoesNotApplyToKeepTheirName() throws Exception {
+        t.commit("{'amt':7}");
+        commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
+        commitRecord("{'name':'amount','type':'long','aliases':['amt']}", "{'amount':5}");
+
+        assertThat(t.rows("amt, amount, _value")).containsExactly("7|-|-", "-|100|-", "-|5|-");
+    }
+
+    @Test
+    void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
+        // Given
+        t.settings.put(TableSettings.MAX_REWRITE, "0");
+        t.round();
+        long seen = t.snapshotId();
+        for (int i = 0; i < 4; i++) {
+            append(SchemaType.PROTOBUF, "syntax='proto3'; message M { int32 a = 1; string b = 2; }", "{'a':1,'b':'x'}");
+            t.round();
+        }
+
+        // When
+        append(SchemaType.PROTOBUF, "syntax='proto3'; message M { int32 b = 1; string a = 2; int32 c = 3; }", "{'b':2,'a':'y','c':3}");
+        t.step(t.committer);
+
+        // Then
+        assertThat(t.version().state().decoding().conversion()).isPresent();
+        assertThat(t.rows("b, a")).containsExactly("1|x", "1|x", "1|x", "1|x", "2|y");
+        t.round();
+        assertThat(t.rows("b, a, c")).containsExactly("1|x|0", "1|x|0", "1|x|0", "1|x|0", "2|y|3").isEqualTo(t.appendedSince(seen, "b, a, c"));
     }
 }

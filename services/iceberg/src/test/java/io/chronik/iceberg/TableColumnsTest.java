@@ -2,10 +2,15 @@ package io.chronik.iceberg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.iceberg.columns.Field;
 import io.chronik.iceberg.state.TableSettings;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -66,8 +71,8 @@ class TableColumnsTest {
         t.commit("{'n':9007199254740993,'l':[],'u':null}");
         t.commit("{'n':'many'}");
         t.commit("{'n':1.25,'l':[{'x':1}],'u':true}");
-        assertThat(t.type("n")).isEqualTo("decimal(38, 2)");
-        assertThat(t.rows("n, l, u, _error"))
+        assertThat(t.type("n")).isEqualTo("decimal(38, 18)");
+        assertThat(t.rows("n::DECIMAL(38, 2), l, u, _error"))
                 .containsExactly(
                         "9007199254740993.00|[]|-|-",
                         "-|-|-|A value does not fit the type of the column n.",
@@ -77,22 +82,28 @@ class TableColumnsTest {
     }
 
     @Test
-    void aTypeThatWouldLoseOldValuesIsNotTaken() {
+    void numbersThatNoTypeHoldsTogetherAreText() {
         t.commit("{'n':1e300,'m':1}");
         t.commit("{'n':9007199254740993,'m':0.5}");
-        assertThat(t.rows("n, m, _error IS NULL")).containsExactly("1e+300|1.0|true", "-|0.5|false");
-        assertThat(t.version().state().decoding().columns().needsRewrite()).isFalse();
+        assertThat(t.rows("n, m, _error IS NULL")).containsExactly("1e+300|1.0|true", "9007199254740993|0.5|true");
     }
 
     @Test
-    void aLargeTableIsRepairedOnceTheLimitAllowsIt() {
-        t.settings.put(TableSettings.MAX_REWRITE, "0");
-        t.commit("{'n':1}");
-        t.commit("{'n':1.5,'added':'x'}");
-        assertThat(t.rows("n, added, _error IS NULL")).containsExactly("1|-|true", "-|x|false");
-        t.settings.clear();
-        t.round();
-        assertThat(t.rows("n, added, _error IS NULL")).containsExactly("1.0|-|true", "1.5|x|true");
+    void everyTopLevelFieldHasAColumnWhenStructsHaveNoMoreRoom() {
+        IntFunction<String> struct = count -> IntStream.range(0, count).mapToObj(i -> "'f" + i + "':1").collect(Collectors.joining(",", "{", "}"));
+        t.commit(IntStream.range(0, 20).mapToObj(i -> "{'k" + i + "':" + struct.apply(100) + "}").toArray(String[]::new));
+        t.commit(IntStream.range(0, 6).mapToObj(i -> "{'late':{'a':1},'k" + i + "':" + struct.apply(200) + "}").toArray(String[]::new));
+
+        assertThat(List.of(t.type("k4.f199"), t.type("k5"), t.type("late"))).containsExactly("long", "string", "string");
+        assertThat(t.version().state().decoding().errorRecords()).isZero();
+        assertThat(t.version().rows()).isEqualTo(26);
+    }
+
+    @Test
+    void aRecordWithFieldsBeyondTheLastColumnKeepsItsRawValue() {
+        t.commit(IntStream.range(0, 2_001).mapToObj(i -> "{'f" + i + "':1}").toArray(String[]::new));
+
+        assertThat(t.rows("f1999, _value, _error")).endsWith("1|-|-", "-|{\"f2000\":1}|The value has fields that are not columns.");
     }
 
     @Test
@@ -133,28 +144,28 @@ class TableColumnsTest {
     }
 
     @Test
-    void noJsonStopsATableOrLosesAValueWithoutAnError(@TempDir Path directory) {
+    void everyJsonValueComesBackFromItsColumnsOrItsRawValue(@TempDir Path directory) throws IOException {
+        ObjectMapper mapper = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+        Comparator<JsonNode> byValue = (a, b) -> a.isNumber() && b.isNumber() ? a.decimalValue().compareTo(b.decimalValue()) : a.equals(b) ? 0 : 1;
+        int withoutRaw = 0;
         for (int seed = 0; seed < 2 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
             TestTable table = new TestTable(directory);
-            if (seed % 2 == 1) table.settings.put(TableSettings.MAX_REWRITE, "0");
-            List<String> values =
-                    Stream.generate(() -> object(random, 3)).limit(17).toList();
+            List<String> values = Stream.generate(() -> "{\"s\":" + object(random, 3, true) + "," + object(random, 3, false).substring(1)).map(json -> json.replace(",}", "}")).limit(10).toList();
             values.forEach(table::commit);
-            table.settings.clear();
-            table.commit("{'n':1}");
-            // Leaves one file, because this reader matches columns by name.
-            table.commit("{'last':1}");
-            table.commit("{'last':0.5}");
-            assertThat(table.type("last")).as("seed %d", seed).isEqualTo("double");
-            assertThat(table.rows("_value").subList(0, 17)).isEqualTo(values);
-            assertThat(table.rows("_error IS NOT NULL OR (n IS NULL) = ((_value->>'n') IS NULL)"))
-                    .as("seed %d", seed)
-                    .containsOnly("true");
+
+            // Names that differ only in case make the struct JSON text.
+            table.commit("{'s':{'z':1,'Z':1}}");
+
+            List<String> kept = table.rows("coalesce(_value, '{\"s\":' || s || '}')");
+            for (int i = 0; i < values.size(); i++)
+                assertThat(mapper.readTree(kept.get(i)).get("s").equals(byValue, mapper.readTree(values.get(i)).get("s"))).as("seed %d: %s for %s", seed, kept.get(i), values.get(i)).isTrue();
+            withoutRaw += Collections.frequency(table.rows("_value").subList(0, values.size()), "-");
         }
+        assertThat(withoutRaw).isGreaterThan(3);
     }
 
-    private static String object(Random random, int depth) {
+    private static String object(Random random, int depth, boolean hasPlainNames) {
         List<String> names = List.of(
                 "n",
                 "n",
@@ -176,7 +187,7 @@ class TableColumnsTest {
                 "file_index",
                 "key",
                 Field.ID_NAME);
-        return random.ints(random.nextInt(4), 0, names.size()).mapToObj(names::get).distinct().toList().stream()
+        return random.ints(random.nextInt(4), 0, hasPlainNames ? names.indexOf("A") : names.size()).mapToObj(names::get).distinct().toList().stream()
                 .map(name -> "\"" + name + "\":" + value(random, depth - 1))
                 .collect(Collectors.joining(",", "{", "}"));
     }
@@ -201,7 +212,7 @@ class TableColumnsTest {
         return switch (depth == 0 ? 0 : random.nextInt(4)) {
             case 0, 1 -> scalars.get(random.nextInt(scalars.size()));
             case 2 -> "[" + value(random, depth - 1) + "]";
-            default -> object(random, depth);
+            default -> object(random, depth, random.nextBoolean());
         };
     }
 }

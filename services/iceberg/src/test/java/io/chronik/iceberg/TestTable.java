@@ -1,5 +1,7 @@
 package io.chronik.iceberg;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
@@ -41,6 +43,7 @@ import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.ContentFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileScanTask;
+import org.apache.iceberg.Scan;
 import org.apache.iceberg.StaticTableOperations;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.TableScan;
@@ -60,6 +63,7 @@ final class TestTable implements Surroundings, AutoCloseable {
     List<LeaderLog.EpochStart> epochs = List.of(new LeaderLog.EpochStart(0, 0));
     long cleanEndOffset = -1;
     long retentionAheadMs;
+ boolean allowsFormat2 = true;
 
     /// How many offsets of a partition one file takes.
     long maxOffsets = 1_000_000;
@@ -87,8 +91,13 @@ final class TestTable implements Surroundings, AutoCloseable {
         round(committer);
     }
 
+    /// Also completes a conversion, and commits the records that have waited for it.
     void round(Committer by) {
-        by.round(
+        for (int steps = 0; step(by).hasConverted(); steps++) assertThat(steps).isLessThan(500);
+    }
+
+    Committer.Outcome step(Committer by) {
+        return by.round(
                 topic,
                 TableSettings.of("t", settings),
                 () -> topics.ranges(topic, topic.partitions()).stream()
@@ -133,37 +142,16 @@ final class TestTable implements Surroundings, AutoCloseable {
     }
 
     /// The rows of the scan's files in the order of the log, with `|` between the values.
-    List<String> rows(TableScan scan, String columns) {
-        StringJoiner union = new StringJoiner(" UNION ALL BY NAME ");
-        try (CloseableIterable<FileScanTask> tasks = scan.planFiles()) {
-            for (FileScanTask task : tasks) {
-                StringBuilder select = new StringBuilder("SELECT * FROM " + local(task.file()) + " WHERE true");
-                for (DeleteFile deletes : task.deletes())
-                    select.append(" AND file_row_number NOT IN (SELECT pos FROM " + local(deletes)
-                            + " WHERE file_path = '" + task.file().location() + "')");
-                union.add(select);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        List<String> rows = new ArrayList<>();
-        if (union.length() == 0) return rows;
-        try (var connection = DriverManager.getConnection("jdbc:duckdb:");
-                Statement statement = connection.createStatement();
-                ResultSet result = statement.executeQuery(
-                        "SELECT concat_ws('|', *COLUMNS(*)) FROM (SELECT coalesce(COLUMNS(*)::VARCHAR, '-') FROM (SELECT "
-                                + columns + " FROM (" + union + ") ORDER BY _kafka_partition, _offset))")) {
-            while (result.next()) rows.add(result.getString(1));
-            return rows;
-        } catch (SQLException e) {
-            throw new AssertionError(e);
-        }
+    List<String> rows(Scan<?, FileScanTask, ?> scan, String columns) {
+        return new ScanReader(files, directory).rows(scan, columns);
     }
 
-    private String local(ContentFile<?> file) throws IOException {
-        try (InputStream in = files.newInputFile(file.location()).newStream()) {
-            return "'" + Files.write(directory.resolve(UUID.randomUUID() + ".parquet"), in.readAllBytes()) + "'";
-        }
+    List<String> appendedSince(long snapshotId, String columns) {
+        return rows(table().newIncrementalAppendScan().fromSnapshotExclusive(snapshotId), columns);
+    }
+
+    long snapshotId() {
+        return table().currentSnapshot().snapshotId();
     }
 
     @Override
@@ -188,6 +176,9 @@ final class TestTable implements Surroundings, AutoCloseable {
     }
 
     @Override
+ public boolean allowsFormat2() { return allowsFormat2; }
+
+ @Override
     public WallClock clock() {
         return new WallClock() {
             @Override
@@ -218,7 +209,7 @@ final class TestTable implements Surroundings, AutoCloseable {
         return write.parts().stream()
                 .map(part -> new Write.Part(
                         part.range().before(part.range().start() + maxOffsets), part.last(), part.isCompacted()))
-                .map(part -> new Write(write.keys(), write.topic(), List.of(part), write.columns(), write.needsKeys()))
+                .map(part -> write.with(List.of(part)))
                 .map(own -> ((ChildCall.FileWritten) run(new Job.WriteFile(own))).written())
                 .toList();
     }

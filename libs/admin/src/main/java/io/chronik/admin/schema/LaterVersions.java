@@ -7,9 +7,11 @@ import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.wire.SchemaId;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -30,11 +32,18 @@ public final class LaterVersions {
     private record Parsed(int id, Optional<ParsedSchema> schema) {}
 
     private final RegistryClient client;
+    private final Optional<Set<Basis>> pinned;
     private final Function<SchemaSource, ParsedSchema> parser;
     private final Map<String, List<Integer>> numbers = new HashMap<>();
     private final Map<RegistryQueries.Usage, Parsed> parsed = new HashMap<>();
 
     public LaterVersions(RegistryClient client, Function<SchemaSource, ParsedSchema> parser) {
+        this(client, parser, Optional.empty());
+    }
+
+    /// @param pinned if present, the view is that of these bases, and other subjects have no later versions
+    public LaterVersions(RegistryClient client, Function<SchemaSource, ParsedSchema> parser, Optional<Set<Basis>> pinned) {
+        this.pinned = pinned;
         this.client = client;
         this.parser = parser;
     }
@@ -44,11 +53,7 @@ public final class LaterVersions {
         Optional<RegistryQueries.Usage> own = usage(topic, part, id, schema.recordName(messagePath));
         if (own.isEmpty()) return Found.NONE;
         String subject = own.get().subject();
-        List<Integer> live = numbers.computeIfAbsent(
-                subject,
-                _ -> RegistryCalls.ifFound(() -> client.versions(subject, false)).orElse(List.of()).stream()
-                        .sorted()
-                        .toList());
+        List<Integer> live = numbers(subject);
         List<ParsedSchema> versions = live.stream()
                 .filter(number -> number > own.get().version())
                 .flatMap(number -> version(subject, number).schema.stream())
@@ -56,6 +61,35 @@ public final class LaterVersions {
                 .toList();
         return new Found(
                 versions, Optional.of(new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id)));
+    }
+
+    /// The formats of a subject's versions, by their ids.
+    public Map<SchemaId, SchemaType> schemasOf(String subject) {
+        Map<SchemaId, SchemaType> types = new LinkedHashMap<>();
+        for (int number : numbers(subject)) {
+            Parsed version = version(subject, number);
+            version.schema.ifPresent(schema -> types.put(new SchemaId.Id(version.id), schema.type()));
+        }
+        return types;
+    }
+
+    private List<Integer> numbers(String subject) {
+        return numbers.computeIfAbsent(subject, _ -> pinned.isEmpty() ? listed(subject, false)
+                : pinned.get().stream().filter(basis -> basis.subject.equals(subject)).findFirst().map(this::numbersAt).orElse(List.of()));
+    }
+
+    /// The basis may have been deleted since. If that was permanent, the order of the ids decides.
+    private List<Integer> numbersAt(Basis basis) {
+        Stream<Integer> live = listed(basis.subject, false).stream();
+        for (int last : listed(basis.subject, true).reversed()) {
+            if (version(basis.subject, last).id == basis.latestId)
+                return Stream.concat(live.filter(number -> number < last), Stream.of(last)).toList();
+        }
+        return live.filter(number -> version(basis.subject, number).id < basis.latestId).toList();
+    }
+
+    private List<Integer> listed(String subject, boolean includeDeleted) {
+        return RegistryCalls.ifFound(() -> client.versions(subject, includeDeleted)).orElse(List.of()).stream().sorted().toList();
     }
 
     /// The last version with this schema in the subject that a serializer would use for the topic.

@@ -3,6 +3,7 @@ package io.chronik.iceberg.call;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.sql.protocol.QueryLimits;
@@ -25,7 +26,7 @@ public sealed interface ChildCall {
 
     record FileWritten(Written written) implements Reply {}
 
-    record Surveyed(Columns columns) implements Reply {}
+    record Surveyed(Decoding decoding) implements Reply {}
 
     record AtVersion(TableVersion version) implements Reply {}
 

@@ -14,10 +14,10 @@ import java.util.Optional;
 public sealed interface Job {
     record WriteFile(Write write) implements Job {}
 
-    /// Finds the columns that the records need.
+    /// Finds the columns that the records need, and whether the table must be converted for them.
     ///
     /// @param isSample whether the first records are enough
-    record Survey(Write write, boolean isSample) implements Job {}
+    record Survey(Write write, Decoding decoding, boolean isSample) implements Job {}
 
     /// @param base the last version that the node knows; empty if the table is to be created
     /// @param nowMs the time for retention
@@ -27,8 +27,7 @@ public sealed interface Job {
             TableSettings settings,
             Optional<ExternalCatalog> catalog,
             Optional<TableVersion> base,
-            long nowMs,
-            Action action)
+            long nowMs, boolean allowsFormat2, Action action)
             implements Job {}
 
     /// @param properties of Iceberg's REST client
@@ -45,9 +44,13 @@ public sealed interface Job {
     /// Creates the table, or loads and checks it.
     record Open() implements Action {}
 
-    record Append(List<NewFile> files, Progress progress, Decoding decoding, boolean mayRewrite) implements Action {}
+    /// @param mayConvert whether the first step of a new conversion is part of the same commit
+    record Append(List<PartitionFile> files, Progress progress, Decoding decoding, boolean mayConvert) implements Action {}
 
-    /// Does one step of rewriting, retention or merging, and expires snapshots.
+    /// Does one step of a conversion, and completes it after the last.
+    record Convert() implements Action {}
+
+    /// Does one step of retention or merging, and expires snapshots.
     record Maintain() implements Action {}
 
     record Purge(Optional<Long> beforeMs, Optional<String> key) implements Action {}

@@ -3,10 +3,12 @@ package io.chronik.iceberg.call;
 import io.chronik.admin.schema.LaterVersions;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /// The result of a [Write].
 ///
-/// @param parts what the file covers, each with its last record
+/// @param file has the rows that are not `partitioned`
+/// @param parts what the files cover, each with its last record
 /// @param needsColumns whether the records would change the columns
 /// @param problem why some ranges could not be read
 /// @param truncated the partitions that have another record in place of their last one
@@ -16,8 +18,12 @@ public record Written(
         boolean needsColumns,
         List<LaterVersions.Basis> bases,
         Optional<String> problem,
-        List<Integer> truncated) {
+        List<Integer> truncated, Optional<List<PartitionFile>> partitioned) {
     public static Written failed(String problem) {
-        return new Written(Optional.empty(), List.of(), false, List.of(), Optional.of(problem), List.of());
+        return new Written(Optional.empty(), List.of(), false, List.of(), Optional.of(problem), List.of(), Optional.empty());
+    }
+
+public Stream<PartitionFile> files() {
+        return Stream.concat(file.stream().map(rest -> new PartitionFile(rest, List.of())), partitioned.orElse(List.of()).stream());
     }
 }

@@ -5,8 +5,10 @@ import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.call.Write;
+import io.chronik.iceberg.files.ColumnSurvey;
 import io.chronik.iceberg.files.FileWriter;
 import io.chronik.iceberg.files.Workspace;
+import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.table.TableJob;
 import io.chronik.sql.protocol.QueryLimits;
@@ -25,10 +27,10 @@ public record JobRunner(Path directory, TopicSource source, QueryLimits limits, 
         return switch (job) {
             case Job.WriteFile(Write write) ->
                 in(write.keys(), workspace -> new ChildCall.FileWritten(new FileWriter(workspace).write(write)));
-            case Job.Survey(Write write, boolean isSample) ->
+            case Job.Survey(Write write, Decoding decoding, boolean isSample) ->
                 in(
                         write.keys(),
-                        workspace -> new ChildCall.Surveyed(new FileWriter(workspace).survey(write, isSample)));
+                        workspace -> new ChildCall.Surveyed(new ColumnSurvey(workspace, write, decoding, isSample).run()));
             case Job.OnTable table ->
                 in(
                         table.keys(),

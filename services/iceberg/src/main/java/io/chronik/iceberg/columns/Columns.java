@@ -8,13 +8,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 
-/// The typed columns of a table. Fields are only appended, so both lists have them in the same order.
+/// The typed columns of a table. Fields are only appended, so a field keeps its position through all changes.
 ///
-/// @param stored as the files have them
-/// @param wanted with the types that would hold the records. Iceberg cannot widen a type without new files.
-/// @param frozen the indexes of the columns that stay as they are, because a wider type would lose other values
-/// @param isStale whether rows would read differently now, also in the stored types
-public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> frozen, int lastId, boolean isStale) {
+/// @param wanted with `frozen` and `isStale`, what an earlier release has left undone; see [#needsRepair]
+/// @param origins empty for a table that keeps the raw value of every row
+public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> frozen, int lastId, boolean isStale, Optional<Origins> origins) {
     /// The columns before the typed ones, with the ids that a catalog gives them in a new table.
     public static final List<Field> FIXED = List.of(
             new Field(1, Optional.of("_kafka_partition"), "_kafka_partition", "INTEGER", List.of()),
@@ -32,88 +30,66 @@ public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> froze
                     Field.MAP,
                     List.of(fixed(11, "value", DataType.Scalar.STRING))));
 
+    /// They follow in a table with [Origins], and say what a row without a raw value cannot otherwise tell.
+    private static final List<Field> FIXED_WITHOUT_RAW = List.of(
+            fixed(12, "_tombstone", DataType.Scalar.BOOLEAN),
+            fixed(13, "_format", DataType.Scalar.STRING),
+            fixed(14, "_nulls", DataType.Scalar.STRING));
+
     public static final int TIMESTAMP_ID = 3;
     public static final int VALUE_ID = 5;
     public static final int ERROR_ID = 7;
-    public static final Columns NONE = new Columns(List.of(), List.of(), Set.of(), 11, false);
+    public static final Columns NONE = new Columns(List.of(), List.of(), Set.of(), 11, false, Optional.empty());
+    public static final Columns NONE_WITHOUT_RAW = new Columns(List.of(), List.of(), Set.of(), 14, false, Optional.of(Origins.NONE));
 
     private static Field fixed(int id, String name, DataType type) {
         return Field.of(Optional.of(name), type).labelled(name).withId(id);
     }
 
+    public static boolean isFixed(Field field) {
+        return FIXED.contains(field) || FIXED_WITHOUT_RAW.contains(field);
+    }
+
+    public List<Field> fixed() {
+        return origins.isEmpty() ? FIXED : Stream.concat(FIXED.stream(), FIXED_WITHOUT_RAW.stream()).toList();
+    }
+
     /// The fixed columns, then the stored ones.
     public List<Field> all() {
-        return Stream.concat(FIXED.stream(), stored.stream()).toList();
+        return Stream.concat(fixed().stream(), stored.stream()).toList();
     }
 
-    public boolean needsRewrite() {
-        return isStale || !rewritten().equals(this);
+    /// Whether an earlier release has left values out of the columns, because the table was too large to rewrite.
+    public boolean needsRepair() {
+        return isStale || !frozen.isEmpty()
+                || !stored.stream().map(Field::sqlType).toList().equals(wanted.stream().map(Field::sqlType).toList());
     }
 
-    /// Takes as much of `fields` as the existing files allow.
-    Columns wanting(List<Field> fields) {
-        List<Field> next = Naming.named(fields, all());
-        Adoption adoption = new Adoption(lastId, false);
-        List<Field> adopted = adoption.adopt(stored, next);
-        return new Columns(adopted, List.copyOf(next), frozen, adoption.lastId, isStale || adoption.hidesValues);
+    public Columns repaired() {
+        return new Columns(stored, stored, Set.of(), lastId, false, origins);
     }
 
-    /// The columns after all files have been written again.
-    public Columns rewritten() {
-        Adoption adoption = new Adoption(lastId, true);
-        List<Field> adopted = adoption.adopt(stored, wanted);
-        return new Columns(adopted, wanted, frozen, adoption.lastId, false);
+    public Columns withLastId(int id) {
+        return new Columns(stored, wanted, frozen, id, isStale, origins);
     }
 
-    public Columns stale() {
-        return new Columns(stored, wanted, frozen, lastId, true);
+    Columns with(Optional<Origins> others) {
+        return new Columns(stored, wanted, frozen, lastId, isStale, others);
     }
 
-    /// Gives up widening the columns with these indexes.
-    public Columns freezing(Set<Integer> indexes) {
-        List<Field> next = new ArrayList<>(wanted);
-        indexes.forEach(index -> next.set(index, stored.get(index)));
-        Set<Integer> all = new TreeSet<>(frozen);
-        all.addAll(indexes);
-        return new Columns(stored, next, all, lastId, isStale);
+    /// Gives the new ones among `fields` their names and ids. The others keep their ids, also with another type.
+    Columns evolved(List<Field> fields) {
+        FieldIds ids = new FieldIds(lastId);
+        return having(ids.adopt(stored, Naming.named(fields, fixed())), ids);
     }
 
-    /// A field keeps its id for as long as its values in the existing files can be read in its type.
-    private static final class Adoption {
-        private final boolean rewrites;
-        private int lastId;
-        private boolean hidesValues;
+    /// With a new id for each field whose type has changed in a way that Iceberg cannot express.
+    public Columns withNewIdsSince(Columns former) {
+        FieldIds ids = new FieldIds(lastId);
+        return having(ids.renew(former.stored, stored), ids);
+    }
 
-        Adoption(int lastId, boolean rewrites) {
-            this.lastId = lastId;
-            this.rewrites = rewrites;
-        }
-
-        List<Field> adopt(List<Field> old, List<Field> next) {
-            List<Field> adopted = new ArrayList<>();
-            for (int i = 0; i < next.size(); i++)
-                adopted.add(i < old.size() ? adopt(old.get(i), next.get(i)) : fresh(next.get(i)));
-            return adopted;
-        }
-
-        private Field adopt(Field old, Field next) {
-            boolean isStoredAlike = old.sqlType().equals(next.sqlType());
-            if (old.isBlank() && !isStoredAlike) {
-                hidesValues |= old.isNested();
-                return fresh(next);
-            }
-            if (old.type().equals(next.type())) return old.with(adopt(old.children(), next.children()));
-            boolean isPromotion = old.dataType() instanceof DataType.Decimal narrow
-                    && next.dataType() instanceof DataType.Decimal wide
-                    && narrow.scale() == wide.scale();
-            if (isStoredAlike || isPromotion) return next.withId(old.id());
-            return rewrites ? fresh(next) : old;
-        }
-
-        private Field fresh(Field field) {
-            int id = ++lastId;
-            if (field.type().equals(Field.MAP)) lastId++;
-            return field.withId(id).with(adopt(List.of(), field.children()));
-        }
+    private Columns having(List<Field> fields, FieldIds ids) {
+        return new Columns(fields, fields, Set.of(), ids.last(), needsRepair(), origins);
     }
 }

@@ -7,47 +7,88 @@ import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.json.JsonScanner;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /// Collects the records that do not fit a table, and finds the columns that they need. A new field gets the type that
 /// SQL would give it. Thread-safe.
 public final class Evolution {
     /// DuckDB and the readers need memory for each field.
-    private static final int MAX_FIELDS = 2_000;
+    private static final int MAX_COLUMNS = 2_000;
+    /// Beyond this many fields within columns, a new struct or list is JSON text.
+    private static final int MAX_NESTED_FIELDS = 2_000;
+    /// A struct that cannot take a new field must be converted to JSON text, so structs have more room to grow.
+    private static final int SPARE_NESTED_FIELDS = 500;
 
     /// Records with more fields than a table can have leave the other columns to ordinary records.
     private static final int FIELDS_OF_WIDE_RECORD = 100;
 
+    private static final int MAX_NAME_CHARS = 255;
+
     private final Columns columns;
     private final List<Field> widened;
     private final Map<Optional<String>, Integer> indexes = new HashMap<>();
-    private final TopicShape shape = new TopicShape(_ -> false);
+    private final TopicShape shape = new TopicShape(this::needsColumn);
     private final Widening widening = new Widening();
+    private final Set<String> newColumns = new HashSet<>();
+    private final Set<String> formats = new HashSet<>();
+    /// How often each notation has occurred, by [Origins#keyOf].
+    private final Map<String, Map<String, Long>> notations = new HashMap<>();
     private boolean takesWideRecord;
     private long room;
 
     public Evolution(Columns columns) {
         this.columns = columns;
-        widened = new ArrayList<>(columns.wanted());
+        widened = new ArrayList<>(columns.stored());
         widened.forEach(field -> indexes.put(field.member(), indexes.size()));
         takesWideRecord = widened.size() < FIELDS_OF_WIDE_RECORD;
     }
 
+    private boolean needsColumn(String name) {
+        return newColumns.contains(name) || indexes.containsKey(Optional.of(name));
+    }
+
+    public synchronized void addFormat(String format) {
+        formats.add(format);
+    }
+
+    /// For a field that has none yet. It gets the most frequent one.
+    public synchronized void addNotation(Field field, String notation) {
+        notations.computeIfAbsent(Origins.keyOf(field), _ -> new TreeMap<>()).merge(notation, 1L, Long::sum);
+    }
+
+    /// Adds a schema of rows that the table already has.
+    public synchronized void declare(ValueSchema schema) {
+        shape.declare(schema);
+    }
+
     /// Adds a valid JSON value.
-    public synchronized void add(ValueSchema schema, byte[] in, int start, int end) {
-        widen(Optional.empty(), schema, in, start, end);
+    ///
+    /// @param isStored whether a column has held its part of the value before
+    public synchronized void add(ValueSchema schema, Predicate<Field> isStored, byte[] in, int start, int end) {
+        Function<Field, Widening.Demand> demand = field -> isStored.test(field) ? Widening.Demand.STORED
+                : schema.equals(ValueSchema.NONE) ? Widening.Demand.INFERRED : Widening.Demand.DECLARED;
+        if (in[start] != '{' || schema.type() instanceof DataType.MapOf) widen(Optional.empty(), demand, in, start, end);
+        List<String> names = new ArrayList<>();
         List<Integer> memberEnds = new ArrayList<>();
         if (in[start] == '{')
             JsonScanner.forEachMember(in, start, end, (name, from, to) -> {
                 memberEnds.add(to);
-                widen(Optional.of(name), schema, in, from, to);
+                names.add(name);
+ widen(Optional.of(name), demand, in, from, to);
             });
         if (memberEnds.size() <= TopicShape.MAX_COLUMNS || schema.id().isPresent()) {
+            names.stream().filter(name -> !needsColumn(name) && name.length() <= MAX_NAME_CHARS).limit(Math.max(0, MAX_COLUMNS - newColumns.size())).toList().forEach(newColumns::add);
             shape.addInOrder(schema, in, start, end);
         } else if (takesWideRecord) {
             takesWideRecord = false;
@@ -57,45 +98,43 @@ public final class Evolution {
         }
     }
 
-    private void widen(Optional<String> member, ValueSchema schema, byte[] in, int start, int end) {
+    private void widen(Optional<String> member, Function<Field, Widening.Demand> demand, byte[] in, int start, int end) {
         Integer index = indexes.get(member);
-        if (index == null || columns.frozen().contains(index)) return;
-        widened.set(
-                index,
-                widening.widen(widened.get(index), index.toString(), schema.equals(ValueSchema.NONE), in, start, end));
+        if (index == null) return;
+        Field field = widened.get(index);
+        widened.set(index, widening.widen(field, index.toString(), demand.apply(field), in, start, end));
     }
 
-    /// Equal to the first columns if the records change nothing.
-    public synchronized Columns result() {
-        List<Field> extended = extended();
-        Columns next = columns.wanting(extended);
-        return redeclared(extended, false).equals(extended) ? next : next.stale();
+    /// The columns with more fields and wider types. Equal to the first ones if the records change nothing.
+    public synchronized Columns widened() {
+        return result(extended());
     }
 
-    /// The same, when the records were all the rows of the table.
-    public synchronized Columns resultOfAll() {
-        return columns.wanting(redeclared(extended(), true));
-    }
-
-    private List<Field> extended() {
-        room = MAX_FIELDS - widened.stream().flatMap(Field::all).count();
-        return extend(widened, fieldsOf(shape));
-    }
-
-    private List<Field> redeclared(List<Field> fields, boolean isComplete) {
+    /// The same, but a column also follows its schemas to another kind of type.
+    ///
+    /// @param isComplete whether the schemas of all rows were added
+    public synchronized Columns redeclared(boolean isComplete) {
         TopicShape schemas = new TopicShape(_ -> false);
         shape.schemas().forEach(schemas::declare);
         List<Field> declared = fieldsOf(schemas);
-        return IntStream.range(0, fields.size())
-                .mapToObj(i -> columns.frozen().contains(i)
-                        ? fields.get(i)
-                        : Redeclaration.apply(fields.get(i), declared, isComplete))
-                .toList();
+        return result(extended().stream().map(field -> Redeclaration.apply(field, declared, isComplete)).toList());
+    }
+
+    private Columns result(List<Field> fields) {
+        Map<String, String> usual = new HashMap<>();
+        notations.forEach((key, counts) -> usual.put(key, Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey()));
+        return columns.evolved(fields).with(columns.origins().map(origins -> origins.plus(formats, usual)));
+    }
+
+    private List<Field> extended() {
+        room = MAX_NESTED_FIELDS + widened.size() - widened.stream().flatMap(Field::all).count();
+        List<Field> all = extend(widened, fieldsOf(shape));
+        return all.subList(0, Math.min(all.size(), MAX_COLUMNS));
     }
 
     private List<Field> fieldsOf(TopicShape observed) {
         // A stray scalar among objects gets no column. Of names that clash, the one that SQL keeps comes first.
-        return observed.columns().all().stream()
+        return observed.columns(Widening.SPARE_SCALE).all().stream()
                 .filter(column -> column.origin() == ScanColumn.Origin.FIELD
                         || (column.isTyped() && (widened.isEmpty() || indexes.containsKey(Optional.empty()))))
                 .sorted(Comparator.comparing(
@@ -111,12 +150,8 @@ public final class Evolution {
         List<Field> all = new ArrayList<>(known);
         for (Field field : observed) {
             int index = members.indexOf(field.member());
-            if (index >= 0) {
-                all.set(index, extend(known.get(index), field));
-            } else if (room > 0 && all.size() < TopicShape.MAX_COLUMNS) {
-                room--;
-                all.add(admit(field));
-            }
+            if (index >= 0) all.set(index, extend(known.get(index), field));
+ else all.add(admit(field));
         }
         return all;
     }
@@ -126,7 +161,12 @@ public final class Evolution {
             return observed.isUnknown() ? known : admit(observed).labelled(known.label());
         if (!known.type().equals(observed.type())) return known;
         List<Field> children = extend(known.children(), observed.children());
-        return Field.areUsable(children.stream().map(Field::name).toList()) ? known.with(children) : known;
+        int added = children.size() - known.children().size();
+        if (added == 0) return known.with(children);
+        if (added > room + SPARE_NESTED_FIELDS || !Field.areUsable(children.stream().map(Field::name).toList()))
+            return known.as(DataType.Scalar.ANY);
+        room -= added;
+        return known.with(children);
     }
 
     /// A field whose parts find no room is JSON.

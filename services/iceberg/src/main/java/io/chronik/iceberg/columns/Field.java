@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -110,22 +111,28 @@ public record Field(int id, Optional<String> member, String label, String type, 
 
     /// DuckDB's name of the type in which the values are stored.
     public String sqlType() {
-        return switch (type) {
-            case LIST -> element().sqlType() + "[]";
-            case MAP -> "MAP(VARCHAR, " + element().sqlType() + ")";
-            case STRUCT ->
-                children.isEmpty()
-                        ? "VARCHAR"
-                        : children.stream()
-                                .map(child -> SqlNames.quoted(child.label()) + " " + child.sqlType())
-                                .collect(Collectors.joining(", ", "STRUCT(", ")"));
+        return sqlType(leaf -> switch (leaf) {
             case "LONG" -> "BIGINT";
             case "LATIN1_BYTES", "BASE64_BYTES" -> "BLOB";
             case "LOCAL_TIMESTAMP" -> "TIMESTAMP";
             case "TIMESTAMP" -> "TIMESTAMPTZ";
-            case "UNKNOWN", "ANY", "STRING", "MIXED" -> "VARCHAR";
-            default -> type;
+            case "UNKNOWN", "ANY", "STRING", "MIXED", STRUCT -> "VARCHAR";
+            default -> leaf;
+        });
+    }
+
+    /// The same structure with other types for the fields that have no parts.
+    public String sqlType(UnaryOperator<String> ofLeaf) {
+        if (children.isEmpty()) return ofLeaf.apply(type);
+        return switch (type) {
+            case LIST -> element().sqlType(ofLeaf) + "[]";
+            case MAP -> "MAP(VARCHAR, " + element().sqlType(ofLeaf) + ")";
+            default -> children.stream().map(child -> SqlNames.quoted(child.label()) + " " + child.sqlType(ofLeaf)).collect(Collectors.joining(", ", "STRUCT(", ")"));
         };
+    }
+
+    public boolean isTime() {
+        return type.equals("DATE") || type.endsWith("TIMESTAMP");
     }
 
     /// This field and all within it.

@@ -78,7 +78,7 @@ final class Naming {
                 if (taken.contains(path.substring(0, at))) return true;
             }
         }
-        return taken.contains(path);
+        return taken.contains(path) || PartitionTerm.isFieldName(path.substring(0, path.length() - 1));
     }
 
     private static String path(String parent, String label) {

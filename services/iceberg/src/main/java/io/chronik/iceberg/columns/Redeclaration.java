@@ -22,7 +22,8 @@ final class Redeclaration {
         boolean holdsOther = switch (known.dataType()) {
             case DataType.Scalar.ANY -> true;
             case DataType.Scalar.MIXED -> !other.isNested() && other.dataType() != DataType.Scalar.ANY;
-            case DataType.Scalar.STRING -> !isComplete && !other.isNested();
+            case DataType.Scalar.STRING -> other.isTime() || (!isComplete && !other.isNested());
+            case DataType.MapOf _ -> other.type().equals(Field.STRUCT);
             default -> false;
         };
         return holdsOther ? known : other.labelled(known.label());

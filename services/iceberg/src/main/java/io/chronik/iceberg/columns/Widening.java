@@ -16,38 +16,51 @@ import java.util.stream.Stream;
 /// Widens a type for a value of the same kind. One text among numbers must not change what a column means to the jobs
 /// that read it. Not thread-safe.
 final class Widening {
+    /// How far a value may widen its type.
+    enum Demand {
+        /// It has no schema.
+        INFERRED,
+        DECLARED,
+        /// The table already has it, so it must fit.
+        STORED
+    }
+
+    /// Iceberg cannot change a decimal's scale, so one that no schema gives has room to spare.
+    static final int SPARE_SCALE = 18;
+
     private static final int MAX_DIGITS = 38;
 
     /// One long fraction must leave a column room for large numbers.
     private static final int MAX_INFERRED_SCALE = 20;
 
     private static final int MAX_STRUCT_FIELDS = 200;
+    private static final DataType.Decimal LONGS = new DataType.Decimal(19, 0);
 
     private final ScalarConverter scalars = new ScalarConverter();
 
     /// The names that objects have had, by path.
     private final Map<String, Set<String>> members = new HashMap<>();
 
-    /// @param isInferred false if the value has a schema
-    Field widen(Field field, String path, boolean isInferred, byte[] in, int start, int end) {
-        if (in[start] == 'n') return field;
+    Field widen(Field field, String path, Demand demand, byte[] in, int start, int end) {
+        if (in[start] == 'n' || field.isUnknown()) return field;
         if (!field.isNested()) {
             DataType type = field.dataType();
             if (scalars.convert(type, in, start, end)) return field;
-            return candidates(type, isInferred, in, start, end)
+            Stream<DataType> texts = demand == Demand.STORED ? Stream.of(DataType.Scalar.MIXED, DataType.Scalar.ANY) : Stream.of();
+            return Stream.concat(candidates(type, demand, in, start, end), texts)
                     .filter(wider -> scalars.convert(wider, in, start, end))
                     .findFirst()
                     .map(field::as)
                     .orElse(field);
         }
-        if (in[start] != (field.type().equals(Field.LIST) ? '[' : '{')) return field;
+        if (in[start] != (field.type().equals(Field.LIST) ? '[' : '{')) return demand == Demand.STORED ? field.as(DataType.Scalar.ANY) : field;
         List<Field> children = new ArrayList<>(field.children());
         if (field.type().equals(Field.LIST)) {
             JsonScanner.forEachElement(
                     in,
                     start,
                     end,
-                    (from, to) -> children.set(0, widen(children.getFirst(), path, isInferred, in, from, to)));
+                    (from, to) -> children.set(0, widen(children.getFirst(), path, demand, in, from, to)));
             return field.with(children);
         }
         List<String> known = children.stream().map(Field::name).toList();
@@ -55,40 +68,39 @@ final class Widening {
         JsonScanner.forEachMember(in, start, end, (name, from, to) -> {
             int index = field.type().equals(Field.MAP) ? 0 : known.indexOf(name);
             if (index < 0) added.add(name);
-            else children.set(index, widen(children.get(index), path + "." + index, isInferred, in, from, to));
+            else children.set(index, widen(children.get(index), path + "." + index, demand, in, from, to));
         });
         Set<String> all = members.computeIfAbsent(path, _ -> new HashSet<>(known));
-        boolean isJson = all.addAll(added) && ((isInferred && all.size() > MAX_STRUCT_FIELDS) || !Field.areUsable(all));
+        boolean isJson = all.addAll(added) && ((demand == Demand.INFERRED && all.size() > MAX_STRUCT_FIELDS) || !Field.areUsable(all));
         return isJson ? field.as(DataType.Scalar.ANY) : field.with(children);
     }
 
-    private static Stream<DataType> candidates(DataType type, boolean isInferred, byte[] in, int start, int end) {
-        int maxScale = isInferred ? MAX_INFERRED_SCALE : MAX_DIGITS;
+    private static Stream<DataType> candidates(DataType type, Demand demand, byte[] in, int start, int end) {
         return switch (type) {
-            case DataType.Decimal decimal
-            when decimal.scale() > MAX_INFERRED_SCALE && JsonNumbers.isNumber(in, start, end) ->
-                Stream.concat(decimal(decimal.scale(), MAX_DIGITS, in, start, end), Stream.of(DataType.Scalar.MIXED));
-            case DataType.Decimal decimal -> decimal(decimal.scale(), maxScale, in, start, end);
-            case DataType.Scalar.LONG ->
-                Stream.concat(Stream.of(DataType.Scalar.DOUBLE), decimal(0, maxScale, in, start, end));
-            // The rewrite finds the scale that the older values need.
-            case DataType.Scalar.DOUBLE -> decimal(0, maxScale, in, start, end);
+            case DataType.Decimal decimal -> numbers(decimal, decimal.scale(), demand, in, start, end);
+            case DataType.Scalar.LONG -> Stream.concat(Stream.of(DataType.Scalar.DOUBLE), numbers(LONGS, 0, demand, in, start, end));
+            // The conversion finds the scale that the older values need.
+            case DataType.Scalar.DOUBLE -> numbers(LONGS, 1, demand, in, start, end);
             case DataType.Scalar.DATE, DataType.Scalar.LOCAL_TIMESTAMP, DataType.Scalar.TIMESTAMP ->
-                Stream.of(
-                        DataType.Scalar.LOCAL_TIMESTAMP,
-                        DataType.Scalar.TIMESTAMP,
-                        isInferred ? DataType.Scalar.STRING : DataType.Scalar.NANO_TIMESTAMP);
+                Stream.of(DataType.Scalar.LOCAL_TIMESTAMP, DataType.Scalar.TIMESTAMP, DataType.Scalar.STRING, DataType.Scalar.MIXED);
             case DataType.Scalar.STRING -> Stream.of(DataType.Scalar.MIXED);
             default -> Stream.of();
         };
     }
 
-    private static Stream<DataType> decimal(int minScale, int maxScale, byte[] in, int start, int end) {
+    /// Numbers that no decimal holds together are text, as in SQL.
+    private static Stream<DataType> numbers(DataType.Decimal known, int minScale, Demand demand, byte[] in, int start, int end) {
+        if (!JsonNumbers.isNumber(in, start, end)) return Stream.of();
         int quote = in[start] == '"' ? 1 : 0;
-        BigDecimal number =
-                JsonNumbers.isNumber(in, start, end) ? JsonNumbers.toDecimal(in, start + quote, end - quote) : null;
-        return number == null || number.scale() > maxScale
-                ? Stream.of()
-                : Stream.of(new DataType.Decimal(MAX_DIGITS, Math.max(minScale, number.scale())));
+        BigDecimal number = JsonNumbers.toDecimal(in, start + quote, end - quote);
+        int maxScale = demand == Demand.INFERRED && minScale <= MAX_INFERRED_SCALE ? MAX_INFERRED_SCALE : MAX_DIGITS;
+        if (number == null || number.scale() > maxScale)
+            return demand == Demand.INFERRED ? Stream.of() : Stream.of(DataType.Scalar.MIXED);
+        int scale = Math.max(minScale, number.scale());
+        boolean hasRoom = scale > known.scale() && known.precision() - known.scale() + SPARE_SCALE <= MAX_DIGITS;
+        return Stream.of(
+                new DataType.Decimal(MAX_DIGITS, hasRoom ? Math.max(scale, SPARE_SCALE) : scale),
+                new DataType.Decimal(MAX_DIGITS, scale),
+                DataType.Scalar.MIXED);
     }
 }

@@ -28,7 +28,7 @@ public final class Committer {
     /// @param hasChanged whether the table has a new version
     /// @param hasBacklog whether the next round should not wait for the interval
     /// @param problem why some partitions were left out
-    public record Outcome(boolean hasChanged, boolean hasRecords, boolean hasBacklog, Optional<String> problem) {}
+    public record Outcome(boolean hasChanged, boolean hasRecords, boolean hasBacklog, boolean hasConverted, Optional<String> problem) {}
 
     private final Surroundings node;
 
@@ -39,7 +39,7 @@ public final class Committer {
     private @Nullable TableSession session;
     private int roundsSinceSweep;
 
-    /// A rewrite that fails must not keep new records out of the table.
+    /// A conversion that fails must not keep new records out of the table.
     private boolean hasAppendFailed;
 
     public Committer(Surroundings node) {
@@ -73,28 +73,29 @@ public final class Committer {
                     .findFirst()
                     .map(partition -> "the leader of partition " + partition + " does not respond");
             if (silence.isPresent() && !before.state().progress().hasBegun())
-                return new Outcome(false, false, false, silence);
-            Intake.Result intake = new Intake(node, table.keys(), topic, before.state(), found).run();
+                return new Outcome(false, false, false, false, silence);
+            Intake.Result intake = new Intake(node, table.keys(), topic, settings, before.state(), found).run();
             Optional<String> problem = intake.problem().or(() -> silence);
             boolean isBehind = intake.progress().lagIn(found.values()) > 0;
             // New files lack the tombstones, which must outlast the older records of other partitions.
             boolean mayReplaceFiles = !source.isLatest() || (!isBehind && problem.isEmpty());
-            boolean hasNews = !intake.progress().equals(before.state().progress());
+            boolean hasNews = !intake.progress().equals(before.state().progress()) || !intake.decoding().equals(before.state().decoding());
+ boolean converts = intake.decoding().conversion().isPresent();
             if (hasNews) {
                 var append = new Job.Append(
-                        intake.files(), intake.progress(), intake.decoding(), mayReplaceFiles && !hasAppendFailed);
+                        intake.files(), intake.progress(), intake.decoding(), !hasAppendFailed);
                 hasAppendFailed = true;
                 version = table.apply(settings, append);
                 hasAppendFailed = false;
             }
             intake.progress().requireContinuedBy(found.values());
-            if (mayReplaceFiles) version = table.apply(settings, new Job.Maintain());
-            if (!hasNews && problem.isEmpty()) sweep(table, settings);
+            if (converts) version = table.apply(settings, new Job.Convert());
+ if (mayReplaceFiles) version = table.apply(settings, new Job.Maintain());
+            if (!hasNews && !converts && problem.isEmpty()) sweep(table, settings);
             return new Outcome(
                     !before.equals(version),
                     hasNews && before.state().progress().lagIn(found.values()) > 0,
-                    isBehind && problem.isEmpty(),
-                    problem);
+                    isBehind && problem.isEmpty(), converts, problem);
         });
     }
 

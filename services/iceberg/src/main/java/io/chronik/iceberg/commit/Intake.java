@@ -7,14 +7,19 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.NewFile;
+import io.chronik.iceberg.call.PartitionFile;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
+import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableState;
+import io.chronik.iceberg.state.TableStopped;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -27,49 +32,66 @@ import java.util.stream.Collectors;
 /// Has the leaders write the records that a table lacks, all with the same columns.
 ///
 /// @param logs by partition, without those whose leader is unknown
-record Intake(Surroundings node, TableKeys keys, SourceTopic topic, TableState state, Map<Integer, LeaderLog> logs) {
+record Intake(Surroundings node, TableKeys keys, SourceTopic topic, TableSettings settings, TableState state, Map<Integer, LeaderLog> logs) {
     /// @param problem why some partitions were left out
-    record Result(List<NewFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
+    record Result(List<PartitionFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
 
     Result run() {
         Progress start = state.progress()
                 .following(
                         logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);
-        if (parts.isEmpty()) return new Result(List.of(), start, state.decoding(), Optional.empty());
-        Columns known = state.decoding().columns();
-        Columns columns = known.stored().isEmpty() ? survey(parts, true) : known;
-        List<Written> written = node.write(write(parts, columns));
+        if (parts.isEmpty() || known().holdsCommits()) return nothing(start, known());
+
+        Decoding assumed = known().columns().stored().isEmpty() ? survey(parts, true) : known();
+        if (assumed.holdsCommits()) return nothing(start, assumed);
+        List<Written> written = node.write(write(parts, assumed.columns()));
         Map<Integer, Position> diverged = written.stream()
                 .flatMap(each -> each.truncated().stream())
                 .collect(Collectors.toMap(
                         partition -> partition,
                         partition -> start.of(log(partition)).diverged()));
-        if (!diverged.isEmpty()) return new Result(List.of(), start.with(diverged), state.decoding(), Optional.empty());
+        if (!diverged.isEmpty()) return nothing(start.with(diverged), known());
         Optional<String> problem = problemIn(written);
-        if (written.stream().anyMatch(Written::needsColumns)) {
-            List<Write.Part> read = written.stream()
-                    .flatMap(each -> each.parts().stream())
-                    .map(part -> new Write.Part(part.range(), Optional.empty(), part.isCompacted()))
-                    .toList();
-            Columns needed = survey(read, false);
-            if (!needed.stored().equals(columns.stored())) written = node.write(write(read, needed));
-            columns = needed;
-        }
+        if (written.stream().noneMatch(Written::needsColumns) && follow(written, assumed)) return taking(written, start, assumed, problem);
+
+        List<Write.Part> read = written.stream()
+                .flatMap(each -> each.parts().stream())
+                .map(part -> new Write.Part(part.range(), Optional.empty(), part.isCompacted()))
+                .toList();
+        Decoding needed = survey(read, false);
+        if (needed.holdsCommits()) return nothing(start, needed);
+        if (!needed.columns().equals(assumed.columns()) || !follow(written, needed)) written = node.write(write(read, needed.columns()));
+        if (!follow(written, needed)) throw new Failure("a schema has changed during the commit");
+        return taking(written, start, needed, problem);
+    }
+
+    private Decoding known() {
+        Decoding stored = state.decoding();
+        if (!node.allowsFormat2()) return stored;
+        if (!state.progress().hasBegun() && stored.equals(Decoding.NONE)) return stored.with(Columns.NONE_WITHOUT_RAW);
+        return stored.columns().needsRepair() && stored.conversion().isEmpty() ? stored.refilling(state.source().isLatest()) : stored;
+    }
+
+    /// Whether the leaders have read the records by the same schema versions as the table's other rows.
+    private static boolean follow(List<Written> written, Decoding decoding) {
+        return written.stream().allMatch(each -> decoding.bases().containsAll(each.bases()));
+    }
+
+    private static Result nothing(Progress progress, Decoding decoding) {
+        return new Result(List.of(), progress, decoding, Optional.empty());
+    }
+
+    private Result taking(List<Written> written, Progress start, Decoding decoding, Optional<String> problem) {
         Map<Integer, Position> advanced = new HashMap<>();
         written.stream().flatMap(each -> each.parts().stream()).forEach(part -> {
             LeaderLog log = log(part.range().partition());
             advanced.put(
                     log.partition(), start.of(log).advanced(log, part.range().end(), part.last()));
         });
-        List<NewFile> files =
-                written.stream().flatMap(each -> each.file().stream()).toList();
-        Decoding decoding = state.decoding()
-                .plus(
-                        columns,
-                        written.stream().flatMap(each -> each.bases().stream()).toList(),
-                        files.stream().mapToLong(NewFile::errorRecords).sum());
-        return new Result(files, start.with(advanced), decoding, problem.isPresent() ? problem : problemIn(written));
+        List<PartitionFile> files = written.stream().flatMap(Written::files).toList();
+        long errors = files.stream().mapToLong(each -> each.file().errorRecords()).sum();
+        return new Result(files, start.with(advanced), decoding.withErrorRecords(decoding.errorRecords() + errors), problem.or(() -> problemIn(written)));
     }
 
     private List<Write.Part> unread(Progress progress) {
@@ -87,14 +109,16 @@ record Intake(Surroundings node, TableKeys keys, SourceTopic topic, TableState s
         return parts;
     }
 
-    private Columns survey(List<Write.Part> parts, boolean isSample) {
-        return ((ChildCall.Surveyed)
-                        node.run(new Job.Survey(write(parts, state.decoding().columns()), isSample)))
-                .columns();
+    private Decoding survey(List<Write.Part> parts, boolean isSample) {
+        Job job = new Job.Survey(write(parts, known().columns()), known(), isSample);
+        return ((ChildCall.Surveyed) node.run(job)).decoding();
     }
 
     private Write write(List<Write.Part> parts, Columns columns) {
-        return new Write(keys, topic, parts, columns, state.source().isLatest());
+        if (!settings.partitionBy().isEmpty() && !node.allowsFormat2())
+            throw new TableStopped(TableSettings.PARTITION_BY + " needs metadata version 9; finalize the upgrade, or remove the setting");
+        var options = new Write.Options(settings.keepsRaw().orElse(false), Partitioning.of(settings.partitionBy(), columns).terms());
+        return new Write(keys, topic, parts, columns, state.source().isLatest(), Optional.of(options).filter(_ -> node.allowsFormat2()));
     }
 
     private LeaderLog log(int partition) {

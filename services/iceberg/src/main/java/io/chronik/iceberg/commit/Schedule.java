@@ -23,6 +23,7 @@ public final class Schedule {
                 + (outcome.hasChanged()
                         ? Math.clamp(settings.intervalMs(), 1_000, settings.idleIntervalMs())
                         : settings.idleIntervalMs());
+ if (outcome.hasConverted()) { recordsDueMs = startMs; idleDueMs = startMs; }
     }
 
     public void onFailure(long nowMs) {

@@ -17,6 +17,9 @@ public interface Surroundings {
 
     WallClock clock();
 
+ /// Whether all nodes understand format 2 of a table's state, and always will.
+ boolean allowsFormat2();
+
     /// Runs a job on this node.
     ChildCall.Reply run(Job job);
 

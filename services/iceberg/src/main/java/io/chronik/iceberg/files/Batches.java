@@ -1,6 +1,7 @@
 package io.chronik.iceberg.files;
 
 import io.chronik.admin.scan.RecordCursor;
+import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.scan.TopicSchemas;
 import org.jspecify.annotations.Nullable;
 
@@ -29,8 +30,26 @@ interface Batches {
         /// A JSON object, or null for none.
         byte @Nullable [] headers();
 
-        /// The `_error` of the row that the record was read back from. Null if it had none, or comes from the log.
-        @Nullable
-        String formerError();
+        /// The row that the record was read back from. Null if it comes from the log.
+        default @Nullable StoredRow stored() {
+            return null;
+        }
     }
+
+    /// Its record has a value only if the row has kept the raw bytes.
+    interface StoredRow {
+        /// Empty if it had none.
+        String error();
+
+        byte @Nullable [] shown();
+
+        boolean isTombstone();
+
+        /// What its typed columns have, as later schema versions read it. Null if no value was decoded.
+        @Nullable TypedValue restore();
+    }
+
+    /// @param hasFields false if it is in one column
+    @SuppressWarnings("ArrayRecordComponent") // It is never compared.
+    record TypedValue(ValueFormat format, ValueSchema schema, boolean hasFields, byte[] json, int start, int end) {}
 }

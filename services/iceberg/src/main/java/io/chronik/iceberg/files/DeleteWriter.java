@@ -1,6 +1,7 @@
 package io.chronik.iceberg.files;
 
 import io.chronik.iceberg.call.NewFile;
+import io.chronik.iceberg.columns.Columns;
 import io.chronik.sql.syntax.SqlNames;
 import java.nio.file.Path;
 import java.sql.ResultSet;
@@ -12,7 +13,7 @@ import java.util.stream.Stream;
 
 /// Writes the position deletes that leave the latest row of each key. A tombstone is a row that is deleted at once.
 /// Until its file is merged, it still beats an older record of its key that arrives from another partition.
-public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
+public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns columns) {
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions.
     private static final String FIND_LOSERS = """
             CREATE TABLE rivals AS
@@ -31,15 +32,14 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
 
     private static final String COLLECT_POSITIONS = """
             CREATE TABLE positions AS
-                SELECT DISTINCT * FROM losers UNION ALL FROM deleted SEMI JOIN losers USING (file) ORDER BY file;
-            SET preserve_insertion_order = true""";
+                SELECT DISTINCT * FROM losers UNION ALL FROM deleted SEMI JOIN losers USING (file) ORDER BY file""";
 
     /// For each file that loses rows, by its URL, a file with all its deleted positions.
     public Map<String, NewFile> write(List<StoredFile> existing, List<StoredFile> added) {
         List<StoredFile> files =
                 Stream.concat(added.stream(), existing.stream()).toList();
         KeyCache cache = new KeyCache(workspace, cacheDirectory);
-        List<Path> keys = files.stream().map(cache::keys).toList();
+        List<Path> keys = files.stream().map(file -> cache.keys(file, columns)).toList();
         String deleted = ParquetText.deleted(files, cache::deletes);
         cache.deleteUnused();
         Map<String, Database.LocalFile> written = new HashMap<>();
@@ -48,7 +48,7 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
                     "CREATE VIEW keys AS SELECT file_index::INTEGER AS file, * FROM " + ParquetText.files(keys, ""));
             database.execute("CREATE VIEW new_keys AS FROM " + ParquetText.files(keys.subList(0, added.size()), ""));
             database.execute("CREATE VIEW deleted AS " + deleted);
-            database.execute("CREATE TABLE losers (file INTEGER, pos BIGINT)");
+            database.execute("CREATE TABLE losers AS SELECT file, pos FROM keys ANTI JOIN deleted USING (file, pos) WHERE is_tombstone");
             // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
             for (String key : List.of("_key", "_raw_key")) {
                 if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))
@@ -59,10 +59,7 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory) {
                 String url = files.get(index).url();
                 Path path = workspace.newPath();
                 database.execute(
-                        "COPY (SELECT " + SqlNames.literal(url) + " AS file_path, pos FROM positions WHERE file = "
-                                + index + " ORDER BY pos) TO " + SqlNames.literal(path.toString())
-                                + " (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION 'V1',"
-                                + " FIELD_IDS {file_path: 2147483546, pos: 2147483545})");
+                        ParquetText.copyDeletes(url, "FROM positions WHERE file = " + index, path));
                 written.put(url, new Database.LocalFile(path, count, Map.of()));
             });
         }

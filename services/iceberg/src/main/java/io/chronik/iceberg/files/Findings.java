@@ -11,24 +11,4 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// What decoding has found besides the rows. Thread-safe.
-///
-/// @param misfits the indexes of the columns that cannot hold a value, in rows that had no error in that column
-/// @param undecodable why a record cannot be decoded, unless that was known
-public record Findings(
-        TopicSchemas schemas,
-        Evolution evolution,
-        Set<Integer> misfits,
-        AtomicReference<@Nullable String> undecodable) {
-    public static Findings of(TopicSource source, String topic, Columns columns) {
-        return new Findings(
-                new TopicSchemas(new LogReads(source), topic),
-                new Evolution(columns),
-                ConcurrentHashMap.newKeySet(),
-                new AtomicReference<>());
-    }
-
-    /// Whether rows that were read back have lost a typed value.
-    public boolean hasLosses() {
-        return !misfits.isEmpty() || undecodable.get() != null;
-    }
-}
+record Findings(TopicSchemas schemas, Evolution evolution) {}

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
 /// Local files with the keys and the deleted positions of a table's files, so that a commit need not download the
 /// table. A name has the hash of the URL and a checksum, which is verified at each use. Not thread-safe.
 final class KeyCache {
-    private final Workspace workspace;
+    /// Changes with the meaning of a cached file.
+ private static final int VERSION = 2;
+
+ private final Workspace workspace;
     private final Path directory;
     private final Map<String, Path> unused = new HashMap<>();
 
@@ -35,14 +38,14 @@ final class KeyCache {
     }
 
     /// Has `pos`, `is_tombstone`, and the key, position and timestamp of each record.
-    Path keys(StoredFile data) {
+    Path keys(StoredFile data, Columns table) {
         return get(data, () -> {
             Path whole = workspace.download(data);
             Path keys = workspace.newPath();
             try (Database database = workspace.openDatabase()) {
-                database.execute("COPY (SELECT file_row_number AS pos, _value IS NULL AS is_tombstone, _key,"
+                database.execute("COPY (SELECT file_row_number AS pos, " + ParquetText.isTombstone(table) + " AS is_tombstone, _key,"
                         + " _raw_key, _kafka_partition, _offset, _timestamp FROM "
-                        + ParquetText.files(List.of(whole), Columns.FIXED) + ") TO " + SqlNames.literal(keys.toString())
+                        + ParquetText.files(List.of(whole), table.fixed()) + ") TO " + SqlNames.literal(keys.toString())
                         + " (FORMAT parquet, PARQUET_VERSION 'V2', ROW_GROUP_SIZE_BYTES '16MB')");
             }
             Workspace.delete(whole);
@@ -59,7 +62,7 @@ final class KeyCache {
     }
 
     private Path get(StoredFile file, Supplier<Path> make) {
-        String hash = UUID.nameUUIDFromBytes(file.url().getBytes(UTF_8)).toString();
+        String hash = UUID.nameUUIDFromBytes((VERSION + file.url()).getBytes(UTF_8)).toString();
         Path known = unused.remove(hash);
         try {
             if (known != null && known.equals(pathOf(hash, known))) return known;

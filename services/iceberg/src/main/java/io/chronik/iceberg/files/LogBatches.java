@@ -6,6 +6,7 @@ import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.call.NewFile;
+import io.chronik.iceberg.call.PartitionFile;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.state.Position;
@@ -92,7 +93,7 @@ final class LogBatches implements Batches {
     }
 
     /// Call it when all batches have been read.
-    synchronized Written result(Optional<NewFile> file, boolean needsColumns, List<LaterVersions.Basis> bases) {
+    synchronized Written result(List<PartitionFile> files, boolean needsColumns, List<LaterVersions.Basis> bases) {
         List<Write.Part> parts = new ArrayList<>();
         for (Write.Part part : write.parts()) {
             int partition = part.range().partition();
@@ -101,7 +102,9 @@ final class LogBatches implements Batches {
                 parts.add(new Write.Part(
                         part.range().before(end), Optional.ofNullable(lasts.get(partition)), part.isCompacted()));
         }
-        return new Written(file, parts, needsColumns, bases, Optional.ofNullable(problem), truncated);
+        Optional<NewFile> rest = files.stream().filter(each -> each.values().isEmpty()).map(PartitionFile::file).findFirst();
+        var partitioned = Optional.of(files.stream().filter(each -> !each.values().isEmpty()).toList()).filter(some -> !some.isEmpty());
+        return new Written(rest, parts, needsColumns, bases, Optional.ofNullable(problem), truncated, partitioned);
     }
 
     synchronized void requireNoProblem() {
@@ -166,9 +169,6 @@ final class LogBatches implements Batches {
             return cursor.hasHeaders() ? RecordTexts.headers(cursor) : null;
         }
 
-        @Override
-        public @Nullable String formerError() {
-            return null;
-        }
+        
     }
 }

@@ -31,7 +31,28 @@ final class ParquetText {
     }
 
     static String alias(Field field) {
-        return Columns.FIXED.contains(field) ? field.name() : "c" + field.id();
+        return Columns.isFixed(field) ? field.name() : "c" + field.id();
+    }
+
+    /// Whether a row deletes its key. An earlier release has kept Connect's deletes as rows.
+    static String isTombstone(Columns table) {
+        return table.origins().isPresent() ? "_tombstone"
+                : "(_value IS NULL OR (starts_with(_value, '{\"schema\":') AND ends_with(_value, ',\"payload\":null}')))";
+    }
+
+    /// Writes position deletes.
+    ///
+    /// @param positions selects `pos`
+    static String copyDeletes(String dataUrl, String positions, Path path) {
+        return "SET preserve_insertion_order = true; COPY (SELECT " + SqlNames.literal(dataUrl) + " AS file_path, pos FROM (" + positions + ") ORDER BY pos) TO "
+                + SqlNames.literal(path.toString())
+                + " (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION 'V1',"
+                + " FIELD_IDS {file_path: 2147483546, pos: 2147483545})";
+    }
+
+    /// Selects `fields` under their names in the table, from the files `r`.
+    static String select(List<Path> paths, List<Field> fields) {
+        return fields.stream().map(field -> "r." + alias(field) + " AS " + SqlNames.quoted(field.label())).collect(Collectors.joining(", ", "SELECT ", " FROM ")) + files(paths, fields) + " r";
     }
 
     /// Selects `file` and `pos` of the deleted rows, where `file` is an index in `files`.

@@ -12,6 +12,7 @@ import io.chronik.sql.table.columns.NestedConverter;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.columns.ValueSchema;
+import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.ColumnWriter;
 import io.chronik.sql.table.scan.RecordJson;
@@ -24,6 +25,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBTableFunctionState;
 import org.jspecify.annotations.Nullable;
@@ -37,11 +41,14 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final Cap MAX_CHUNK_BYTES = Cap.of("iceberg.chunk.bytes", 2 << 20, 1024);
     private static final long CELL_BYTES = 16;
     private static final long MAX_VALUE_CELLS = 1_000_000;
-    private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
-    private static final String UNDECODABLE = "The value cannot be decoded: ";
-    private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
+    private static final String NO_COLUMNS = "The value has fields that are not columns.";
+ private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
+    static final String UNDECODABLE = "The value cannot be decoded: ";
+    private static final byte[] TRUE = "true".getBytes(UTF_8);
+ private static final byte[] FALSE = "false".getBytes(UTF_8);
+ private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
 
-    // Indexes in Columns.FIXED.
+    // Indexes of the fixed columns.
     private static final int PARTITION = 0;
     private static final int OFFSET = 1;
     private static final int TIMESTAMP = 2;
@@ -51,10 +58,17 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final int ERROR = 6;
     static final int RAW_KEY = 7;
     static final int HEADERS = 8;
-    private static final int TYPED = 9;
+    private static final int TOMBSTONE = 9;
+ private static final int FORMAT = 10;
+ private static final int NULLS = 11;
 
     private final Batches batches;
-    private final Findings findings;
+    private final RowRules rules;
+ private final int firstTyped;
+ private final @Nullable RestoreCheck restoreCheck;
+ private final MemberPositions members;
+ private final int[] memberIndexes;
+ private final Findings findings;
     private final List<ScanColumn> columns;
     private final ColumnWriter[] writers;
     private final long fieldCount;
@@ -64,19 +78,26 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private final Set<ValueSchema> schemas = new HashSet<>();
     private final StringBuilder error = new StringBuilder();
     private ValueSchema lastSchema = ValueSchema.NONE;
+ private @Nullable ValueSchema formatSchema;
+ private ValueFormat format = ValueFormat.JSON;
+ private byte[] formatText = {};
     private Batches.@Nullable Batch batch;
 
-    RowDecoder(Batches batches, Columns table, Findings findings) {
+    RowDecoder(Batches batches, RowRules rules, Findings findings) {
+        Columns table = rules.columns();
+        this.rules = rules;
+        firstTyped = table.fixed().size();
+        restoreCheck = table.origins().isPresent() ? new RestoreCheck(table, findings.evolution()) : null;
         this.batches = batches;
         fieldCount = table.all().stream().flatMap(Field::all).count();
         columns = scanColumns(table, field -> field.dataType(Field::name, nested::rename));
         this.findings = findings;
-        List<String> members = ScanColumn.fieldNames(columns.subList(TYPED, columns.size()));
-        json = new RecordJson(findings.schemas(), new MemberPositions(members, List.of(), _ -> true));
+        List<String> names = ScanColumn.fieldNames(columns.subList(firstTyped, columns.size()));
+        members = new MemberPositions(names, List.of(), _ -> true);
+        memberIndexes = columns.stream().mapToInt(column -> names.indexOf(column.member().name())).toArray();
+        json = new RecordJson(findings.schemas(), members);
         declared = new RecordJson(findings.schemas(), new MemberPositions(List.of()));
-        writers = columns.stream()
-                .map(column ->
-                        new ColumnWriter(column, members.indexOf(column.member().name()), nested))
+        writers = IntStream.range(0, columns.size()).mapToObj(i -> new ColumnWriter(columns.get(i), memberIndexes[i], nested))
                 .toArray(ColumnWriter[]::new);
     }
 
@@ -115,7 +136,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
         for (Batches.Batch each = batches.next(); each != null; each = batches.next()) {
             while (each.next()) {
                 error.setLength(0);
-                if (each.record().valueLength() >= 0 && json.read(each.record())) writeTyped(0, each);
+                Batches.TypedValue value = read(each.record());
+                if (value == null || (rules.isLatest() && json.isDelete())) continue;
+                var _ = writeTyped(0, each, value) && isRestorable(value);
             }
             finish(0);
         }
@@ -134,25 +157,83 @@ final class RowDecoder implements DuckDBTableFunctionState {
         writers[PARTITION].setLong(row, from.partition());
         writers[OFFSET].setLong(row, from.offset());
         writeTimestamp(row, from);
-        boolean isJson = record.valueLength() >= 0 && json.read(record);
-        if (isJson) {
-            writeTyped(row, from);
-        } else {
-            for (int i = TYPED; i < writers.length; i++) writers[i].setNull(row);
-            if (record.valueLength() >= 0) {
-                addError(UNDECODABLE + json.problem() + ".");
-                if (isNew(UNDECODABLE, from)) findings.undecodable().set(json.problem());
-            }
-        }
-        byte[] shown = isJson ? json.shown(record) : RecordTexts.value(record);
+        long valueBytes = writeValue(row, from);
         byte[] key = from.key(findings.schemas());
-        writeRaw(RAW, row, shown, record.array(), record.valueStart(), record.valueLength());
         writeRaw(RAW_KEY, row, key, record.array(), record.keyStart(), record.keyLength());
         if (!error.isEmpty()) writers[ERROR].setText(row, error.toString().getBytes(UTF_8));
-        return CELL_BYTES * (fieldCount + nested.convertedCells() - cellsBefore)
-                + setText(VALUE, row, shown)
-                + setText(KEY, row, key)
-                + setText(HEADERS, row, from.headers());
+        return CELL_BYTES * (fieldCount + nested.convertedCells() - cellsBefore) + valueBytes + setText(KEY, row, key) + setText(HEADERS, row, from.headers());
+    }
+
+    private long writeValue(int row, Batches.Batch from) {
+        RecordCursor record = from.record();
+        Batches.StoredRow stored = from.stored();
+        Batches.TypedValue value = read(record);
+        boolean isTombstone = value != null ? json.isDelete() : stored != null ? stored.isTombstone() : record.valueLength() < 0;
+        if (restoreCheck != null) {
+            byte[] flag = isTombstone ? TRUE : FALSE;
+            writers[TOMBSTONE].set(row, record, flag, 0, flag.length);
+        }
+        if (isTombstone && rules.isLatest()) return writeUntyped(row, record, null);
+        if (value != null) return writeDecoded(row, from, value);
+        Batches.TypedValue restored = stored == null ? null : stored.restore();
+        if (stored != null && restored != null) return writeRestored(row, from, stored, restored);
+        if (record.valueLength() >= 0) addError(UNDECODABLE + json.problem() + ".");
+        return writeUntyped(row, record, RecordTexts.value(record));
+    }
+
+    /// Null unless the record has a value that can be decoded.
+    @SuppressWarnings("ReferenceEquality") // It only saves work.
+    private Batches.@Nullable TypedValue read(RecordCursor record) {
+        if (record.valueLength() < 0 || !json.read(record)) return null;
+        if (json.schema() != formatSchema) {
+            formatSchema = json.schema();
+            format = ValueFormat.of(json);
+            formatText = format.text().getBytes(UTF_8);
+            findings.evolution().addFormat(format.text());
+        }
+        boolean hasFields = json.array()[json.start()] == '{' && !(json.schema().type() instanceof DataType.MapOf);
+        return new Batches.TypedValue(format, json.schema(), hasFields, json.array(), json.start(), json.end());
+    }
+
+    private long writeUntyped(int row, RecordCursor record, byte @Nullable [] shown) {
+        for (int i = firstTyped; i < writers.length; i++) writers[i].setNull(row);
+        return writeShown(row, record, shown);
+    }
+
+    /// A row that has kept its raw value keeps it through a conversion.
+    private long writeDecoded(int row, Batches.Batch from, Batches.TypedValue value) {
+        boolean fits = writeTyped(row, from, value);
+        boolean isWhole = fits && isRestorable(value) && json.showsAll();
+        writeOrigin(row, formatText, fits);
+        long bytes = value.end() - value.start();
+        if (isWhole && !rules.keepsRaw() && from.stored() == null) return bytes;
+        return bytes + writeShown(row, from.record(), json.shown(from.record()));
+    }
+
+    /// For a row without a raw value, or whose schema has been deleted.
+    private long writeRestored(int row, Batches.Batch from, Batches.StoredRow stored, Batches.TypedValue value) {
+        if (value.hasFields()) JsonScanner.object(value.json(), value.start(), value.end(), members);
+        boolean fits = writeTyped(row, from, value);
+        boolean isWhole = fits && (isRestorable(value) || !value.format().isJson());
+        writeOrigin(row, value.format().text().getBytes(UTF_8), fits);
+        if (from.record().valueLength() < 0) return value.end() + setText(VALUE, row, isWhole ? null : value.json());
+        if (fits) error.replace(0, error.length(), stored.error());
+        return value.end() + writeShown(row, from.record(), stored.shown());
+    }
+
+    private boolean isRestorable(Batches.TypedValue value) {
+        return restoreCheck != null && restoreCheck.isRestorable(value.format(), value.hasFields() ? members : null, value.json(), value.start(), value.end());
+    }
+
+    private void writeOrigin(int row, byte[] formatName, boolean wasChecked) {
+        if (restoreCheck == null) return;
+        writers[FORMAT].setText(row, formatName);
+        writers[NULLS].setText(row, wasChecked ? restoreCheck.nulls() : null);
+    }
+
+    private long writeShown(int row, RecordCursor record, byte @Nullable [] shown) {
+        writeRaw(RAW, row, shown, record.array(), record.valueStart(), record.valueLength());
+        return setText(VALUE, row, shown);
     }
 
     private void writeRaw(int column, int row, byte @Nullable [] shown, byte[] in, int start, int length) {
@@ -172,54 +253,56 @@ final class RowDecoder implements DuckDBTableFunctionState {
             return;
         }
         writers[TIMESTAMP].setNull(row);
-        String former = from.formerError();
-        if (timestampMs != -1) addError(BAD_TIMESTAMP + timestampMs + " ms.");
-        else if (former != null && former.startsWith(BAD_TIMESTAMP))
+        Batches.StoredRow stored = from.stored();
+ String former = stored == null ? "" : stored.error();
+ if (timestampMs != -1) addError(BAD_TIMESTAMP + timestampMs + " ms.");
+        else if (former.startsWith(BAD_TIMESTAMP))
             addError(former.substring(0, former.indexOf('.') + 1));
     }
 
-    private void writeTyped(int row, Batches.Batch from) {
+    /// Returns whether the columns have all of the value.
+    private boolean writeTyped(int row, Batches.Batch from, Batches.TypedValue value) {
         RecordCursor record = from.record();
-        boolean hasFields = json.array()[json.start()] == '{' && !(json.schema().type() instanceof DataType.MapOf);
-        boolean hasColumns = hasFields && !json.members().hasNew();
+        boolean hasFields = value.hasFields();
+        boolean hasColumns = hasFields && !members.hasNew();
         boolean fits = true;
-        for (int i = TYPED; i < writers.length; i++) {
+        for (int i = firstTyped; i < writers.length; i++) {
             ColumnWriter writer = writers[i];
-            if (hasFields != (writer.origin() == ScanColumn.Origin.FIELD)) {
+            int member = memberIndexes[i];
+            if (hasFields != (writer.origin() == ScanColumn.Origin.FIELD) || (hasFields && !members.has(member))) {
                 writer.setNull(row);
                 continue;
             }
             hasColumns |= !hasFields;
-            if (hasFields
-                    ? writer.setMember(row, record, json)
-                    : writer.set(row, record, json.array(), json.start(), json.end())) continue;
+            if (hasFields ? writer.set(row, record, value.json(), members.start(member), members.end(member))
+                    : writer.set(row, record, value.json(), value.start(), value.end())) continue;
             fits = false;
-            String reason = "A value does not fit the type of the column "
-                    + columns.get(i).name() + ".";
-            addError(reason);
-            if (isNew(reason, from) && isNew(UNDECODABLE, from))
-                findings.misfits().add(i - TYPED);
+            addError(misfit(columns.get(i).name()));
         }
-        if (!hasColumns)
-            addError(
-                    hasFields ? "The value has fields that are not columns." : "The value is JSON, but not an object.");
-        if (hasNewSchema() || !fits || !hasColumns) {
-            RecordJson typed = record.hasHeaders() && declared.readWithSchema(record) ? declared : json;
-            findings.evolution().add(typed.schema(), typed.array(), typed.start(), typed.end());
-        }
+        if (!hasColumns) addError(hasFields ? NO_COLUMNS : "The value is JSON, but not an object.");
+        if (isNew(value.schema()) || !fits || !hasColumns) report(from, value);
+        return fits && hasColumns;
+    }
+
+    private void report(Batches.Batch from, Batches.TypedValue value) {
+        RecordCursor record = from.record();
+        Batches.StoredRow stored = from.stored();
+        Predicate<Field> isStored = column -> stored != null && Stream.of(UNDECODABLE, NO_COLUMNS, misfit(column.label())).noneMatch(stored.error()::contains);
+        if (record.valueLength() >= 0 && record.hasHeaders() && declared.readWithSchema(record))
+            findings.evolution().add(declared.schema(), isStored, declared.array(), declared.start(), declared.end());
+        else findings.evolution().add(value.schema(), isStored, value.json(), value.start(), value.end());
+    }
+
+    private static String misfit(String column) {
+        return "A value does not fit the type of the column " + column + ".";
     }
 
     /// A schema can declare fields that its records leave out.
     @SuppressWarnings("ReferenceEquality") // It only saves a lookup.
-    private boolean hasNewSchema() {
-        if (json.schema() == lastSchema) return false;
-        lastSchema = json.schema();
-        return schemas.size() < TopicShape.MAX_COLUMNS && schemas.add(lastSchema);
-    }
-
-    private static boolean isNew(String reason, Batches.Batch from) {
-        String former = from.formerError();
-        return former == null || !former.contains(reason);
+    private boolean isNew(ValueSchema schema) {
+        if (schema == lastSchema) return false;
+        lastSchema = schema;
+        return schemas.size() < TopicShape.MAX_COLUMNS && schemas.add(schema);
     }
 
     private void addError(String sentence) {

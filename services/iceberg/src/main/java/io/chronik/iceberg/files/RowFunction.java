@@ -24,20 +24,20 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
     private static final Cap MAX_THREADS = Cap.of("iceberg.job.threads", 4, 1);
 
     private final Batches batches;
-    private final Columns table;
+    private final RowRules rules;
     private final List<ScanColumn> columns;
     private final Findings findings;
     private volatile @Nullable Failure failure;
 
-    RowFunction(Batches batches, Columns table, Findings findings) {
+    RowFunction(Batches batches, RowRules rules, Findings findings) {
         this.batches = batches;
         this.findings = findings;
-        this.table = table;
-        columns = RowDecoder.scanColumns(table, field -> field.dataType(Field::label, (_, _) -> {}));
+        this.rules = rules;
+        columns = RowDecoder.scanColumns(rules.columns(), field -> field.dataType(Field::label, (_, _) -> {}));
     }
 
     String select() {
-        List<Field> fields = table.all();
+        List<Field> fields = rules.columns().all();
         StringJoiner sql = new StringJoiner(", ", "SELECT ", " FROM " + NAME + "()");
         for (int i = 0; i < columns.size(); i++) {
             String raw = NAME + ".c" + i;
@@ -74,7 +74,7 @@ final class RowFunction implements DuckDBTableFunction<Batches, Batches, RowDeco
 
     @Override
     public RowDecoder localInit(DuckDBTableFunctionInitInfo info) {
-        return new RowDecoder(batches, table, findings);
+        return new RowDecoder(batches, rules, findings);
     }
 
     @Override

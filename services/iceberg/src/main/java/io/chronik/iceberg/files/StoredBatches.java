@@ -7,11 +7,16 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.base.Cap;
+import io.chronik.iceberg.columns.Columns;
+import io.chronik.schemas.DataType;
+import io.chronik.sql.table.columns.ValueSchema;
+import io.chronik.sql.table.scan.RecordTexts;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -29,24 +34,28 @@ final class StoredBatches implements Batches {
             long offset,
             @Nullable String key,
             @Nullable String headers,
-            @Nullable String error,
-            long timestampMs) {}
+            String error, long timestampMs, @Nullable String shown, String typed, boolean isTombstone, @Nullable String format, @Nullable String nulls) {}
 
     private final ResultSet result;
-    private boolean hasMore = true;
+    private final Columns table;
+ private final SchemaChanges changes;
+ private boolean hasMore = true;
 
     /// @param result of [#select]
-    StoredBatches(ResultSet result) {
+    StoredBatches(ResultSet result, Columns table, SchemaChanges changes) {
+ this.table = table; this.changes = changes;
         this.result = result;
     }
 
-    static String select(String rows) {
+    static String select(String rows, Columns table) {
+        String origin = table.origins().isPresent() ? "_tombstone, _format, _nulls"
+                : "_value IS NULL, CASE WHEN _value IS NOT NULL AND contains(_error, '" + RowDecoder.UNDECODABLE + "') IS NOT TRUE THEN 'json' END, NULL::VARCHAR";
         return """
-                SELECT _kafka_partition, _offset, _key, to_json(_headers)::VARCHAR, _error,
+                SELECT _kafka_partition, _offset, _key, to_json(_headers)::VARCHAR, coalesce(_error, ''),
                     coalesce(epoch_ms(_timestamp), -1), coalesce(_raw, encode(_value)),
-                    CASE WHEN starts_with(id, '\\x') THEN TRY_CAST(id AS BLOB) ELSE encode(id) END,
-                    coalesce(_raw_key, encode(_key))
-                FROM (SELECT *, _headers['%s'] AS id FROM (%s))""".formatted(RecordPart.VALUE.header(), rows);
+                    CASE WHEN starts_with(%1$s, '\\x') THEN TRY_CAST(%1$s AS BLOB) ELSE encode(%1$s) END,
+                    coalesce(_raw_key, encode(_key)), CASE WHEN _raw IS NOT NULL THEN _value END, %2$s, %3$s
+                FROM (%4$s)""".formatted("_headers['" + RecordPart.VALUE.header() + "']", ColumnJson.select(table), origin, rows);
     }
 
     @Override
@@ -63,14 +72,14 @@ final class StoredBatches implements Batches {
                         result.getString(3),
                         result.getString(4),
                         result.getString(5),
-                        result.getLong(6)));
+                        result.getLong(6), result.getString(10), result.getString(11), result.getBoolean(12), result.getString(13), result.getString(14)));
                 byte[] value = result.getBytes(7);
                 byte[] schemaId = result.getBytes(8);
                 Header[] headers = schemaId == null
                         ? new Header[0]
                         : new Header[] {new RecordHeader(RecordPart.VALUE.header(), schemaId)};
                 records.add(new SimpleRecord(0, result.getBytes(9), value, headers));
-                bytes += value == null ? 0 : value.length;
+                bytes += rows.getLast().typed().length() + (value == null ? 0L : value.length);
             }
         } catch (SQLException e) {
             throw Database.failure(e);
@@ -81,11 +90,10 @@ final class StoredBatches implements Batches {
                 new RecordCursor(
                         "the table",
                         new OffsetRange(0, 0, rows.size()),
-                        new PartitionSource.Chunk(batch, List.of(), 0)),
-                rows);
+                        new PartitionSource.Chunk(batch, List.of(), 0)), rows, new ColumnJson(table), changes);
     }
 
-    private record Stored(RecordCursor record, List<Row> rows) implements Batch {
+    private record Stored(RecordCursor record, List<Row> rows, ColumnJson columns, SchemaChanges changes) implements Batch, StoredRow {
         private Row row() {
             return rows.get((int) record.offset());
         }
@@ -121,8 +129,36 @@ final class StoredBatches implements Batches {
         }
 
         @Override
-        public @Nullable String formerError() {
+        public StoredRow stored() {
+            return this;
+        }
+
+        @Override
+        public String error() {
             return row().error();
+        }
+
+        @Override
+        public byte @Nullable [] shown() {
+            return row().shown() == null ? RecordTexts.value(record) : utf8(row().shown());
+        }
+
+        @Override
+        public boolean isTombstone() {
+            return row().isTombstone();
+        }
+
+        @Override
+        public @Nullable TypedValue restore() {
+            Row row = row();
+            if (row.format() == null) return null;
+            ValueFormat format = new ValueFormat(row.format());
+            byte[] json = columns.restore(row.typed().getBytes(UTF_8), utf8(row.nulls()), format.isJson() && record.valueLength() < 0);
+            Optional<SchemaChanges.Change> change = changes.of(format);
+            if (change.isPresent()) json = change.get().form().apply(new String(json, UTF_8)).getBytes(UTF_8);
+            ValueSchema schema = change.map(SchemaChanges.Change::schema).orElse(ValueSchema.NONE);
+            boolean hasFields = change.isPresent() ? !(schema.type() instanceof DataType.MapOf) : columns.hasFields();
+            return new TypedValue(format, schema, hasFields && json[0] == '{', json, 0, json.length);
         }
 
         private static byte @Nullable [] utf8(@Nullable String text) {

@@ -1,16 +1,20 @@
 package io.chronik.iceberg.files;
 
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.LaterVersions;
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.protocol.QueryLimits;
+import io.chronik.sql.table.scan.LogReads;
+import io.chronik.sql.table.scan.TopicSchemas;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 
 /// What one job works with. Thread-safe.
@@ -19,6 +23,11 @@ import java.util.UUID;
 public record Workspace(TableKeys keys, StoreCall.Store store, TopicSource source, QueryLimits limits, Path directory) {
     public Path newPath() {
         return directory.resolve(UUID.randomUUID().toString());
+    }
+
+    /// @param pinned empty for the registry's latest versions
+    TopicSchemas schemas(String topic, Optional<Set<LaterVersions.Basis>> pinned) {
+        return new TopicSchemas(new LogReads(source), topic, pinned);
     }
 
     Database openDatabase() {

@@ -5,7 +5,7 @@ import java.util.Optional;
 
 /// The state of one Iceberg table.
 ///
-/// @param state [#STARTING], [#ACTIVE], [#FAILING], [#STOPPED] or [#DISABLED]
+/// @param state [#STARTING], [#ACTIVE], [#CONVERTING], [#FAILING], [#STOPPED] or [#DISABLED]
 /// @param location the URL of its directory; empty until it exists
 /// @param lagOffsets committed offsets that the table lacks; empty while that is unknown
 /// @param errorRecords records that were written with a reason in the column `_error`
@@ -30,6 +30,8 @@ public record TableStatus(
         List<String> notes) {
     public static final String STARTING = "starting";
     public static final String ACTIVE = "active";
+ /// Its files are being written again for other columns.
+ public static final String CONVERTING = "converting";
 
     /// The node keeps trying.
     public static final String FAILING = "failing";

@@ -13,6 +13,7 @@ import io.chronik.iceberg.catalog.NodeStore;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.commit.Surroundings;
 import io.chronik.iceberg.state.TableStopped;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.ClientRequest;
@@ -85,6 +86,11 @@ final class NodeSurroundings implements Surroundings {
     }
 
     @Override
+    public boolean allowsFormat2() {
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.LONG_ABSENCES;
+    }
+
+    @Override
     public WallClock clock() {
         return cluster.node().clock();
     }
@@ -112,8 +118,7 @@ final class NodeSurroundings implements Surroundings {
                                 : WRITE.send(
                                         cluster,
                                         leader,
-                                        new Write(
-                                                write.keys(), write.topic(), parts, write.columns(), write.needsKeys()),
+                                        write.with(parts),
                                         this::writeHere)));
         return sent.entrySet().stream()
                 .map(entry -> await(entry.getKey(), entry.getValue()))

@@ -1,5 +1,6 @@
 package io.chronik.iceberg.node;
 
+import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.message.IcebergTables;
 import io.chronik.iceberg.message.TableStatus;
 import io.chronik.iceberg.state.Decoding;
@@ -95,8 +96,7 @@ final class TableReports {
         return new TableStatus(
                 settings.table(),
                 topic,
-                known.source().mode(),
-                state,
+                known.source().mode(), state.equals(TableStatus.ACTIVE) && known.decoding().conversion().isPresent() ? TableStatus.CONVERTING : state,
                 Optional.of(known.source().location()),
                 table.rows(),
                 table.files(),
@@ -115,24 +115,14 @@ final class TableReports {
         Decoding decoding = table.state().decoding();
         if (table.state().progress().missedOffsets() > 0)
             notes.add(missed(table.state().progress()));
-        if (decoding.columns().needsRewrite()) {
-            String effect = decoding.columns().isStale()
-                    ? "Older rows may have NULL where SQL has a default, a renamed field or an empty list."
-                    : "Values that need a wider type are NULL, with an _error.";
-            notes.add(effect
-                    + decoding.obstacle()
-                            .map(reason -> " The table is not rewritten, because " + reason + ".")
-                            .orElse(
-                                    table.bytes() > settings.maxRewriteBytes()
-                                            ? " To rewrite the table, raise " + TableSettings.MAX_REWRITE
-                                                    + " above its size."
-                                            : " A rewrite is pending."));
-        }
-        decoding.columns()
-                .frozen()
-                .forEach(index -> notes.add(
-                        "The column " + decoding.columns().stored().get(index).label()
-                                + " keeps its type, because a wider one would lose older values."));
+        decoding.conversion().ifPresent(conversion -> notes.add(
+                "The table is being converted: " + 100 * conversion.doneBytes() / Math.max(1, conversion.totalBytes()) + " % done. "
+                + (decoding.holdsCommits() ? "New records wait in the topic until then." : "Until then, older rows may have NULL where SQL has a value.")));
+        if (decoding.columns().needsRepair() && decoding.conversion().isEmpty())
+            notes.add("Some rows have NULL where SQL has a value. They are converted from metadata version 9 on.");
+        if (settings.keepsRaw().equals(Optional.of(false)) && decoding.columns().origins().isEmpty())
+            notes.add("Every row keeps its raw value, because the table was created before metadata version 9.");
+        notes.addAll(Partitioning.of(settings.partitionBy(), decoding.columns()).problems());
         return notes;
     }
 

@@ -169,7 +169,7 @@ final class TableTask {
                 .or(() -> steadyMs() - sinceMs < SLOW_ROUND_MS
                         ? Optional.empty()
                         : Optional.of(new Problem(
-                                "no commit has ended for minutes; it may wait for a rewrite, a slow store or a leader",
+                                "no commit has ended for minutes; it may wait for a conversion, a slow store or a leader",
                                 false,
                                 sinceMs)));
     }

@@ -13,28 +13,33 @@ import java.util.TreeMap;
 ///
 /// @param bases the versions of the subjects by which they were resolved
 /// @param errorRecords how many were written with an `_error`
-/// @param obstacle why a rewrite would lose values, as a clause
-public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long errorRecords, Optional<String> obstacle) {
-    public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty());
+/// @param obstacle why an earlier release did not rewrite the table
+public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long errorRecords, Optional<String> obstacle, Optional<Conversion> conversion) {
+    public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty(), Optional.empty());
 
-    public Decoding with(Optional<String> newObstacle) {
-        return new Decoding(columns, bases, errorRecords, newObstacle);
+    public Decoding with(Columns next, Set<LaterVersions.Basis> nextBases) {
+        return new Decoding(next, nextBases, errorRecords, Optional.empty(), conversion);
     }
 
-    /// After more rows were written. Only the newest basis of a subject is kept.
-    public Decoding plus(Columns next, Collection<LaterVersions.Basis> used, long errors) {
-        Map<String, LaterVersions.Basis> bySubject = new TreeMap<>();
-        bases.forEach(basis -> bySubject.put(basis.subject(), basis));
-        boolean hasNewVersion = false;
-        for (LaterVersions.Basis basis : used) {
-            LaterVersions.Basis former = bySubject.put(basis.subject(), basis);
-            // Records can arrive before their schema, as in a migration.
-            hasNewVersion |= former == null ? errorRecords > 0 : !former.equals(basis);
-        }
-        return new Decoding(
-                hasNewVersion ? next.stale() : next,
-                new LinkedHashSet<>(bySubject.values()),
-                errorRecords + errors,
-                hasNewVersion || !next.equals(columns) ? Optional.empty() : obstacle);
+    public Decoding with(Columns next) {
+        return with(next, bases);
+    }
+
+    public Decoding with(Optional<Conversion> next) {
+        return new Decoding(columns, bases, errorRecords, Optional.empty(), next);
+    }
+
+    public Decoding withErrorRecords(long count) {
+        return new Decoding(columns, bases, count, obstacle, conversion);
+    }
+
+    /// Whether new records must wait for a conversion.
+    public boolean holdsCommits() {
+        return conversion.flatMap(Conversion::target).isPresent();
+    }
+
+    /// Has all rows decoded again for the same columns. Commits go on meanwhile, unless they could delete rows.
+    public Decoding refilling(boolean isLatest) {
+        return with(Optional.of(Conversion.to(Optional.of(new Conversion.Target(columns, bases, true)).filter(_ -> isLatest))));
     }
 }

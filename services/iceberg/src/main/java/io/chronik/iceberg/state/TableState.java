@@ -7,7 +7,8 @@ import org.apache.kafka.common.Uuid;
 /// @param commit counts Chronik's snapshots, each of which has its number in its summary
 /// @param records in the data files of that snapshot
 public record TableState(int format, Source source, long commit, long records, Progress progress, Decoding decoding) {
-    public static final int FORMAT = 1;
+    /// Format 2 adds rows without raw values, and conversions. It needs metadata version 9.
+    public static final int FORMAT = 2;
 
     /// What a table is made from. It never changes.
     ///
@@ -36,11 +37,12 @@ public record TableState(int format, Source source, long commit, long records, P
     }
 
     public static TableState empty(Source source) {
-        return new TableState(FORMAT, source, 0, 0, Progress.NONE, Decoding.NONE);
+        return new TableState(1, source, 0, 0, Progress.NONE, Decoding.NONE);
     }
 
     public TableState with(Progress newProgress, Decoding newDecoding) {
-        return new TableState(format, source, commit, records, newProgress, newDecoding);
+        boolean isFormat2 = newDecoding.columns().origins().isPresent() || newDecoding.conversion().isPresent();
+ return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
     }
 
     public TableState afterSnapshot(long newRecords) {
@@ -49,7 +51,7 @@ public record TableState(int format, Source source, long commit, long records, P
 
     /// @throws TableStopped if a later release has written it
     public void requireKnownFormat() {
-        if (format != FORMAT)
+        if (format > FORMAT)
             throw new TableStopped("the table's state has the format " + format + ", which needs a later release");
     }
 }

@@ -3,6 +3,8 @@ package io.chronik.iceberg.table;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.iceberg.call.NewFile;
+import io.chronik.iceberg.call.PartitionFile;
+import io.chronik.iceberg.columns.PartitionTerm;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
@@ -18,10 +20,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.apache.iceberg.BaseTable;
 import org.apache.iceberg.DataFile;
+import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.ExpireSnapshots;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.LocationProviders;
 import org.apache.iceberg.OverwriteFiles;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.RewriteFiles;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.Snapshot;
@@ -44,7 +48,10 @@ final class Draft implements TableOperations {
     static final String STATE = "chronik.state";
     static final String SNAPSHOT = "chronik.snapshot";
     static final String COMMIT = "chronik.commit";
-    static final String TERM = "chronik.term";
+    /// In a snapshot's summary, the table's metadata before a conversion. Its files stay for as long as that snapshot.
+ static final String FORMER = "chronik.former-metadata";
+
+ static final String TERM = "chronik.term";
 
     private static final int DEFAULT_SNAPSHOTS = 100;
     private static final long DEFAULT_SNAPSHOT_RETENTION_MS = TimeUnit.DAYS.toMillis(1);
@@ -89,12 +96,20 @@ final class Draft implements TableOperations {
                     .build();
     }
 
-    void addSnapshot(SnapshotUpdate<?> update) {
+    void set(Decoding decoding) {
+ set(state.progress(), decoding); }
+
+ void addSnapshot(SnapshotUpdate<?> update) {
         update.set(COMMIT, Long.toString(state.commit() + 1));
         update.set(TERM, keys.term());
         update.set("chronik.offsets", state.progress().endOffsets());
         update.commit();
         state = state.afterSnapshot(total(metadata, SnapshotSummary.TOTAL_RECORDS_PROP));
+        saveState();
+    }
+
+    /// An external catalog orders only commits that have a snapshot.
+    void saveState() {
         metadata = TableMetadata.buildFrom(metadata)
                 .setProperties(Map.of(
                         STATE,
@@ -118,12 +133,29 @@ final class Draft implements TableOperations {
         return metadata.propertyAsBoolean(TableProperties.GC_ENABLED, true);
     }
 
-    DataFile describe(NewFile file) {
-        return IcebergTypes.dataFile(file, keys, metadata.schema());
+    DataFile describe(PartitionFile file) {
+        List<PartitionTerm> terms = file.terms();
+        // A partitioning that no file has used may have expired.
+        if (PartitionSpecs.find(metadata, terms).isEmpty()) {
+            List<PartitionTerm> current = PartitionSpecs.termsOf(metadata.spec());
+            PartitionSpecs.update(table, terms);
+            PartitionSpecs.update(table, current);
+        }
+        PartitionSpec spec = PartitionSpecs.find(metadata, terms).orElseThrow();
+        return IcebergTypes.dataFile(file.file(), keys, metadata.schema(), spec, PartitionSpecs.tuple(spec, file.values()));
+    }
+
+    /// In the partition of `source`.
+    DataFile describe(NewFile file, DataFile source) {
+        return IcebergTypes.dataFile(file, keys, metadata.schema(), metadata.spec(source.specId()), source.partition());
+    }
+
+    DeleteFile describeDeletes(NewFile file, DataFile data) {
+        return IcebergTypes.deleteFile(file, keys, metadata.spec(data.specId()), data);
     }
 
     /// @param keepsRows whether the new files have the same rows, so that incremental readers skip the snapshot
-    void replace(List<LiveFile> old, List<NewFile> added, boolean keepsRows) {
+    void replace(List<LiveFile> old, List<DataFile> added, boolean keepsRows) {
         long baseId = metadata.currentSnapshot().snapshotId();
         DataFileSet data = DataFileSet.of(old.stream().map(LiveFile::data).toList());
         DeleteFileSet deletes = DeleteFileSet.of(
@@ -132,12 +164,12 @@ final class Draft implements TableOperations {
             RewriteFiles rewrite = table.newRewrite().validateFromSnapshot(baseId);
             data.forEach(rewrite::deleteFile);
             deletes.forEach(rewrite::deleteFile);
-            added.forEach(file -> rewrite.addFile(describe(file)));
+            added.forEach(rewrite::addFile);
             addSnapshot(rewrite);
         } else {
             OverwriteFiles overwrite =
                     table.newOverwrite().validateFromSnapshot(baseId).deleteFiles(data, deletes);
-            added.forEach(file -> overwrite.addFile(describe(file)));
+            added.forEach(overwrite::addFile);
             addSnapshot(overwrite);
         }
     }
@@ -145,7 +177,7 @@ final class Draft implements TableOperations {
     List<LiveFile> liveFiles(Predicate<LiveFile> isWanted) {
         List<LiveFile> found = new ArrayList<>();
         try (CloseableIterable<FileScanTask> tasks =
-                table.newScan().includeColumnStats(List.of("_timestamp")).planFiles()) {
+                table.newScan().includeColumnStats(List.of("_timestamp", "_error")).planFiles()) {
             for (FileScanTask task : tasks) {
                 LiveFile file = new LiveFile(task.file(), task.deletes());
                 if (isWanted.test(file)) found.add(file);
@@ -169,12 +201,17 @@ final class Draft implements TableOperations {
 
     /// Snapshots that a tag or another branch names stay too.
     void keepSnapshots(int count) {
+        keepSnapshots(count, metadata.schemas().size() > DEFAULT_SNAPSHOTS / 10);
+    }
+
+    /// @param cleansMetadata whether unused schemas and partitionings go too
+    void keepSnapshots(int count, boolean cleansMetadata) {
         if (metadata.snapshots().size() <= count || !mayDeleteFiles(metadata)) return;
         table.expireSnapshots()
                 .expireOlderThan(Long.MAX_VALUE)
                 .retainLast(count)
                 .cleanupLevel(ExpireSnapshots.CleanupLevel.NONE)
-                .cleanExpiredMetadata(metadata.schemas().size() > DEFAULT_SNAPSHOTS / 10)
+                .cleanExpiredMetadata(cleansMetadata)
                 .commit();
     }
 

@@ -41,7 +41,7 @@ final class ForeignChanges {
         Columns columns = state.decoding().columns();
         if (!IcebergTypes.areAlike(IcebergTypes.schema(columns), metadata.schema()))
             throw changed("changed the table's columns");
-        if (metadata.formatVersion() != 2 || metadata.defaultSpecId() != 0)
+        if (metadata.formatVersion() != 2 || !PartitionSpecs.isOwn(metadata.spec()))
             throw changed("changed the table's format version or partitioning");
         Snapshot snapshot = metadata.currentSnapshot();
         if (snapshot == null && state.commit() > 0) throw changed("emptied the table");
@@ -60,16 +60,7 @@ final class ForeignChanges {
         // The id of a column that was added and dropped again must not return.
         return state.with(
                 state.progress(),
-                state.decoding()
-                        .plus(
-                                new Columns(
-                                        columns.stored(),
-                                        columns.wanted(),
-                                        columns.frozen(),
-                                        metadata.lastColumnId(),
-                                        columns.isStale()),
-                                List.of(),
-                                0));
+                state.decoding().with(columns.withLastId(metadata.lastColumnId())));
     }
 
     static boolean isForeign(@Nullable Snapshot snapshot) {

@@ -25,6 +25,7 @@ import org.apache.iceberg.MetadataColumns;
 import org.apache.iceberg.Metrics;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.StructLike;
 import org.apache.iceberg.types.Conversions;
 import org.apache.iceberg.types.Type;
 import org.apache.iceberg.types.Types;
@@ -93,7 +94,7 @@ final class IcebergTypes {
                                 || one.findType(id).equals(other.findType(id)));
     }
 
-    static DataFile dataFile(NewFile file, TableKeys keys, Schema schema) {
+    static DataFile dataFile(NewFile file, TableKeys keys, Schema schema, PartitionSpec spec, StructLike partition) {
         Map<Integer, Long> values = new TreeMap<>();
         Map<Integer, Long> nulls = new TreeMap<>();
         Map<Integer, Long> nans = new TreeMap<>();
@@ -112,7 +113,7 @@ final class IcebergTypes {
             lower.put(id, min.get());
             upper.put(id, max.get());
         });
-        return DataFiles.builder(PartitionSpec.unpartitioned())
+        return DataFiles.builder(spec).withPartition(partition)
                 .withPath(keys.urlOf(file.key()))
                 .withFormat(FileFormat.PARQUET)
                 .withFileSizeInBytes(file.sizeBytes())
@@ -144,10 +145,11 @@ final class IcebergTypes {
     }
 
     /// Some readers find the data file of position deletes by the bounds of their paths.
-    static DeleteFile deleteFile(NewFile file, TableKeys keys, String dataUrl) {
+    static DeleteFile deleteFile(NewFile file, TableKeys keys, PartitionSpec spec, DataFile data) {
+ String dataUrl = data.location();
         Map<Integer, ByteBuffer> path =
                 Map.of(MetadataColumns.DELETE_FILE_PATH.fieldId(), ByteBuffer.wrap(dataUrl.getBytes(UTF_8)));
-        return FileMetadata.deleteFileBuilder(PartitionSpec.unpartitioned())
+        return FileMetadata.deleteFileBuilder(spec).withPartition(data.partition())
                 .ofPositionDeletes()
                 .withPath(keys.urlOf(file.key()))
                 .withFormat(FileFormat.PARQUET)

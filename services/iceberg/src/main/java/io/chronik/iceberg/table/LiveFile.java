@@ -34,6 +34,10 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
         return ownDeletes().stream().mapToLong(DeleteFile::recordCount).sum();
     }
 
+    long errorRecords() {
+        return data.nullValueCounts() == null ? 0 : data.recordCount() - data.nullValueCounts().getOrDefault(Columns.ERROR_ID, data.recordCount());
+    }
+
     boolean isForeign() {
         return TableKeys.termOf(data.location()).isEmpty();
     }

@@ -2,13 +2,14 @@ package io.chronik.iceberg.table;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.Cap;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.files.FileWriter;
-import io.chronik.iceberg.files.Findings;
 import io.chronik.iceberg.files.StoredFile;
 import io.chronik.iceberg.files.Workspace;
+import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.protocol.Failure;
@@ -16,20 +17,31 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import org.apache.iceberg.DataFile;
 import org.apache.iceberg.SnapshotSummary;
 
-/// Replaces a table's files: to merge them, to delete rows, or to give them other columns.
+/// Replaces a table's files: to merge them, or to delete rows.
 record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
-    /// Old rows can need yet another type, and a column that loses values is left as it is.
-    private static final int MAX_REWRITES = 5;
+    /// How much one step merges, or one larger group.
+    private static final Cap MERGED_BYTES = Cap.of("iceberg.merge.bytes", 256 << 20, 1);
 
+    /// Leaves the files that a conversion has yet to replace.
     void merge() {
-        for (List<LiveFile> files : Merges.due(draft.liveFiles(Merges::isCandidate)))
-            draft.replace(files, copy(files, "true"), true);
+        Optional<Conversion> conversion = draft.state().decoding().conversion();
+        List<LiveFile> old = new ArrayList<>();
+        long bytes = 0;
+        List<DataFile> merged = new ArrayList<>();
+        for (List<LiveFile> files : Merges.due(draft.liveFiles(file -> Merges.isCandidate(file) && conversion.filter(each -> ConversionStep.covers(each, file)).isEmpty()))) {
+            if (MERGED_BYTES.isReachedBy(bytes)) break;
+            bytes += files.stream().mapToLong(file -> file.data().fileSizeInBytes()).sum();
+            old.addAll(files);
+            merged.addAll(copy(files, "true"));
+        }
+        if (!old.isEmpty()) draft.replace(old, merged, true);
     }
 
     void applyRetention(long nowMs) {
-        if (settings.retentionMs() < 0 || settings.retentionMs() > nowMs) return;
+        if (settings.retentionMs() < 0 || settings.retentionMs() > nowMs || draft.state().decoding().conversion().isPresent()) return;
         long cutoffMs = nowMs - settings.retentionMs();
         List<LiveFile> old = new ArrayList<>(draft.liveFiles(file -> file.isWhollyBefore(cutoffMs)));
         List<LiveFile> mixed = Merges.groups(draft.liveFiles(file -> !file.isWhollyBefore(cutoffMs)
@@ -45,7 +57,9 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
     void purge(Job.Purge purge) {
         if (!Draft.mayDeleteFiles(draft.current()))
             throw new Failure("its property gc.enabled=false forbids deleting files; remove that, and purge again");
-        draft.set(draft.state().progress(), draft.state().decoding().with(Optional.empty()));
+        // The copies of a conversion have the rows too, so it starts again.
+        Decoding decoding = draft.state().decoding();
+        draft.set(decoding.with(decoding.conversion().map(begun -> Conversion.to(begun.target()))));
         String condition = purge.beforeMs().map(Maintenance::before).orElse("true")
                 + purge.key()
                         .map(key ->
@@ -74,69 +88,11 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
         return "(" + condition + ") IS NOT TRUE";
     }
 
-    /// Decodes all rows again if the columns need that, unless it would take long or lose values.
-    void rewrite() {
-        Decoding decoding = draft.state().decoding();
-        if (!decoding.columns().needsRewrite()
-                || (decoding.obstacle().isPresent() && !draft.isFirstOfTerm())
-                || Draft.total(draft.current(), SnapshotSummary.TOTAL_FILE_SIZE_PROP) > settings.maxRewriteBytes())
-            return;
-        List<LiveFile> old = draft.liveFiles(_ -> true);
-        Columns columns = decoding.columns();
-        String obstacle = "older values do not fit the new types";
-        for (int attempt = 0; attempt < MAX_REWRITES; attempt++) {
-            Findings findings = findings(columns);
-            List<NewFile> files = new ArrayList<>();
-            for (List<LiveFile> group : Merges.groups(old))
-                new FileWriter(workspace)
-                        .decode(stored(group), "true", columns.rewritten(), findings)
-                        .ifPresent(files::add);
-            String undecodable = findings.undecodable().get();
-            if (undecodable != null) {
-                obstacle = "an older record cannot be decoded any more: " + undecodable;
-                break;
-            }
-            Columns needed = findings.evolution().resultOfAll();
-            if (needed.equals(columns) && !findings.hasLosses()) {
-                draft.set(
-                        draft.state().progress(),
-                        Decoding.NONE.plus(
-                                columns.rewritten(),
-                                findings.schemas().bases(),
-                                files.stream().mapToLong(NewFile::errorRecords).sum()));
-                draft.replace(old, files, false);
-                return;
-            }
-            columns = needed.equals(columns) ? columns.freezing(findings.misfits()) : needed;
-        }
-        draft.set(draft.state().progress(), decoding.with(Optional.of(obstacle)));
-        draft.addSnapshot(draft.table().newAppend());
-    }
-
-    private List<NewFile> copy(List<LiveFile> files, String condition) {
-        Columns columns = draft.state().decoding().columns();
-        FileWriter writer = new FileWriter(workspace);
-        List<NewFile> copies = new ArrayList<>();
-        for (List<LiveFile> group : Merges.groups(files)) {
-            if (group.stream().noneMatch(LiveFile::isForeign)) {
-                writer.copy(stored(group), condition, columns).ifPresent(copies::add);
-                continue;
-            }
-            // DuckDB matches the fields of a struct by name, and another engine may have changed the names.
-            Findings findings = findings(columns);
-            writer.decode(stored(group), condition, columns, findings).ifPresent(copies::add);
-            if (findings.hasLosses())
-                throw new Failure(
-                        "the rows in another engine's files cannot be decoded any more; restore their schemas");
-        }
+    private List<DataFile> copy(List<LiveFile> files, String condition) {
+        List<DataFile> copies = new ArrayList<>();
+        for (List<LiveFile> group : Merges.groups(files))
+            new FileWriter(workspace).copy(group.stream().map(LiveFile::stored).toList(), condition, draft.state().decoding().columns())
+                    .ifPresent(copy -> copies.add(draft.describe(copy, group.getFirst().data())));
         return copies;
-    }
-
-    private Findings findings(Columns columns) {
-        return Findings.of(workspace.source(), draft.state().source().topic(), columns);
-    }
-
-    private static List<StoredFile> stored(List<LiveFile> files) {
-        return files.stream().map(LiveFile::stored).toList();
     }
 }

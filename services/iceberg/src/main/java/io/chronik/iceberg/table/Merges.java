@@ -3,6 +3,7 @@ package io.chronik.iceberg.table;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 
 /// Chooses the files to merge. Only files of a similar size are, so a row is rarely written again. Pure.
@@ -18,9 +19,9 @@ final class Merges {
         return isSparse(file) || (!file.isForeign() && sizeClass(file) < SIZE_CLASSES.size());
     }
 
-    /// The groups to merge now, at most one of each size.
+    /// The groups to merge now, at most one of each size and partition.
     static List<List<LiveFile>> due(List<LiveFile> candidates) {
-        return candidates.stream().collect(Collectors.groupingBy(Merges::sizeClass)).values().stream()
+        return candidates.stream().collect(Collectors.groupingBy(file -> Map.entry(sizeClass(file), PartitionSpecs.keyOf(file.data())))).values().stream()
                 .map(files -> files.size() >= MIN_FILES
                         ? files
                         : files.stream()
@@ -30,8 +31,12 @@ final class Merges {
                 .toList();
     }
 
-    /// Divides files into groups that each make one file of neighbouring commits.
+    /// Divides files into groups that each make one file, of one partition and neighbouring commits.
     static List<List<LiveFile>> groups(List<LiveFile> files) {
+        return files.stream().collect(Collectors.groupingBy(file -> PartitionSpecs.keyOf(file.data()))).values().stream().flatMap(some -> neighbours(some).stream()).toList();
+    }
+
+    private static List<List<LiveFile>> neighbours(List<LiveFile> files) {
         List<List<LiveFile>> groups = new ArrayList<>();
         long bytes = TARGET_BYTES;
         for (LiveFile file : files.stream()

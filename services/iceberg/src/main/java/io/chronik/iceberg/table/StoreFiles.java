@@ -43,7 +43,7 @@ final class StoreFiles implements FileIO {
         return new InMemoryInputFile(url, bytes != null ? bytes : download(url));
     }
 
-    private byte[] download(String url) {
+    byte[] download(String url) {
         Path path = workspace.newPath();
         var _ = workspace.store().call(new StoreCall.Download(workspace.keys().keyOf(url), path.toString(), -1));
         try {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.files.Workspace;
+import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.objectstore.ObjectStore;
@@ -26,11 +27,12 @@ import org.apache.iceberg.PartitionStatisticsFile;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.StatisticsFile;
 import org.apache.iceberg.TableMetadata;
+import org.apache.iceberg.TableMetadataParser;
 import org.apache.iceberg.io.FileIO;
 
 /// Finds the objects that a committed version of a table does not need. Those of this term and of earlier ones cannot
 /// be committed any more, whatever their age.
-record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
+record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
     /// Another engine may be about to commit its file.
     private static final long FOREIGN_AGE_MS = TimeUnit.DAYS.toMillis(3);
 
@@ -66,7 +68,7 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
     /// Those that an earlier version needed. They are no orphans, so another engine's have no grace period.
     List<String> findRemovedSince(TableMetadata earlier) {
         long[] needed = needed();
-        return filesOf(earlier.snapshots())
+        return filesKeptBy(earlier)
                 .filter(url -> Arrays.binarySearch(needed, hash(url)) < 0)
                 .map(workspace.keys()::keyOf)
                 .distinct()
@@ -76,7 +78,7 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
     /// A damaged name in a manifest would make the real file look unused.
     private void requireWhole(long[] listed) {
         if (metadata.currentSnapshot() == null) return;
-        Optional<String> missing = filesOf(List.of(metadata.currentSnapshot()))
+        Optional<String> missing = filesOf(List.of(metadata.currentSnapshot()), metadata)
                 .filter(url -> Arrays.binarySearch(listed, hash(url)) < 0)
                 .findFirst();
         if (missing.isPresent()) throw TableStopped.missing(missing.get());
@@ -89,27 +91,40 @@ record Sweep(Workspace workspace, FileIO files, TableMetadata metadata) {
                         metadata.previousFiles().stream().map(TableMetadata.MetadataLogEntry::file),
                         metadata.statisticsFiles().stream().map(StatisticsFile::path),
                         metadata.partitionStatisticsFiles().stream().map(PartitionStatisticsFile::path),
-                        filesOf(metadata.snapshots()))
+                        filesKeptBy(metadata), staged())
                 .flatMap(urls -> urls)
                 .mapToLong(Sweep::hash)
                 .sorted()
                 .toArray();
     }
 
-    private Stream<String> filesOf(List<Snapshot> snapshots) {
+    private Stream<String> staged() {
+        Optional<String> index = ForeignChanges.stateOf(metadata).flatMap(state -> state.decoding().conversion()).flatMap(Conversion::index);
+        return Stream.concat(index.stream(), new StagedFiles(workspace.keys(), files, index).keys());
+    }
+
+    private Stream<String> filesKeptBy(TableMetadata table) {
+        Stream<String> replaced = table.snapshots().stream().flatMap(snapshot -> Stream.ofNullable(snapshot.summary().get(Draft.FORMER))).flatMap(url -> {
+            TableMetadata former = TableMetadataParser.fromJson(new String(files.download(url), UTF_8));
+            return Stream.concat(Stream.of(url), filesOf(former.snapshots(), former));
+        });
+        return Stream.concat(filesOf(table.snapshots(), table), replaced);
+    }
+
+    private Stream<String> filesOf(List<Snapshot> snapshots, TableMetadata table) {
         return Stream.concat(
                 snapshots.stream().map(Snapshot::manifestListLocation),
                 snapshots.stream()
                         .flatMap(snapshot -> snapshot.allManifests(files).stream())
                         .distinct()
-                        .flatMap(this::filesOf));
+                        .flatMap(manifest -> filesOf(manifest, table)));
     }
 
-    private Stream<String> filesOf(ManifestFile manifest) {
+    private Stream<String> filesOf(ManifestFile manifest, TableMetadata table) {
         List<String> urls = new ArrayList<>(List.of(manifest.path()));
         try (ManifestReader<? extends ContentFile<?>> reader = manifest.content() == ManifestContent.DATA
-                ? ManifestFiles.read(manifest, files, metadata.specsById())
-                : ManifestFiles.readDeleteManifest(manifest, files, metadata.specsById())) {
+                ? ManifestFiles.read(manifest, files, table.specsById())
+                : ManifestFiles.readDeleteManifest(manifest, files, table.specsById())) {
             reader.forEach(file -> urls.add(file.location()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);

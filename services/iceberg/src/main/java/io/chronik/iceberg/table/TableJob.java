@@ -5,8 +5,11 @@ import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.files.DeleteWriter;
 import io.chronik.iceberg.files.Workspace;
+import io.chronik.iceberg.state.Conversion;
+import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.iceberg.state.TableVersion;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.apache.iceberg.AppendFiles;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.RowDelta;
@@ -119,15 +123,16 @@ public final class TableJob {
             case Job.Open _, Job.Drop _ -> {}
             case Job.Append append -> {
                 append(draft, append);
-                if (append.mayRewrite()) maintenance.rewrite();
+                boolean isNew = append.decoding().conversion().flatMap(Conversion::index).isEmpty();
+                if ((append.mayConvert() && isNew) || !job.allowsFormat2()) convert(draft);
                 draft.expireSnapshots(job.settings().snapshotRetentionMs(), job.nowMs());
             }
-            case Job.Maintain _ -> {
+            case Job.Convert _ -> convert(draft);
+ case Job.Maintain _ -> {
                 // Records that another engine's snapshots were checked, before they expire.
                 if (ForeignChanges.isForeign(base.currentSnapshot()))
                     draft.addSnapshot(draft.table().newAppend());
                 maintenance.applyRetention(job.nowMs());
-                maintenance.rewrite();
                 maintenance.merge();
                 draft.expireSnapshots(job.settings().snapshotRetentionMs(), job.nowMs());
             }
@@ -148,8 +153,14 @@ public final class TableJob {
         return result;
     }
 
+    private void convert(Draft draft) {
+        if (draft.state().decoding().conversion().isPresent()) new ConversionStep(job, draft, workspace, files).run();
+    }
+
     private void append(Draft draft, Job.Append append) {
-        draft.set(append.progress(), append.decoding());
+        Decoding decoding = append.decoding();
+        draft.set(append.progress(), decoding.with(decoding.conversion().map(begun -> begun.upTo(draft.current().lastSequenceNumber()))));
+        if (job.allowsFormat2()) PartitionSpecs.update(draft.table(), Partitioning.of(job.settings().partitionBy(), decoding.columns()).terms());
         List<DataFile> added = append.files().stream().map(draft::describe).toList();
         if (!job.source().isLatest() || added.isEmpty()) {
             AppendFiles update = draft.table().newAppend();
@@ -158,8 +169,7 @@ public final class TableJob {
             return;
         }
         List<LiveFile> existing = draft.liveFiles(_ -> true);
-        Map<String, NewFile> deletes = new DeleteWriter(workspace, keyCache)
-                .write(
+        Map<String, NewFile> deletes = new DeleteWriter(workspace, keyCache, decoding.columns()).write(
                         existing.stream().map(LiveFile::stored).toList(),
                         added.stream()
                                 .map(file -> new LiveFile(file, List.of()).stored())
@@ -168,7 +178,10 @@ public final class TableJob {
         Snapshot base = draft.current().currentSnapshot();
         if (base != null) update.validateFromSnapshot(base.snapshotId());
         added.forEach(update::addRows);
-        deletes.forEach((url, file) -> update.addDeletes(IcebergTypes.deleteFile(file, job.keys(), url)));
+        Stream.concat(existing.stream().map(LiveFile::data), added.stream()).forEach(data -> {
+            NewFile positions = deletes.get(data.location());
+            if (positions != null) update.addDeletes(draft.describeDeletes(positions, data));
+        });
         for (LiveFile file : existing) {
             if (deletes.containsKey(file.data().location())) file.ownDeletes().forEach(update::removeDeletes);
         }

@@ -135,10 +135,11 @@ final class ObservedScalars {
         declaredScale = Math.max(declaredScale, other.declaredScale);
     }
 
-    DataType type() {
+    /// @param spareScale the scale of a decimal whose schema gives none, if its values allow it
+    DataType type(int spareScale) {
         if (isEmpty()) return Scalar.UNKNOWN;
         if (hasOnly(BOOLEAN)) return Scalar.BOOLEAN;
-        if (has(NUMBER) && hasOnly(NUMBER | QUOTED_NUMBER)) return numberType();
+        if (has(NUMBER) && hasOnly(NUMBER | QUOTED_NUMBER)) return numberType(spareScale);
         if (has(NUMBER | BOOLEAN)) return Scalar.MIXED;
         if (hasOnly(LATIN1)) return Scalar.LATIN1_BYTES;
         if (hasOnly(BASE64)) return Scalar.BASE64_BYTES;
@@ -149,10 +150,12 @@ final class ObservedScalars {
         return Scalar.DATE;
     }
 
-    private DataType numberType() {
+    private DataType numberType(int spareScale) {
         if (!has(DECLARED_EXACT | FRACTION | BEYOND_LONG)) return Scalar.LONG;
         if (!has(DECLARED_EXACT | BEYOND_DOUBLE)) return Scalar.DOUBLE;
         int fullScale = Math.max(scale, declaredScale);
+        if (!has(DECLARED_DECIMAL) && has(DECLARED_EXACT | FRACTION) && integerDigits + spareScale <= MAX_DECIMAL_DIGITS)
+            fullScale = Math.max(fullScale, spareScale);
         int precision = Math.max(integerDigits, declaredIntegerDigits) + fullScale;
         if (has(DECLARED_DECIMAL) && precision <= MAX_DECIMAL_DIGITS)
             return new Decimal(Math.max(1, precision), fullScale);

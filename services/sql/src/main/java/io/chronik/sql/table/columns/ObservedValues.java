@@ -35,6 +35,7 @@ final class ObservedValues {
 
         private final IsoTime time = new IsoTime();
         int places;
+        int spareScale;
 
         /// Whether new fields are sorted by name behind the others, because they may be met in any order.
         boolean isLate;
@@ -222,7 +223,7 @@ final class ObservedValues {
         int kinds = (isObject ? 1 : 0) + (isArray ? 1 : 0) + (isMap ? 1 : 0) + (scalars.isEmpty() ? 0 : 1);
         if (isAny || kinds > 1) return Scalar.ANY;
         if (elements != null) return isMap ? new MapOf(elements.type()) : new ListOf(elements.type());
-        if (!isObject) return scalars.type();
+        if (!isObject) return scalars.type(context.spareScale);
         // A struct would have to rename fields, and DuckDB needs memory for each one.
         if (!SqlTypes.areUsable(members.keySet())) return Scalar.ANY;
         Struct struct = new Struct(fields());

@@ -93,7 +93,13 @@ public final class TopicShape {
     }
 
     public Columns columns() {
+        return columns(0);
+    }
+
+    /// @param spareScale the scale of a decimal whose schema gives none, if its values allow it
+    public Columns columns(int spareScale) {
         ObservedValues.Context joined = new ObservedValues.Context();
+        joined.spareScale = spareScale;
         joined.isRequired = context.isRequired;
         ObservedValues all = new ObservedValues(joined, 0, "");
         bySchema.entrySet().stream()

@@ -15,6 +15,7 @@ import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.wire.Envelope;
 import io.chronik.schemas.wire.SchemaId;
@@ -58,7 +59,7 @@ public final class TopicSchemas {
         }
     }
 
-    record Reader(TypedReader typed, ValueSchema schema) {}
+    public record Reader(TypedReader typed, ValueSchema schema) {}
 
     private record Message(SchemaId id, List<Integer> path) {}
 
@@ -83,11 +84,16 @@ public final class TopicSchemas {
     private volatile @Nullable Boolean hasKeySubject;
 
     public TopicSchemas(LogReads reads, String topic) {
+        this(reads, topic, Optional.empty());
+    }
+
+    /// @param pinned if present, values are read as they were when these were the latest versions
+    public TopicSchemas(LogReads reads, String topic, Optional<Set<LaterVersions.Basis>> pinned) {
         this.reads = reads;
         this.topic = topic;
         registry = reads.call(TopicSource::registry);
         impossibleIds = new ImpossibleIds(registry, System::currentTimeMillis);
-        laterVersions = new LaterVersions(registry, TopicSchemas::parse);
+        laterVersions = new LaterVersions(registry, TopicSchemas::parse, pinned);
     }
 
     /// Whether the principal was denied a schema.
@@ -127,7 +133,7 @@ public final class TopicSchemas {
     }
 
     /// The reader of values, which stays the same during the query.
-    Reader reader(SchemaId id, List<Integer> messagePath) throws InvalidPayloadException {
+    public Reader reader(SchemaId id, List<Integer> messagePath) throws InvalidPayloadException {
         Message message = new Message(id, messagePath);
         Reader reader = readers.get(message);
         if (reader != null) return reader;
@@ -139,6 +145,11 @@ public final class TopicSchemas {
                 messagePath, later.map(LaterVersions.Found::versions).orElse(List.of()));
         return readers.computeIfAbsent(
                 message, _ -> new Reader(typed, new ValueSchema(Optional.of(id), messagePath, typed.dataType())));
+    }
+
+    /// The formats of a subject's versions, by their ids.
+    public Map<SchemaId, SchemaType> schemasOf(String subject) {
+        return ask(() -> laterVersions.schemasOf(subject)).orElse(Map.of());
     }
 
     /// What the typed forms of the values that were read depend on.

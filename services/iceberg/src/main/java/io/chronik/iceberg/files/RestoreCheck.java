@@ -1,0 +1,125 @@
+package io.chronik.iceberg.files;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.columns.Evolution;
+import io.chronik.iceberg.columns.Field;
+import io.chronik.schemas.DataType;
+import io.chronik.sql.table.json.JsonNumbers;
+import io.chronik.sql.table.json.JsonScanner;
+import io.chronik.sql.table.json.JsonStrings;
+import io.chronik.sql.table.json.MemberPositions;
+import io.chronik.sql.table.json.TextBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Decides whether [ColumnJson] would give back a value that fits its columns. The order of fields, white space,
+/// escapes and the notation of a number do not count. Not thread-safe.
+final class RestoreCheck {
+    private final List<FieldNode> fields = new ArrayList<>();
+    private final Evolution evolution;
+    private final StringBuilder path = new StringBuilder();
+    private @Nullable FieldNode wholeValue;
+    private @Nullable TextBuffer nulls;
+    private boolean isJson;
+    private boolean isBinary;
+    private boolean isRestorable;
+
+    RestoreCheck(Columns table, Evolution evolution) {
+        this.evolution = evolution;
+        for (Field field : table.stored()) {
+            FieldNode node = FieldNode.of(field, table, Field::name);
+            if (field.member().isPresent()) fields.add(node);
+            else wholeValue = node;
+        }
+    }
+
+    /// @param members of the value, in the order of the columns; null if it is in one column
+    boolean isRestorable(ValueFormat format, @Nullable MemberPositions members, byte[] in, int start, int end) {
+        isJson = format.isJson();
+        isBinary = !isJson && format.isBinary();
+        nulls = null;
+        isRestorable = in[start] != 'n' && isUnicode(in, start, end);
+        if (members != null) checkMembers(fields, members, in);
+        else check(requireNonNull(wholeValue), "", in, start, end);
+        return isRestorable;
+    }
+
+    /// The fields that the last value has set to `null`, as a JSON array of JSON Pointers. Null if there are none.
+    byte @Nullable [] nulls() {
+        return nulls == null ? null : nulls.close(']').toArray();
+    }
+
+    /// JSON can escape half of a surrogate pair, which no column holds.
+    private static boolean isUnicode(byte[] in, int start, int end) {
+        int at = start;
+        while (at < end && in[at] != '\\') at++;
+        if (at == end) return true;
+        TextBuffer copy = new TextBuffer(end - at);
+        JsonStrings.copyValue(in, at, end, copy);
+        return copy.toArray().length == end - at;
+    }
+
+    private void checkMembers(List<FieldNode> nodes, MemberPositions members, byte[] in) {
+        isRestorable &= !members.hasRepeated();
+        for (int i = 0; i < nodes.size(); i++) {
+            if (!members.has(i)) continue;
+            FieldNode node = nodes.get(i);
+            if (in[members.start(i)] != 'n') {
+                check(node, node.step(), in, members.start(i), members.end(i));
+            } else if (!isBinary) {
+                if (nulls == null) nulls = new TextBuffer(32).append('[');
+                JsonStrings.quote((path + node.step()).getBytes(UTF_8), nulls);
+                nulls.append(',');
+            }
+        }
+    }
+
+    private void check(FieldNode node, String step, byte[] in, int start, int end) {
+        if (in[start] == 'n' || node.type() == DataType.Scalar.STRING) return;
+        if (node.children().isEmpty()) {
+            isRestorable &= isPlain(node, in, start, end);
+            return;
+        }
+        int length = path.length();
+        path.append(step);
+        FieldNode first = node.children().getFirst();
+        if (node.type() instanceof DataType.Struct) {
+            checkMembers(node.children(), node.scan(in, start, end), in);
+        } else if (node.type() instanceof DataType.ListOf) {
+            int[] index = {0};
+            JsonScanner.forEachElement(in, start, end, (from, to) -> check(first, first.children().isEmpty() ? "" : "/" + index[0]++, in, from, to));
+        } else {
+            Set<String> keys = new HashSet<>();
+            JsonScanner.forEachMember(in, start, end, (key, from, to) -> {
+                isRestorable &= keys.add(key);
+                check(first, FieldNode.step(key), in, from, to);
+            });
+        }
+        path.setLength(length);
+    }
+
+    private boolean isPlain(FieldNode node, byte[] in, int start, int end) {
+        boolean isQuoted = in[start] == '"';
+        if (!(node.type() instanceof DataType.Scalar scalar)) return !isQuoted;
+        return switch (scalar) {
+            case LONG -> !isQuoted;
+            case DOUBLE -> isQuoted != JsonNumbers.isFinite(in, isQuoted ? end - 1 : end);
+            case MIXED -> isQuoted;
+            case LOCAL_TIMESTAMP, TIMESTAMP -> isJson ? hasNotation(node, in, start + 1, end - 1) : scalar == DataType.Scalar.LOCAL_TIMESTAMP || in[end - 2] == 'Z';
+            default -> true;
+        };
+    }
+
+    private boolean hasNotation(FieldNode node, byte[] in, int start, int end) {
+        String notation = node.notation();
+        if (notation != null) return TimeNotation.matches(notation, in, start, end);
+        TimeNotation.of(new String(in, start, end - start, UTF_8)).ifPresent(found -> evolution.addNotation(node.field(), found));
+        return false;
+    }
+}

@@ -1,0 +1,72 @@
+package io.chronik.iceberg.files;
+
+import io.chronik.schemas.DataType;
+import io.chronik.schemas.FormChange;
+import io.chronik.sql.table.columns.ValueSchema;
+import io.chronik.sql.table.scan.TopicSchemas;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// How stored rows read differently between two views of the registry. Thread-safe.
+final class SchemaChanges {
+    /// @param schema in the later view
+    record Change(FormChange form, ValueSchema schema) {}
+
+    private final TopicSchemas former;
+    private final TopicSchemas current;
+    private final Map<ValueFormat, Optional<Change>> changes = new ConcurrentHashMap<>();
+
+    SchemaChanges(TopicSchemas former, TopicSchemas current) {
+        this.former = former;
+        this.current = current;
+    }
+
+    /// Empty if rows of this format stay as they are, which those of a deleted schema do too.
+    Optional<Change> of(ValueFormat format) {
+        if (!format.isBinary()) return Optional.empty();
+        return changes.computeIfAbsent(format, _ -> format.readerIn(former)
+                .flatMap(was -> format.readerIn(current).map(is -> new Change(is.typed().changeSince(was.typed()), is.schema()))));
+    }
+
+    Map<List<String>, String> renames(List<ValueFormat> formats) {
+        Map<List<String>, String> all = new HashMap<>();
+        formats.forEach(format -> of(format).ifPresent(change -> all.putAll(change.form().renames())));
+        return all;
+    }
+
+    /// What changes besides the [#renames]. If only some of a column's rows follow one, the others must move.
+    FormChange.Extent extent(List<ValueFormat> formats) {
+        Map<List<String>, String> renames = renames(formats);
+        if (!renames.isEmpty() && !formats.stream().allMatch(ValueFormat::isBinary)) return FormChange.Extent.VALUES;
+        return formats.stream()
+                .flatMap(format -> of(format).stream())
+                .map(change -> renames.keySet().stream().allMatch(path -> follows(change, path, renames)) ? change.form().extent() : FormChange.Extent.VALUES)
+                .max(Comparator.naturalOrder())
+                .orElse(FormChange.Extent.NONE);
+    }
+
+    private static boolean follows(Change change, List<String> path, Map<List<String>, String> renames) {
+        String own = change.form().renames().get(path);
+        if (own != null) return own.equals(renames.get(path));
+        List<String> unchanged = new ArrayList<>(path);
+        for (int i = 0; i < path.size() - 1; i++) unchanged.set(i, renames.getOrDefault(path.subList(0, i + 1), path.get(i)));
+        return !has(change.schema().type(), unchanged);
+    }
+
+    private static boolean has(DataType type, List<String> path) {
+        if (path.isEmpty()) return true;
+        List<String> rest = path.subList(1, path.size());
+        return switch (type) {
+            case DataType.Struct struct -> struct.members().stream().anyMatch(member -> member.name().equals(path.getFirst()) && has(member.type(), rest));
+            case DataType.ListOf list -> has(list.element(), rest);
+            case DataType.MapOf map -> has(map.value(), rest);
+            case DataType.Union union -> union.branches().stream().anyMatch(branch -> has(branch, path));
+            case DataType.Scalar _, DataType.Decimal _ -> false;
+        };
+    }
+}

@@ -1,0 +1,63 @@
+package io.chronik.iceberg.files;
+
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.wire.SchemaId;
+import io.chronik.sql.table.columns.ValueSchema;
+import io.chronik.sql.table.scan.RecordJson;
+import io.chronik.sql.table.scan.TopicSchemas;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.stream.Stream;
+
+/// A value of the column `_format`: `json`, `connect`, or a format with a schema id, such as `avro:7`. Protobuf's
+/// message indexes follow, as in `protobuf:7:0:1`.
+record ValueFormat(String text) {
+    static final ValueFormat JSON = new ValueFormat("json");
+    private static final ValueFormat CONNECT = new ValueFormat("connect");
+
+    static ValueFormat of(RecordJson json) {
+        ValueSchema schema = json.schema();
+        SchemaType type = json.schemaType();
+        if (type == null) return schema.equals(ValueSchema.NONE) ? JSON : CONNECT;
+        return of(type, schema.id().orElseThrow(), schema.messagePath());
+    }
+
+    static ValueFormat of(SchemaType type, SchemaId id, List<Integer> messagePath) {
+        StringBuilder text = new StringBuilder(type.name().toLowerCase(Locale.ROOT)).append(':');
+        switch (id) {
+            case SchemaId.Id(int number) -> text.append(number);
+            case SchemaId.Guid(UUID guid) -> text.append(guid);
+        }
+        messagePath.forEach(index -> text.append(':').append(index));
+        return new ValueFormat(text.toString());
+    }
+
+    /// Whether the producer has chosen the notations.
+    boolean isJson() {
+        return text.startsWith("json");
+    }
+
+    boolean isProtobuf() {
+        return text.startsWith("protobuf");
+    }
+
+    /// Whether its schema says which fields a record has, and later versions change how it reads.
+    boolean isBinary() {
+        return text.startsWith("avro") || isProtobuf();
+    }
+
+    /// Empty without a schema id, or if the registry no longer has the schema.
+    Optional<TopicSchemas.Reader> readerIn(TopicSchemas schemas) {
+        String[] parts = text.split(":", -1);
+        if (parts.length < 2) return Optional.empty();
+        SchemaId id = parts[1].lastIndexOf('-') > 0 ? new SchemaId.Guid(UUID.fromString(parts[1])) : new SchemaId.Id(Integer.parseInt(parts[1]));
+        try {
+            return Optional.of(schemas.reader(id, Stream.of(parts).skip(2).map(Integer::valueOf).toList()));
+        } catch (InvalidPayloadException deleted) {
+            return Optional.empty();
+        }
+    }
+}
