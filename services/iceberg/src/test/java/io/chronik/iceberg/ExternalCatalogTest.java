@@ -72,7 +72,7 @@ class ExternalCatalogTest {
             String url = t.table().location() + "/data/compacted.parquet";
             t.store.objects().put(MemoryFiles.keyOf(url), t.store.objects().get(MemoryFiles.keyOf(old.location())));
             t.table()
-                    .newRewrite()
+                    .newRewrite().validateFromSnapshot(t.snapshotId())
                     .deleteFile(old)
                     .addFile(DataFiles.builder(t.table().spec())
                             .copy(old)

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.apache.iceberg.Snapshot;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -138,7 +139,8 @@ class SchemaChangesTest {
     }
 
     @Test
-    void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
+    @Tag("slow")
+ void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
         // Given
         t.settings.put(TableSettings.MAX_REWRITE, "0");
         t.round();

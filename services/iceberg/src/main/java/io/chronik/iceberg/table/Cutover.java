@@ -17,10 +17,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
 import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.RowDelta;
 import org.apache.iceberg.Schema;
+import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 
@@ -91,9 +93,10 @@ final class Cutover {
         data.forEach(update::addRows);
         deletes.forEach(update::addDeletes);
         draft.addSnapshot(update);
-        draft.keepSnapshots(1, true);
-        // Also if the table forbids expiring snapshots.
-        draft.commit(draft.current(), TableMetadata.buildFrom(draft.current()).removeSnapshots(Set.of(emptiedId, emptyId)).build());
+ draft.keepSnapshots(1, true);
+        // These go even if the table forbids expiring snapshots.
+        List<Snapshot> empty = Stream.of(emptiedId, emptyId).map(draft.current()::snapshot).filter(Objects::nonNull).toList();
+        draft.commit(draft.current(), TableMetadata.buildFrom(draft.current()).removeSnapshots(empty).build());
     }
 
     /// For the queries that are still reading them.
