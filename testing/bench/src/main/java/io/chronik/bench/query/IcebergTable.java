@@ -43,7 +43,9 @@ record IcebergTable(QueriedNode node, String topic, String name) {
         return this;
     }
 
-    long dataFiles() {
+    long sizeBytes() { return status().required("bytes").asLong(); }
+
+ long dataFiles() {
         return status().required("files").asLong();
     }
 
