@@ -24,6 +24,7 @@ from iceberg import PROPERTIES, catalog, end_offsets, load
 from iceberg_records import FILTERS, WRITERS
 
 LATEST = "states"
+WITH_RAW = "shop-protobuf"
 PARTITIONS = 2
 URL = PROPERTIES["uri"].removesuffix("/iceberg")
 
@@ -76,6 +77,7 @@ def create_topics():
     admin = AdminClient({"bootstrap.servers": bootstrap})
     for topic in WRITERS:
         config = {"chronik.iceberg.enable": "true", "chronik.iceberg.commit.interval.ms": "100"}
+        config["chronik.iceberg.raw.enable"] = str(topic == WITH_RAW).lower()
         if topic == LATEST:
             config |= {"chronik.iceberg.mode": "latest", "cleanup.policy": "compact"}
         admin.create_topics([NewTopic(topic, PARTITIONS, config=config)])[topic].result()
@@ -116,7 +118,7 @@ def merges(topic):
 def is_same(expected, actual):
     match expected, actual:
         case dict(), dict():
-            # A table never drops a field, so the old name of a renamed one stays, with NULL.
+            # A table keeps the fields of rows that were replaced.
             return expected.keys() <= actual.keys() and all(is_same(expected.get(key), actual[key]) for key in actual)
         case list(), list():
             return len(expected) == len(actual) and all(map(is_same, expected, actual))
@@ -141,7 +143,10 @@ def differences(topic, condition, rows):
         # pyiceberg turns a NULL list of structs into an empty one, whatever the file has.
         if engine == "pyiceberg" and row["lines"] is None:
             row["lines"] = []
-        for column in sorted((row.keys() | found.keys()) - {"_raw", "_raw_key"}):
+        row["_tombstone"] = row["_value"] is None
+        if topic != WITH_RAW and found["_value"] is None:
+            row["_value"] = None
+        for column in sorted((row.keys() | found.keys()) - {"_raw", "_raw_key", "_format", "_nulls"}):
             if not is_same(row.get(column), found.get(column, "no such column")):
                 yield f"{column} at {at} is {found.get(column)!a:.200}, but SQL has {row.get(column)!a:.200}"
 

@@ -75,7 +75,7 @@ class IcebergChaosTest {
                             "delete.retention.ms",
                             "1000",
                             "chronik.iceberg.mode",
-                            "latest",
+                            "latest", "chronik.iceberg.raw.enable", "true",
                             "chronik.iceberg.snapshot.retention.ms",
                             "5000"));
             try (TableLoad load = new TableLoad(cluster, committed)) {
