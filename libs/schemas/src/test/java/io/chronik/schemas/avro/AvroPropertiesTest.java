@@ -209,7 +209,7 @@ class AvroPropertiesTest {
         return value;
     }
 
-    private static byte[] binary(Schema schema, @Nullable Object value) throws IOException {
+    static byte[] binary(Schema schema, @Nullable Object value) throws IOException {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         write(schema, value, EncoderFactory.get().directBinaryEncoder(out, null));
         return out.toByteArray();

@@ -12,11 +12,13 @@ import com.google.protobuf.Message;
 import io.chronik.schemas.CompatibilityCheck;
 import io.chronik.schemas.CompatibilityReport;
 import io.chronik.schemas.ParsedSchema;
+import io.chronik.schemas.change.ChangeAssertions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +88,35 @@ class ProtobufEvolutionTest {
         }
         assertThat(accepted).isGreaterThan(cases / 5);
         assertThat(rejectedAndBroken).isGreaterThan((cases - accepted) / 3).isGreaterThan(cases / 10);
+    }
+
+    @Test
+    void typedFormsFollowAnyLaterVersions() throws Exception {
+        ChangeAssertions changes = new ChangeAssertions(random);
+        for (int i = 0; i < Protos.cases(400); i++) {
+            boolean proto3 = random.nextBoolean();
+            List<FieldSpec> fields = new ArrayList<>();
+            while (fields.size() < 2 * FIELDS_PER_MESSAGE) fields.add(randomField(fields.size()));
+            String first = text(proto3, fields);
+            List<ParsedSchema> versions = new ArrayList<>(List.of(Protos.parse(first)));
+            while (versions.size() < 4) {
+                change(fields);
+                versions.add(Protos.parse(renamed(text(proto3, fields))));
+            }
+            Descriptor writer = Protos.firstMessage(first);
+            changes.checkHistory(versions, Stream.generate(() -> new RandomMessages(random, random.nextBoolean()).next(writer).toByteArray()).limit(8).toList());
+        }
+        changes.assertVariety();
+    }
+
+    private String renamed(String text) {
+        return switch (random.nextInt(7)) {
+            case 0 -> text.replace("f1 = 1", "f2 = 1").replace("f2 = 2", "f1 = 2");
+            case 1 -> text.replace("f3 = 3", "g3 = 3");
+            case 2 -> text.replace("E0 = 0; E1 = 1;", "E1 = 0; E0 = 1;");
+            case 3 -> text.replace("E1 = 1;", "E1 = 2;");
+            default -> text;
+        };
     }
 
     private void change(List<FieldSpec> fields) {
