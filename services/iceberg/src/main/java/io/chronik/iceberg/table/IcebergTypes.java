@@ -49,7 +49,7 @@ final class IcebergTypes {
         return new Schema(fields(columns.all(), former.asStruct()));
     }
 
-    private static List<Types.NestedField> fields(List<Field> fields, @Nullable Type former) {
+    static List<Types.NestedField> fields(List<Field> fields, @Nullable Type former) {
         return fields.stream().map(field -> field(field, former)).toList();
     }
 
