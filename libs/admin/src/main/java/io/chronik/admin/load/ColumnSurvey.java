@@ -3,9 +3,8 @@ package io.chronik.admin.load;
 import java.math.BigInteger;
 import java.util.Comparator;
 import java.util.EnumMap;
-import java.util.EnumSet;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +23,12 @@ final class ColumnSurvey {
     private static final Pattern UNSEPARATED = Pattern.compile("[-+\u2212\\deE]*");
 
     private final EnumMap<DecimalMark, Example> notNumber = new EnumMap<>(DecimalMark.class);
-    private final Set<DecimalMark> proven = EnumSet.noneOf(DecimalMark.class);
+    private final Map<DecimalMark, Example> proofs = new EnumMap<>(DecimalMark.class);
     private @Nullable Example separated;
     private long values;
     private long numbers;
+    private long decimalCommas;
+    private long otherCommas;
     private long booleans;
     private long containers;
     private boolean hasCode;
@@ -53,8 +54,13 @@ final class ColumnSurvey {
         numbers++;
         hasCode |= CODE.matcher(text).matches()
                 || (LONG_INTEGER.matcher(text).matches() && new BigInteger(text).bitLength() >= Long.SIZE);
-        if (comma == null && text.indexOf('.') >= 0) proven.add(DecimalMark.POINT);
-        if (point == null && text.indexOf(',') >= 0) proven.add(DecimalMark.COMMA);
+        if (comma == null && text.indexOf('.') >= 0) proofs.putIfAbsent(DecimalMark.POINT, new Example(line, text));
+        if (point == null && text.indexOf(',') >= 0) {
+            proofs.putIfAbsent(DecimalMark.COMMA, new Example(line, text));
+            decimalCommas++;
+        } else if (text.indexOf(',') >= 0) {
+            otherCommas++;
+        }
         if (UNSEPARATED.matcher(text).matches()) return;
         if (separated == null) separated = new Example(line, text);
         hasOtherSeparator |= !UNSEPARATED.matcher(text.replaceFirst("\\.", "")).matches();
@@ -79,9 +85,14 @@ final class ColumnSurvey {
         return notNumber.values().stream().max(Comparator.comparingLong(Example::line));
     }
 
-    /// The decimal marks of cells that can be read in no other way, such as `1,5` or `1,234.5`.
-    Set<DecimalMark> provenMarks() {
-        return proven;
+    /// For each decimal mark, the first cell that is a number only with it, such as `1,5` or `1,234.5`.
+    Map<DecimalMark, Example> proofs() {
+        return proofs;
+    }
+
+    /// Whether most commas could separate thousands, so that the others may be typing errors.
+    boolean hasMostlyThousands() {
+        return otherCommas > decimalCommas;
     }
 
     /// The first number that is more than digits.

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -14,12 +15,13 @@ final class CsvTable {
     /// @param cells one for each name; null for an empty one
     record Row(long line, List<@Nullable String> cells) {}
 
-    private static final Pattern VALUE = Pattern.compile("[-+]?\\d[\\d.,:/TZ+ -]*");
+    static final Pattern VALUE = Pattern.compile("[-+]?\\d[\\d.,:/TZ+ -]*");
     private static final String NAME_THEM = "; name the columns with --columns and --header-line";
 
     private final CsvDialect dialect;
     private final CsvSettings settings;
     private final CsvRows.@Nullable Row header;
+    private final @Nullable FrameHeader frame;
 
     /// A column without a name is left out. Only the user can leave out one that has values.
     private final List<String> names;
@@ -42,8 +44,10 @@ final class CsvTable {
                 && first.cells().stream()
                         .skip(1)
                         .allMatch(cell -> cell.quoted() || cell.text().startsWith(" "));
-        this.names = settings.columns().isEmpty() ? withoutTrailingBlanks(first) : settings.columns();
         List<CsvRows.Row> sample = dialect.sample();
+        this.frame = settings.columns().isEmpty() ? FrameHeader.find(sample).orElse(null) : null;
+        if (frame != null) this.names = frame.names();
+        else this.names = settings.columns().isEmpty() ? withoutTrailingBlanks(first) : settings.columns();
         List<Integer> widths = sample.stream()
                 .skip(hasHeader ? 1 : 0)
                 .map(row -> row.cells().size())
@@ -64,6 +68,10 @@ final class CsvTable {
 
     List<String> names() {
         return names;
+    }
+
+    Optional<FrameHeader> frame() {
+        return Optional.ofNullable(frame);
     }
 
     /// Whether the rows end with a comma that the header lacks, as they would if each had a decimal comma.
@@ -87,7 +95,8 @@ final class CsvTable {
         private long skippedRows;
 
         Rows() {
-            if (header != null) {
+            int headerRows = frame != null ? frame.rows() : header != null ? 1 : 0;
+            for (int i = 0; i < headerRows; i++) {
                 var _ = rows.nextNotBlank();
             }
         }
@@ -112,9 +121,10 @@ final class CsvTable {
 
     /// A title or a first row of data must not become the names.
     private void requireHeader(CsvRows.Row first, List<CsvRows.Row> sample) {
+        if (frame != null && frame.isCertain()) return;
         int widest = sample.stream().mapToInt(CsvTable::filledCells).max().orElse(0);
         int filled = filledCells(first);
-        if (2 * filled <= widest) {
+        if (frame == null && 2 * filled <= widest) {
             CsvRows.Row likely = sample.stream()
                     .filter(row -> filledCells(row) == widest)
                     .findFirst()

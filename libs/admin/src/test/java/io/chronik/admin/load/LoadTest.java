@@ -10,6 +10,7 @@ import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.Json;
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryResponse;
@@ -62,6 +63,15 @@ class LoadTest {
         a,b/nan,Nan/-inf,x/1e-07,y       @ {'a':'NaN','b':'Nan'} {'a':'-Infinity','b':'x'} {'a':1e-07,'b':'y'}
         a,b/TRUE,NaN/false,1.5           @ {'a':true,'b':'NaN'} {'a':false,'b':1.5}
         a,b/'{''x'':[1.10]}',[x]         @ {'a':{'x':[1.10]},'b':'[x]'}
+        ,a/0,True/1,                     @ {'index':0,'a':true} {'index':1,'a':null}
+        '','index'/'x',1                 @ {'level_0':'x','index':1}
+        ,,a/x,1,2                        @ {'level_0':'x','level_1':1,'a':2}
+        ,0,1/0,5,6                       @ {'index':0,'0':5,'1':6}
+        ,a/x,1/y,/z,2                    @ {'index':'x','a':1} {'index':'y','a':null} {'index':'z','a':2}
+        ,a,b/,1,2                        @ {'a':1,'b':2}
+        ,p,p/,min,max/0,1,2              @ {'index':0,'p_min':1,'p_max':2}
+        ,p,q/,min,max/city,,/x,1,2       @ {'city':'x','p_min':1,'q_max':2}
+        ,p,p/year,2025,2026/city,,/x,1,  @ {'city':'x','p_2025':1,'p_2026':null}
         a/x|y/z/w                        @ {'a':'x|y'} {'a':'z'} {'a':'w'}
         """)
     void tablesLoadWithTheirValues(String csv, String records) throws IOException {
@@ -79,7 +89,14 @@ class LoadTest {
         Sales;;/a;b;c/1;2;3      @ --header-line 2
         1,x/2,y                  @ line 1 does not look like a header
         a,b,a/1,2,3              @ two columns are named 'a'
-        ,a,b/0,1,2               @ line 2, column 1 has a value but no name
+        a,,b/0,1,2               @ line 2, column 2 has a value but no name
+        ,p,q/,min,max/0,1,2      @ line 3, column 1 has a value but no name
+        ,,Sales/a,b,c/1,2,3      @ --header-line 2
+        ,5,x/1,6,y               @ line 1 does not look like a header
+        a,b/1.5,'1,2'            @ column 'b': '1,2' is ambiguous, because line 2, column 'a' has '1.5'
+        a;b/1,5;1.2              @ column 'b': '1.2' is ambiguous
+        a,b/'1,2',1.5/3,none     @ column 'a': '1,2' is ambiguous
+        a/'1,234'/'2,500'/'2,50' @ line 4, column 'a': '2,50' is ambiguous
         a,b/'x/y',2/3            @ line 4 has 1 cell instead of 2
         a,b/1,2/3,4,5/6,7        @ line 3 has 3 cells instead of 2
         a,b,c/1,2,/3,4,5,/6,7,   @ line 3 has 4 cells instead of 3
@@ -100,6 +117,23 @@ class LoadTest {
         assertThat(load(text("id,price,note/1,19,99,/2,5,50,"), DETECT)).hasSize(2);
 
         assertThat(notices).singleElement().asString().contains("decimal comma");
+    }
+
+    @Test
+    void aDecimalCommaInAFileOfCommasIsReported() throws IOException {
+        assertThat(load(text("a,b/x,'1,2'"), DETECT)).containsExactly(json("{'a':'x','b':1.2}"));
+
+        assertThat(notices).singleElement().asString().contains("--text");
+    }
+
+    @Test
+    void rowNumbersAreLeftOutIfTheSchemaLacksThem() throws IOException {
+        try (InputFile input = InputFile.read(new ByteArrayInputStream(text(",id/0,7")), null)) {
+            assertThat(CsvColumns.of(new CsvTable(input, DETECT), DETECT, Map.of("id", DataType.Scalar.LONG), notices::add))
+                    .extracting(CsvColumn::name)
+                    .containsExactly("", "id");
+        }
+        assertThat(notices).last().asString().contains("left out");
     }
 
     @Test
