@@ -71,7 +71,7 @@
     <slf4j.version>2.0.20</slf4j.version>
     <logback.version>1.6.6</logback.version>
     <iceberg.version>1.12.0</iceberg.version>
-    <parquet.version>1.17.0</parquet.version>
+    <parquet.version>1.18.2</parquet.version>
     <jackson.version>2.21.7</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <picocli.version>4.7.7</picocli.version>

@@ -98,18 +98,14 @@ final class Database implements AutoCloseable {
         long rowGroup = Math.clamp(ROW_GROUP_VALUES / fieldCount, 2_048, 122_880);
         String copy = "COPY (" + select + ") TO " + SqlNames.literal(path.toString())
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
-                + " RETURN_STATS, ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
+                + " ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
                 + ids(fields) + "})";
-        Map<?, ?> reported;
         try (var _ = new Writeback(path)) {
-            reported = query(copy, result -> {
-                if (!result.next()) throw new Failure("DuckDB has written no file");
-                return (Map<?, ?>) result.getObject("column_statistics");
-            });
+            execute(copy);
         }
         ParquetFooter footer = ParquetFooter.read(path);
         footer.complete();
-        return new LocalFile(path, footer.records(), new FileStatistics(this, path, reported).of(fields, footer));
+        return new LocalFile(path, footer.records(), new FileStatistics(this, path).of(fields, footer));
     }
 
     private static String ids(List<Field> fields) {

@@ -52,13 +52,9 @@ final class FileStatistics {
     private final Database database;
     private final Path file;
 
-    /// DuckDB's `column_statistics`.
-    private final Map<?, ?> reported;
-
-    FileStatistics(Database database, Path file, Map<?, ?> reported) {
+    FileStatistics(Database database, Path file) {
         this.database = database;
         this.file = file;
-        this.reported = reported;
     }
 
     Map<Integer, ColumnStats> of(List<Field> fields, ParquetFooter footer) {
@@ -97,7 +93,7 @@ final class FileStatistics {
         ColumnStats counts = new ColumnStats(nulls, Optional.empty(), Optional.empty(), Optional.of(0L));
         if ((isComplete && ends.isEmpty()) || WITHOUT_BOUNDS.contains(leaf.name)) return counts;
         return switch (chunks.getFirst().getType()) {
-            case DOUBLE -> isComplete && hasNoNan(leaf)
+            case DOUBLE -> isComplete && chunks.stream().allMatch(FileStatistics::hasNoNan)
                     ? ofDoubles(nulls, 0, ends.stream().map(end -> littleEndian(end).getDouble()).toList())
                     : scanDoubles(leaf, nulls);
             case BYTE_ARRAY -> ofBytes(leaf, nulls, isComplete ? ends : scanBytes(leaf));
@@ -110,8 +106,8 @@ final class FileStatistics {
         };
     }
 
-    private boolean hasNoNan(Leaf leaf) {
-        return reported.get(leaf.name) instanceof Map<?, ?> stats && "false".equals(stats.get("has_nan"));
+    private static boolean hasNoNan(ColumnMetaData chunk) {
+        return chunk.getStatistics().isSetNan_count() && chunk.getStatistics().getNan_count() == 0;
     }
 
     private ColumnStats scanDoubles(Leaf leaf, long nulls) {

@@ -91,6 +91,22 @@ class FileBoundsTest {
     }
 
     @Test
+    void boundsAtZeroIncludeBothZeros(@TempDir Path directory) {
+        List<Field> fields = List.of(field(1, "a", "DOUBLE"), field(2, "b", "DOUBLE"));
+
+        NewFile file = TestFiles.write("SELECT unnest(['0.0', '-0.0'])::DOUBLE a, -a b", fields, directory.resolve("file"));
+
+        assertThat(file.columns().values()).containsOnly(new NewFile.ColumnStats(0, Optional.of("-0.0"), Optional.of("0.0"), Optional.of(0L)));
+    }
+
+    @Test
+    void aFileCanHaveNoRows(@TempDir Path directory) {
+        NewFile file = TestFiles.write("SELECT 'x' a WHERE false", List.of(field(1, "a", "STRING")), directory.resolve("file"));
+
+        assertThat(file.records()).isZero();
+    }
+
+    @Test
     void aWideTableHasBoundsForTheFirstMembersOfEachStruct(@TempDir Path directory) {
         List<Field> fields = Stream.of(1000, 2000)
                 .map(id -> field(id, "s" + id, Field.STRUCT, IntStream.range(1, 150).mapToObj(i -> field(id + i, "c" + i, "LONG")).toArray(Field[]::new)))
