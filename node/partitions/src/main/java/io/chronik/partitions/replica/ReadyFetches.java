@@ -132,7 +132,7 @@ final class ReadyFetches {
         decided.clear();
         int reserved = hasOutsideIsr() ? maxBytes / CATCH_UP_SHARE : 0;
         response.readFrom(inSync, maxBytes - reserved, false);
-        response.readFrom(joining, maxBytes - reserved / 2, true);
+        response.readFrom(joining, catchingUp.isEmpty() ? maxBytes : maxBytes - reserved / 2, true);
         response.readFrom(catchingUp, maxBytes, true);
         while (!news.isEmpty() && nowMs - news.element().sinceMs >= NEWS_HELD_MS) {
             News next = news.remove();
