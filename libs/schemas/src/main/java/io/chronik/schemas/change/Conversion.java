@@ -36,6 +36,8 @@ public sealed interface Conversion {
     non-sealed interface Leaf extends Conversion {
         boolean changesValues();
 
+ default boolean namesUnknownValues() { return false; }
+
         @Override
         default List<Conversion> parts() {
             return List.of();

@@ -152,6 +152,7 @@ final class Differences {
     }
 
     private static boolean changesDefaults(Conversion conversion) {
+ if (conversion instanceof Conversion.Leaf leaf) return leaf.namesUnknownValues();
         if (!(conversion instanceof Conversion.Struct struct)) return false;
         Map<String, Default> successors = successors(struct.fields());
         Set<Default> matched = new HashSet<>(successors.values());

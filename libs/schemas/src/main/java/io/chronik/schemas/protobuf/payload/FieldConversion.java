@@ -13,15 +13,24 @@ import java.util.stream.Stream;
 
 /// Converts a value other than a message, by finding the bits or bytes that its writer encoded.
 record FieldConversion(FieldLayout former, FieldLayout current) implements Conversion.Leaf {
-    /// A new constant counts too, because a payload can have a number that its own schema does not declare.
     @Override
     public boolean changesValues() {
-        if (former.shownAs.getType() != current.shownAs.getType()) return true;
-        return former.shownAs.getType() == Type.ENUM
-                && Stream.of(former, current)
-                        .flatMap(field -> field.shownAs.getEnumType().getValues().stream())
-                        .map(EnumValueDescriptor::getNumber)
-                        .anyMatch(number -> !Objects.equals(former.constantName(number), current.constantName(number)));
+        return former.shownAs.getType() != current.shownAs.getType()
+                || changedConstants().anyMatch(number -> former.constantName(number) != null);
+    }
+
+    /// A payload can have a number that its own schema does not declare.
+    @Override
+    public boolean namesUnknownValues() {
+        return changedConstants().findAny().isPresent();
+    }
+
+    private Stream<Integer> changedConstants() {
+        if (former.shownAs.getType() != Type.ENUM || current.shownAs.getType() != Type.ENUM) return Stream.of();
+        return Stream.of(former, current)
+                .flatMap(field -> field.shownAs.getEnumType().getValues().stream())
+                .map(EnumValueDescriptor::getNumber)
+                .filter(number -> !Objects.equals(former.constantName(number), current.constantName(number)));
     }
 
     @Override

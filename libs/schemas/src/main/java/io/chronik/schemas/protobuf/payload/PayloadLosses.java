@@ -108,7 +108,7 @@ final class PayloadLosses {
         if (field.shownAs.getEnumType().findValueByNumber((int) bits) != null) return true;
         // The name of a removed constant can have been given to another number.
         String name = field.constantName((int) bits);
-        return name == null || field.shownAs.getEnumType().findValueByName(name) == null;
+        return name != null && field.shownAs.getEnumType().findValueByName(name) == null;
     }
 
     /// Content that cannot be decoded is shown as bytes.
