@@ -160,4 +160,15 @@ class SchemaChangesTest {
         t.round();
         assertThat(t.rows("b, a, c")).containsExactly("1|x|0", "1|x|0", "1|x|0", "1|x|0", "2|y|3").isEqualTo(t.appendedSince(seen, "b, a, c"));
     }
+
+    @Test
+    void aValueThatALaterVersionReplacesStaysAsTheRawValue() throws Exception {
+        String field = "{'name':'e','type':{'type':'enum','name':'E','default':'A','symbols':";
+        commitRecord(field + "['A','B']}}", "{'e':'A'}");
+        commitRecord(field + "['A','B']}}", "{'e':'B'}");
+        commitRecord(field + "['A']}}", "{'e':'A'}");
+        commitRecord(field + "['A']}},{'name':'n','type':'int','default':1}", "{'e':'A','n':2}");
+
+        assertThat(t.rows("e, n, _value")).containsExactly("A|1|-", "A|1|{\"e\":\"B\"}", "A|1|-", "A|2|-");
+    }
 }

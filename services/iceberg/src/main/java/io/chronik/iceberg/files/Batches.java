@@ -3,6 +3,7 @@ package io.chronik.iceberg.files;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.scan.TopicSchemas;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /// The records for one file. Thread-safe. A batch that was handed out must be read to its end.
@@ -45,9 +46,15 @@ interface Batches {
 
         boolean isTombstone();
 
+        /// Whether that value is what its columns had before a conversion, and not the record's bytes.
+        boolean hasFormerColumns();
+
         /// What its typed columns have, as later schema versions read it. Null if no value was decoded.
-        @Nullable TypedValue restore();
+        @Nullable Restored restore();
     }
+
+    /// @param former the columns' JSON, if the later versions lose a part of it
+    record Restored(TypedValue value, Optional<String> former) {}
 
     /// @param hasFields false if it is in one column
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.

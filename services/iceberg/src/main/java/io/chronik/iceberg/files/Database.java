@@ -108,6 +108,19 @@ final class Database implements AutoCloseable {
         return new LocalFile(path, footer.records(), new FileStatistics(this, path).of(fields, footer));
     }
 
+    /// Writes position deletes. Afterwards, it cannot write data files.
+    ///
+    /// @param positions selects `pos`
+    LocalFile writeDeletes(String dataUrl, String positions, Path path) {
+        execute("SET preserve_insertion_order = true; COPY (SELECT " + SqlNames.literal(dataUrl) + " AS file_path, pos FROM (" + positions + ") ORDER BY pos) TO "
+                + SqlNames.literal(path.toString())
+                + " (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION 'V1',"
+                + " FIELD_IDS {file_path: 2147483546, pos: 2147483545})");
+        ParquetFooter footer = ParquetFooter.read(path);
+        footer.complete();
+        return new LocalFile(path, footer.records(), Map.of());
+    }
+
     private static String ids(List<Field> fields) {
         return fields.stream()
                 .map(field -> SqlNames.literal(field.label()) + ": " + ids(field))

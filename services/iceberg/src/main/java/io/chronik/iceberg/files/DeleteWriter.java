@@ -5,6 +5,7 @@ import io.chronik.iceberg.columns.Columns;
 import io.chronik.sql.syntax.SqlNames;
 import java.nio.file.Path;
 import java.sql.ResultSet;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -55,24 +56,21 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
                     database.execute(FIND_LOSERS.replace("$KEY", key));
             }
             database.execute(COLLECT_POSITIONS);
-            counts(database).forEach((index, count) -> {
+            for (int index : losingFiles(database)) {
                 String url = files.get(index).url();
-                Path path = workspace.newPath();
-                database.execute(
-                        ParquetText.copyDeletes(url, "FROM positions WHERE file = " + index, path));
-                written.put(url, new Database.LocalFile(path, count, Map.of()));
-            });
+                written.put(url, database.writeDeletes(url, "FROM positions WHERE file = " + index, workspace.newPath()));
+            }
         }
         Map<String, NewFile> uploaded = new TreeMap<>();
         written.forEach((url, file) -> uploaded.put(url, workspace.upload(file).orElseThrow()));
         return uploaded;
     }
 
-    private static Map<Integer, Long> counts(Database database) {
-        return database.query("SELECT file, count(*) FROM positions GROUP BY file", result -> {
-            Map<Integer, Long> counts = new HashMap<>();
-            while (result.next()) counts.put(result.getInt(1), result.getLong(2));
-            return counts;
+    private static List<Integer> losingFiles(Database database) {
+        return database.query("SELECT DISTINCT file FROM positions", result -> {
+            List<Integer> indexes = new ArrayList<>();
+            while (result.next()) indexes.add(result.getInt(1));
+            return indexes;
         });
     }
 }

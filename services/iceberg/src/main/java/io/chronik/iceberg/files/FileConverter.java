@@ -90,11 +90,10 @@ public final class FileConverter {
             return new Copy(workspace.upload(file).map(data -> new PartitionFile(data, partition)), Optional.empty());
         try (Database database = workspace.openDatabase()) {
             database.execute("CREATE TABLE positions AS SELECT file_row_number AS pos FROM " + ParquetText.files(List.of(file.path()), columns.fixed()) + " WHERE " + ParquetText.isTombstone(columns));
-            long count = database.query("SELECT count(*) FROM positions", result -> result.next() ? result.getLong(1) : 0);
+            
             NewFile data = workspace.upload(file).orElseThrow();
-            Path deletes = workspace.newPath();
-            database.execute(ParquetText.copyDeletes(workspace.keys().urlOf(data.key()), "FROM positions", deletes));
-            return new Copy(Optional.of(new PartitionFile(data, partition)), workspace.upload(new Database.LocalFile(deletes, count, Map.of())));
+            var deletes = database.writeDeletes(workspace.keys().urlOf(data.key()), "FROM positions", workspace.newPath());
+            return new Copy(Optional.of(new PartitionFile(data, partition)), workspace.upload(deletes));
         }
     }
 }

@@ -67,10 +67,6 @@ final class ParquetFooter {
 
     /// Adds a LogicalType where DuckDB writes only the deprecated ConvertedType. The format asks for both, and some
     /// readers recognize lists and maps only by the former.
-    static void complete(Path file) {
-        read(file).complete();
-    }
-
     void complete() {
         for (SchemaElement element : metadata.getSchema()) {
             if (element.isSetConverted_type() && !element.isSetLogicalType()) element.setLogicalType(logicalType(element));

@@ -40,15 +40,7 @@ final class ParquetText {
                 : "(_value IS NULL OR (starts_with(_value, '{\"schema\":') AND ends_with(_value, ',\"payload\":null}')))";
     }
 
-    /// Writes position deletes.
-    ///
-    /// @param positions selects `pos`
-    static String copyDeletes(String dataUrl, String positions, Path path) {
-        return "SET preserve_insertion_order = true; COPY (SELECT " + SqlNames.literal(dataUrl) + " AS file_path, pos FROM (" + positions + ") ORDER BY pos) TO "
-                + SqlNames.literal(path.toString())
-                + " (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION 'V1',"
-                + " FIELD_IDS {file_path: 2147483546, pos: 2147483545})";
-    }
+    
 
     /// Selects `fields` under their names in the table, from the files `r`.
     static String select(List<Path> paths, List<Field> fields) {

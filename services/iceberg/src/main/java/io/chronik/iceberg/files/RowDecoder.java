@@ -167,7 +167,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private long writeValue(int row, Batches.Batch from) {
         RecordCursor record = from.record();
         Batches.StoredRow stored = from.stored();
-        Batches.TypedValue value = read(record);
+        Batches.TypedValue value = stored != null && stored.hasFormerColumns() ? null : read(record);
         boolean isTombstone = value != null ? json.isDelete() : stored != null ? stored.isTombstone() : record.valueLength() < 0;
         if (restoreCheck != null) {
             byte[] flag = isTombstone ? TRUE : FALSE;
@@ -175,7 +175,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         }
         if (isTombstone && rules.isLatest()) return writeUntyped(row, record, null);
         if (value != null) return writeDecoded(row, from, value);
-        Batches.TypedValue restored = stored == null ? null : stored.restore();
+        Batches.Restored restored = stored == null ? null : stored.restore();
         if (stored != null && restored != null) return writeRestored(row, from, stored, restored);
         if (record.valueLength() >= 0) addError(UNDECODABLE + json.problem() + ".");
         return writeUntyped(row, record, RecordTexts.value(record));
@@ -211,12 +211,16 @@ final class RowDecoder implements DuckDBTableFunctionState {
     }
 
     /// For a row without a raw value, or whose schema has been deleted.
-    private long writeRestored(int row, Batches.Batch from, Batches.StoredRow stored, Batches.TypedValue value) {
+    private long writeRestored(int row, Batches.Batch from, Batches.StoredRow stored, Batches.Restored restored) {
+ Batches.TypedValue value = restored.value();
         if (value.hasFields()) JsonScanner.object(value.json(), value.start(), value.end(), members);
         boolean fits = writeTyped(row, from, value);
         boolean isWhole = fits && (isRestorable(value) || !value.format().isJson());
         writeOrigin(row, value.format().text().getBytes(UTF_8), fits);
-        if (from.record().valueLength() < 0) return value.end() + setText(VALUE, row, isWhole ? null : value.json());
+        if (from.record().valueLength() < 0) {
+            byte[] kept = restored.former().map(json -> json.getBytes(UTF_8)).orElse(isWhole ? null : value.json());
+            return value.end() + setText(VALUE, row, kept);
+        }
         if (fits) error.replace(0, error.length(), stored.error());
         return value.end() + writeShown(row, from.record(), stored.shown());
     }

@@ -15,7 +15,12 @@ import java.util.concurrent.ConcurrentHashMap;
 /// How stored rows read differently between two views of the registry. Thread-safe.
 final class SchemaChanges {
     /// @param schema in the later view
-    record Change(FormChange form, ValueSchema schema) {}
+    record Change(FormChange form, FormChange back, FormChange same, ValueSchema schema) {
+        /// Such as a symbol that a later enum replaces with its default.
+        boolean losesValues(String former, String changed) {
+            return form.extent() == FormChange.Extent.VALUES && !back.apply(changed).equals(same.apply(former));
+        }
+    }
 
     private final TopicSchemas former;
     private final TopicSchemas current;
@@ -30,7 +35,7 @@ final class SchemaChanges {
     Optional<Change> of(ValueFormat format) {
         if (!format.isBinary()) return Optional.empty();
         return changes.computeIfAbsent(format, _ -> format.readerIn(former)
-                .flatMap(was -> format.readerIn(current).map(is -> new Change(is.typed().changeSince(was.typed()), is.schema()))));
+                .flatMap(was -> format.readerIn(current).map(is -> new Change(is.typed().changeSince(was.typed()), was.typed().changeSince(is.typed()), was.typed().changeSince(was.typed()), is.schema()))));
     }
 
     Map<List<String>, String> renames(List<ValueFormat> formats) {

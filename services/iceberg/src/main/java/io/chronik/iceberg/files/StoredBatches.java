@@ -8,6 +8,7 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.metadata.controller.trash.RestoreDecision.Restored;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.scan.RecordTexts;
@@ -149,16 +150,28 @@ final class StoredBatches implements Batches {
         }
 
         @Override
-        public @Nullable TypedValue restore() {
+        public boolean hasFormerColumns() {
+            String format = row().format();
+            return row().shown() == null && format != null && new ValueFormat(format).isBinary();
+        }
+
+        @Override
+        public @Nullable Restored restore() {
             Row row = row();
             if (row.format() == null) return null;
             ValueFormat format = new ValueFormat(row.format());
             byte[] json = columns.restore(row.typed().getBytes(UTF_8), utf8(row.nulls()), format.isJson() && record.valueLength() < 0);
             Optional<SchemaChanges.Change> change = changes.of(format);
-            if (change.isPresent()) json = change.get().form().apply(new String(json, UTF_8)).getBytes(UTF_8);
+            Optional<String> lost = Optional.empty();
+            if (change.isPresent()) {
+                String former = new String(json, UTF_8);
+                String changed = change.get().form().apply(former);
+                if (change.get().losesValues(former, changed)) lost = Optional.of(former);
+                json = changed.getBytes(UTF_8);
+            }
             ValueSchema schema = change.map(SchemaChanges.Change::schema).orElse(ValueSchema.NONE);
             boolean hasFields = change.isPresent() ? !(schema.type() instanceof DataType.MapOf) : columns.hasFields();
-            return new TypedValue(format, schema, hasFields && json[0] == '{', json, 0, json.length);
+            return new Restored(new TypedValue(format, schema, hasFields && json[0] == '{', json, 0, json.length), lost);
         }
 
         private static byte @Nullable [] utf8(@Nullable String text) {

@@ -53,7 +53,7 @@ class ParquetFooterTest {
         byte[] bytes = Files.readAllBytes(file);
         for (int size = 0; size < bytes.length; size++) {
             Files.write(file, Arrays.copyOf(bytes, size));
-            assertThatThrownBy(() -> ParquetFooter.complete(file)).hasMessageContaining("truncated");
+            assertThatThrownBy(() -> ParquetFooter.read(file)).hasMessageContaining("truncated");
         }
     }
 

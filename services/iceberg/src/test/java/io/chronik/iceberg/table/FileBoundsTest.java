@@ -24,6 +24,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
+import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Schema;
 import org.apache.iceberg.expressions.Expression;
 import org.apache.iceberg.expressions.Expressions;
@@ -63,7 +64,7 @@ class FileBoundsTest {
                     .collect(Collectors.joining(" UNION ALL ", "", " UNION ALL BY NAME SELECT NULL AS s"));
 
             // When
-            DataFile file = IcebergTypes.dataFile(TestFiles.write(select, fields, directory.resolve("file")), KEYS, schema);
+            DataFile file = describe(TestFiles.write(select, fields, directory.resolve("file")), schema);
 
             // Then
             for (Field column : top) {
@@ -114,7 +115,7 @@ class FileBoundsTest {
                 .toList();
         String select = "SELECT {c1: 5}::" + fields.getFirst().sqlType() + " AS s1000, s1000 AS s2000";
 
-        DataFile file = IcebergTypes.dataFile(TestFiles.write(select, fields, directory.resolve("file")), KEYS, schema(fields));
+        DataFile file = describe(TestFiles.write(select, fields, directory.resolve("file")), schema(fields));
 
         assertThat(file.valueCounts()).hasSize(100);
         assertThat(IntStream.of(4, 5, 6).filter(n -> new InclusiveMetricsEvaluator(schema(fields), Expressions.equal("s2000.c1", n)).eval(file))).containsExactly(5);
@@ -129,7 +130,7 @@ class FileBoundsTest {
                 "4":{"nulls":0,"min":"00FF","max":"00FF"}}}""";
         Schema schema = schema(List.of(field(1, "a", "TIMESTAMP"), field(2, "b", "DOUBLE"), field(3, "c", "BOOLEAN"), field(4, "d", "BASE64_BYTES")));
 
-        DataFile file = IcebergTypes.dataFile(new Codec.Json<>(NewFile.class, true).read(response.getBytes(UTF_8)), KEYS, schema);
+        DataFile file = describe(new Codec.Json<>(NewFile.class, true).read(response.getBytes(UTF_8)), schema);
 
         assertThat(file.lowerBounds()).containsOnlyKeys(1);
         assertThat(file.nanValueCounts()).isEmpty();
@@ -174,4 +175,8 @@ class FileBoundsTest {
     private <T> T pick(List<T> choices) {
         return choices.get(random.nextInt(choices.size()));
     }
+
+private static DataFile describe(NewFile file, Schema schema) {
+ PartitionSpec spec = PartitionSpec.unpartitioned();
+ return IcebergTypes.dataFile(file, KEYS, schema, spec, PartitionSpecs.tuple(spec, List.of())); }
 }
