@@ -1,6 +1,7 @@
 package io.chronik.iceberg.state;
 
 import java.util.HexFormat;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Matcher;
@@ -12,6 +13,9 @@ public record TableKeys(String storeUrl, String table, String term) {
     public static final String TERM = "[0-9]{10}-[0-9a-f]{16}";
 
     private static final Pattern OWN = Pattern.compile(".*/(" + TERM + ")-[^/]*?(?:-crc([0-9a-f]{8})\\.parquet)?");
+
+    /// `VERSION-UUID.metadata.json`. The UUID has the term, and the version 8, which tells it from a random one.
+    private static final Pattern VERSIONED = Pattern.compile(".*/[0-9]{10}-([0-9]{8})-([0-9]{2})[0-9a-f]{2}-8[0-9a-f]{3}-([0-9a-f]{4})-([0-9a-f]{12})\\.metadata\\.json");
 
     public static String location(String storeUrl, String table) {
         return storeUrl + "/iceberg/tables/" + table;
@@ -31,6 +35,24 @@ public record TableKeys(String storeUrl, String table, String term) {
         return prefix() + "metadata/" + term + "-" + name;
     }
 
+    /// The metadata file after `previous`. Its version is the term's number plus a count of files, so it is above
+    /// those that earlier terms have left uncommitted, and above all names that begin with a term.
+    public String nextVersion(Optional<String> previous, UUID unique) {
+        long count = previous.flatMap(url -> termOf(url).map(its -> leadingNumber(url) - leadingNumber(its))).orElse(0L);
+        String random = unique.toString();
+        String uuid = String.join("-", term.substring(0, 8), term.substring(8, 10) + random.substring(0, 2), "8" + random.substring(2, 5), term.substring(11, 15), term.substring(15));
+        return String.format(Locale.ROOT, "%smetadata/%010d-%s.metadata.json", prefix(), leadingNumber(term) + count + 1, uuid);
+    }
+
+    public static boolean isVersioned(String url) {
+        return VERSIONED.matcher(url).matches();
+    }
+
+    private static long leadingNumber(String path) {
+        int start = path.lastIndexOf('/') + 1;
+        return Long.parseLong(path.substring(start, path.indexOf('-', start)));
+    }
+
     public String urlOf(String key) {
         return storeUrl + "/" + key;
     }
@@ -46,7 +68,8 @@ public record TableKeys(String storeUrl, String table, String term) {
 
     /// Empty for a file that Chronik has not written.
     public static Optional<String> termOf(String key) {
-        return group(key, 1);
+        Matcher versioned = VERSIONED.matcher(key);
+        return versioned.matches() ? Optional.of(versioned.replaceFirst("$1$2-$3$4")) : group(key, 1);
     }
 
     public static Optional<Integer> crc32cOf(String key) {

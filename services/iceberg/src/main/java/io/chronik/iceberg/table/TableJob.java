@@ -50,7 +50,7 @@ public final class TableJob {
     public TableVersion run() {
         try (Versions versions = job.catalog().isPresent()
                 ? new RestVersions(job.catalog().get(), job.keys().table(), files)
-                : new StoreVersions(job.keys(), files, job.base())) {
+                : new StoreVersions(job.keys(), files, job.base(), job.allowsFormat2())) {
             Optional<TableMetadata> loaded = load(versions);
             if (job.action() instanceof Job.Drop(boolean isForced)) {
                 drop(versions, loaded, isForced);
