@@ -15,6 +15,7 @@ import io.chronik.iceberg.child.JobRunner;
 import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.commit.Surroundings;
 import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.MemoryStore;
@@ -22,33 +23,20 @@ import io.chronik.replication.WallClock;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.sql.DriverManager;
-import java.sql.ResultSet;
-import java.sql.SQLException;
-import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.StringJoiner;
-import java.util.UUID;
 import java.util.stream.Collectors;
 import org.apache.iceberg.BaseTable;
-import org.apache.iceberg.ContentFile;
-import org.apache.iceberg.DeleteFile;
 import org.apache.iceberg.FileScanTask;
 import org.apache.iceberg.Scan;
 import org.apache.iceberg.StaticTableOperations;
 import org.apache.iceberg.Table;
-import org.apache.iceberg.TableScan;
-import org.apache.iceberg.io.CloseableIterable;
 import org.apache.iceberg.io.FileIO;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The topic `t` with two partitions, its table in a store in memory, and a reader that shares no code with the writer.
@@ -62,6 +50,8 @@ final class TestTable implements Surroundings, AutoCloseable {
     SourceTopic topic = topics.create("t", 2);
     List<LeaderLog.EpochStart> epochs = List.of(new LeaderLog.EpochStart(0, 0));
     long cleanEndOffset = -1;
+    String clusterId = "first";
+    Optional<LogOrigin.Restore> restore = Optional.empty();
     long retentionAheadMs;
  boolean allowsFormat2 = true;
 
@@ -152,6 +142,11 @@ final class TestTable implements Surroundings, AutoCloseable {
 
     long snapshotId() {
         return table().currentSnapshot().snapshotId();
+    }
+
+    @Override
+    public LogOrigin originOf(Uuid topicId) {
+        return new LogOrigin(topicId, clusterId, restore);
     }
 
     @Override

@@ -7,7 +7,7 @@ import picocli.CommandLine.Command;
 @Command(
         name = "iceberg",
         description = {
-            "Show, purge and drop the Iceberg tables of topics.",
+            "Show, resume, purge and drop the Iceberg tables of topics.",
             "The topic setting chronik.iceberg.enable=true creates a table."
         },
         footer = {
@@ -18,6 +18,6 @@ import picocli.CommandLine.Command;
         })
 public final class IcebergCommand extends CommandGroup {
     public IcebergCommand() {
-        super(new IcebergStatus(), new IcebergPurge(), new IcebergDrop());
+        super(new IcebergStatus(), new IcebergResume(), new IcebergPurge(), new IcebergDrop());
     }
 }

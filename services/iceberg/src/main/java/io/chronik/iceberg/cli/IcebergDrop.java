@@ -2,6 +2,8 @@ package io.chronik.iceberg.cli;
 
 import io.chronik.iceberg.message.IcebergRequest;
 import io.chronik.iceberg.message.IcebergTables;
+import io.chronik.protocol.Failure;
+import org.apache.kafka.common.errors.ApiException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -22,6 +24,11 @@ final class IcebergDrop extends TableChangeCommand {
 
     @Override
     public Integer call() {
+        try {
+            send(new IcebergRequest.PreviewDrop(table)).warnings().forEach(output::warn);
+        } catch (Failure | ApiException _) {
+            // An earlier release has no preview, and the drop reports any other cause.
+        }
         IcebergTables after = confirmAndSend(
                 "Delete the table " + table + " for good, including rows that its topic no longer has?",
                 new IcebergRequest.DropTable(table, force));

@@ -8,7 +8,7 @@ import io.chronik.protocol.extension.ExtensionClient;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The base class of commands that delete data of one table.
+/// The base class of commands that change one table.
 abstract class TableChangeCommand extends ConnectedCommand {
     @Parameters(paramLabel = "TABLE", description = "The table.")
     String table = "";
@@ -19,11 +19,19 @@ abstract class TableChangeCommand extends ConnectedCommand {
     private boolean yes;
 
     final IcebergTables confirmAndSend(String question, IcebergRequest.Change change) {
+        confirm(question, "nothing was deleted");
+        IcebergTables after = send(change);
+        after.warnings().forEach(output::warn);
+        return after;
+    }
+
+    final void confirm(String question, String declined) {
+        if (!yes) Confirmation.ask(output, question, declined);
+    }
+
+    final IcebergTables send(IcebergRequest.Change change) {
         try (var cluster = new ExtensionClient(connection.clientProperties(), IcebergRequest.CHANGE_TIMEOUT_MS)) {
-            if (!yes) Confirmation.ask(output, question, "nothing was deleted");
-            IcebergTables after = cluster.send(IcebergRequest.EXTENSION, change);
-            after.warnings().forEach(output::warn);
-            return after;
+            return cluster.send(IcebergRequest.EXTENSION, change);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.iceberg.commit;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.ResumePlan;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableState;
@@ -65,6 +66,7 @@ public final class Committer {
         return inSession(settings.table(), source, table -> {
             TableVersion before = table.open(settings);
             version = before;
+            requireSameLog(before.state(), topic);
             // First, so that rounds which keep failing do not fill the store.
             if (++roundsSinceSweep >= ROUNDS_PER_SWEEP) sweep(table, settings);
             Map<Integer, LeaderLog> found = logs.get();
@@ -99,11 +101,29 @@ public final class Committer {
         });
     }
 
+    private void requireSameLog(TableState state, SourceTopic topic) {
+        if (!state.topicId().equals(topic.id()))
+            throw TableStopped.resumable("the topic was created again or restored, and the table has the records of the earlier one (topic id " + state.topicId() + ")");
+        if (!node.allowsFormat2() && !state.reads(node.originOf(topic.id())))
+            throw new TableStopped("it needs metadata version 9 to continue after a restore; finalize the upgrade");
+    }
+
     /// After a failure, the next round begins with another sweep, so a table that lacks a file stays stopped.
     private void sweep(TableSession table, TableSettings settings) {
         roundsSinceSweep = ROUNDS_PER_SWEEP;
         version = table.apply(settings, new Job.Sweep());
         roundsSinceSweep = 0;
+    }
+
+    /// Returns the plan's effects.
+    public List<String> resume(TableSettings settings, TableState.Source source, Function<TableState, ResumePlan> planner) {
+        return inSession(settings.table(), source, table -> {
+            if (table.version().isEmpty()) throw new Failure("the table has been dropped");
+            TableState state = table.open(settings).state();
+            ResumePlan plan = planner.apply(state);
+            if (!plan.effects().isEmpty()) version = table.apply(settings, new Job.Append(List.of(), plan.progress(), state.decoding(), false));
+            return plan.effects();
+        });
     }
 
     /// Returns warnings for the user.
@@ -142,13 +162,14 @@ public final class Committer {
         try {
             TableSession table = session;
             session = null;
-            if (table == null || !table.source().equals(source)) {
+            if (table == null || table.version().isEmpty() || !table.source().withTopicId(source.topicId()).equals(source)) {
                 // A table of another topic is not taken from its committer.
                 Optional<TableVersion> found = node.catalog().head(name).flatMap(Head::version);
                 version = found.filter(known -> known.state().source().topic().equals(source.topic()))
                         .orElse(null);
-                found.ifPresent(known -> known.state().source().require(source));
-                table = new TableSession(node, name, source);
+                TableState.Source stored = found.map(known -> known.state().source()).orElse(source);
+                stored.withTopicId(source.topicId()).require(source);
+                table = new TableSession(node, name, stored);
             }
             T result = work.apply(table);
             session = table;

@@ -6,7 +6,6 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
-import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.call.PartitionFile;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
@@ -37,7 +36,8 @@ record Intake(Surroundings node, TableKeys keys, SourceTopic topic, TableSetting
     record Result(List<PartitionFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
 
     Result run() {
-        Progress start = state.progress()
+        Progress stored = node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
+        Progress start = stored
                 .following(
                         logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);

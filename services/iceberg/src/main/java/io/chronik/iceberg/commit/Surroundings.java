@@ -5,9 +5,11 @@ import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.StoreCatalog;
+import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.replication.WallClock;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.Uuid;
 
 /// What a committer uses of its node and the cluster. Thread-safe. Methods block, and may throw a `Failure`.
 public interface Surroundings {
@@ -16,6 +18,8 @@ public interface Surroundings {
     Optional<Job.ExternalCatalog> externalCatalog();
 
     WallClock clock();
+
+    LogOrigin originOf(Uuid topicId);
 
  /// Whether all nodes understand format 2 of a table's state, and always will.
  boolean allowsFormat2();

@@ -2,7 +2,6 @@ package io.chronik.iceberg.files;
 
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.columns.Columns;
-import io.chronik.sql.syntax.SqlNames;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.util.ArrayList;
@@ -15,7 +14,8 @@ import java.util.stream.Stream;
 /// Writes the position deletes that leave the latest row of each key. A tombstone is a row that is deleted at once.
 /// Until its file is merged, it still beats an older record of its key that arrives from another partition.
 public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns columns) {
-    /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions.
+    /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions. Offsets
+    /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has survived.
     private static final String FIND_LOSERS = """
             CREATE TABLE rivals AS
                 WITH touched AS (FROM keys SEMI JOIN new_keys USING ($KEY))
@@ -24,7 +24,7 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
             INSERT INTO losers
                 WITH lasts AS (
                     FROM rivals WHERE is_tombstone OR NOT is_deleted
-                    QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY _offset DESC) = 1),
+                    QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY file >= $ADDED, is_deleted, _offset DESC) = 1),
                 winners AS (
                     FROM lasts QUALIFY NOT is_tombstone AND rank() OVER (
                         PARTITION BY $KEY ORDER BY _timestamp DESC NULLS LAST, _kafka_partition DESC) = 1)
@@ -53,7 +53,7 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
             // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
             for (String key : List.of("_key", "_raw_key")) {
                 if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))
-                    database.execute(FIND_LOSERS.replace("$KEY", key));
+                    database.execute(FIND_LOSERS.replace("$KEY", key).replace("$ADDED", Integer.toString(added.size())));
             }
             database.execute(COLLECT_POSITIONS);
             for (int index : losingFiles(database)) {

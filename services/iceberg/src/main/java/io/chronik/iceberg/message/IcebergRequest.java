@@ -2,6 +2,7 @@ package io.chronik.iceberg.message;
 
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
+import java.util.Map;
 import java.util.Optional;
 
 /// A request about Iceberg tables, to any node.
@@ -30,4 +31,12 @@ public sealed interface IcebergRequest {
 
     /// Deletes a table and its files. If the topic still enables it, it is built again from the log.
     record DropTable(String table, boolean isForced) implements Change {}
+
+    /// Changes nothing. The response warns if a drop could delete the only copy of rows.
+    record PreviewDrop(String table) implements Change {}
+
+    /// Lets a stopped table continue with its topic's present log. The response's warnings are the effects.
+    ///
+    /// @param offsets where to continue, for the partitions in which the node is not to decide
+    record ResumeTable(String table, Map<Integer, Long> offsets, boolean isDryRun) implements Change {}
 }

@@ -12,6 +12,7 @@ import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.NodeStore;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.commit.Surroundings;
+import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 
 /// Connects committers to the store, the child and the other nodes.
 final class NodeSurroundings implements Surroundings {
@@ -88,6 +90,11 @@ final class NodeSurroundings implements Surroundings {
     @Override
     public boolean allowsFormat2() {
         return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.LONG_ABSENCES;
+    }
+
+    @Override
+    public LogOrigin originOf(Uuid topicId) {
+        return LogOrigin.of(cluster.metadata().image(), cluster.metadata().clusterId(), topicId);
     }
 
     @Override

@@ -5,12 +5,17 @@ import static java.util.Objects.requireNonNullElse;
 import io.chronik.api.ServiceCluster;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.commit.Committer;
+import io.chronik.iceberg.message.IcebergRequest;
 import io.chronik.iceberg.message.TableStatus;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.Progress;
+import io.chronik.iceberg.state.ResumePlan;
+import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
 import io.chronik.net.ClientRequest;
+import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.node.ClusterLeadership;
 import io.chronik.sql.process.EngineProcesses;
 import java.util.Collection;
@@ -22,8 +27,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.ObjLongConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.utils.Utils;
 
@@ -86,7 +93,8 @@ public final class NodeTables implements AutoCloseable {
 
     /// Deletes the cached keys of the tables that this node does not commit.
     public void deleteUnusedKeys() {
-        Set<String> kept = tasks.keySet().stream().map(Uuid::toString).collect(Collectors.toSet());
+        Set<String> kept = Stream.concat(tasks.keySet().stream(), tasks().stream().flatMap(task -> task.committer().version().stream()).map(version -> version.state().source().topicId()))
+                .map(Uuid::toString).collect(Collectors.toSet());
         for (String id : requireNonNullElse(
                 processes.directory().resolve("keys").toFile().list(), new String[0])) {
             if (kept.contains(id)) continue;
@@ -109,19 +117,46 @@ public final class NodeTables implements AutoCloseable {
     /// Commits what it can now, and returns whether the table then has all earlier records. It lacks those behind an
     /// open transaction.
     boolean catchUp(String table, TableState.Source source) {
-        var logs = leaders.allLogs(source.topicId());
+        Uuid topicId = topicIdOf(source);
+        var logs = leaders.allLogs(topicId);
         taskOf(source).ifPresent(TableTask::runRoundNow);
         Progress progress = node.catalog()
                 .head(table)
                 .flatMap(Head::version)
-                .map(version -> version.state().progress())
+                .filter(version -> version.state().reads(node.originOf(topicId)))
+.map(version -> version.state().progress())
                 .orElse(Progress.NONE);
         return logs.isPresent()
                 && logs.get().stream().allMatch(log -> progress.of(log).endOffset() >= log.highWatermark());
     }
 
+    /// Returns what it does, or would do.
+    List<String> resume(IcebergRequest.ResumeTable request, TableState stored) {
+        if (!node.allowsFormat2()) throw new Failure("it needs metadata version 9; finalize the upgrade");
+        TableState.Source source = stored.source();
+        Uuid topicId = topicIdOf(source);
+        TableSettings settings = TableSettings.of(cluster.metadata().image(), source.topic())
+                .filter(own -> own.table().equals(request.table()) && own.mode().equals(source.mode()))
+                .orElseThrow(() -> new Failure("the topic " + source.topic() + " must first enable this table, in the mode " + source.mode()));
+        Function<TableState, ResumePlan> planner = state -> ResumePlan.of(state, node.originOf(topicId),
+                leaders.allLogs(topicId).orElseThrow(() -> new Failure("the leader of a partition does not respond")), request.offsets(), node.clock().nowMs());
+        if (request.isDryRun()) return planner.apply(stored).effects();
+        List<String> effects = committerOf(source).resume(settings, source, planner);
+        taskOf(source).ifPresent(TableTask::onResumed);
+        return effects;
+    }
+
+    boolean canBeRebuilt(TableState state) {
+        return state.reads(node.originOf(state.topicId())) && leaders.allLogs(state.topicId()).filter(state.progress()::canBeReadAgainFrom).isPresent();
+    }
+
+    /// Of the topic that has the name now, if any.
+    Uuid topicIdOf(TableState.Source source) {
+        return cluster.metadata().image().topic(source.topic()).map(TopicImage::id).orElse(source.topicId());
+    }
+
     private Optional<TableTask> taskOf(TableState.Source source) {
-        return Optional.ofNullable(tasks.get(source.topicId()))
+        return Optional.ofNullable(tasks.get(topicIdOf(source)))
                 .filter(task -> task.committer()
                         .version()
                         .filter(version -> version.state().source().equals(source))

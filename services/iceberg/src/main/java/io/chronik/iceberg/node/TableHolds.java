@@ -48,7 +48,7 @@ public final class TableHolds {
     /// Below the table's end, a truncated log has other records.
     private long endOffset(TableState state, TopicIdPartition id) {
         Position position = state.progress().positions().get(id.partition());
-        if (position == null || !state.source().topicId().equals(id.topicId())) return 0;
+        if (position == null || !state.reads(node.originOf(id.topicId()))) return 0;
         LeaderLog log = leaders.logs(id.topicId(), List.of(id.partition())).get(id.partition());
         return log == null || position.isAheadOf(log) ? 0 : position.endOffset();
     }

@@ -115,6 +115,7 @@ final class TableReports {
         Decoding decoding = table.state().decoding();
         if (table.state().progress().missedOffsets() > 0)
             notes.add(missed(table.state().progress()));
+        table.state().progress().rewoundMs().ifPresent(timeMs -> notes.add("Since " + Instant.ofEpochMilli(timeMs) + " it continues with a restored, truncated or new log. It has kept its rows, so an offset can occur twice."));
         decoding.conversion().ifPresent(conversion -> notes.add(
                 "The table is being converted: " + 100 * conversion.doneBytes() / Math.max(1, conversion.totalBytes()) + " % done. "
                 + (decoding.holdsCommits() ? "New records wait in the topic until then." : "Until then, older rows may have NULL where SQL has a value.")));

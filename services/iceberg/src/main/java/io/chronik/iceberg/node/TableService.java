@@ -16,6 +16,7 @@ import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
+import io.chronik.iceberg.state.TableVersion;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.Failure;
@@ -35,7 +36,7 @@ import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.resource.ResourceType;
 
-/// Describes, purges and drops tables for clients. A table's committer does the work.
+/// Describes, resumes, purges and drops tables for clients. A table's committer does the work.
 public record TableService(ServiceCluster cluster, NodeTables tables)
         implements ExtensionService<IcebergRequest, IcebergTables> {
     private static final Permission DESCRIBE = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
@@ -67,9 +68,10 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
     public IcebergTables handle(IcebergRequest request, ClientPermissions permissions) {
         return switch (request) {
             case IcebergRequest.DescribeTables(Optional<String> name) -> describe(name, permissions);
+            case IcebergRequest.PreviewDrop preview -> handleHere(preview);
             case IcebergRequest.Change change -> {
                 int nodeId = Assignment.of(
-                                cluster.metadata().image(), sourceOf(change).topicId())
+                                cluster.metadata().image(), tables.topicIdOf(sourceOf(change)))
                         .map(Assignment::nodeId)
                         .filter(id -> id >= 0)
                         .orElse(cluster.nodeId());
@@ -100,6 +102,13 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
         List<String> warnings = new ArrayList<>();
         try {
             switch (change) {
+                case IcebergRequest.PreviewDrop _ -> {
+                    return new IcebergTables(List.of(), dropWarnings(change.table()));
+                }
+                case IcebergRequest.ResumeTable resume -> {
+                    TableVersion version = head(change.table()).flatMap(Head::version).orElseThrow(() -> noTable(change.table()));
+                    return new IcebergTables(List.of(), tables.resume(resume, version.state()));
+                }
                 case IcebergRequest.PurgeRows purge -> {
                     if (!tables.catchUp(change.table(), source))
                         warnings.add(
@@ -116,6 +125,13 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
         }
         tables.deleteKeys(source.topicId().toString());
         return new IcebergTables(List.of(), warnings);
+    }
+
+    private List<String> dropWarnings(String table) {
+        return head(table).flatMap(Head::version).stream()
+                .filter(version -> version.rows() > 0 && !tables.canBeRebuilt(version.state()))
+                .map(_ -> "The table " + table + " may be the only copy of some rows, because records of its topic were deleted, compacted or lost, or cannot be checked.")
+                .toList();
     }
 
     /// A drop can be repeated, to delete the files that it has left.
@@ -176,7 +192,9 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
     @Override
     public List<AdminChange> changes(IcebergRequest request, short errorCode) {
         return switch (request) {
-            case IcebergRequest.DescribeTables _ -> List.of();
+            case IcebergRequest.DescribeTables _, IcebergRequest.PreviewDrop _ -> List.of();
+            case IcebergRequest.ResumeTable resume -> resume.isDryRun() ? List.of()
+                    : List.of(AdminChange.of("Iceberg table resumed", errorCode).with("table", resume.table()).with("offsets", resume.offsets().toString()));
             case IcebergRequest.PurgeRows purge ->
                 List.of(AdminChange.of("Iceberg rows purged", errorCode)
                         .with("table", purge.table())

@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class TableTask {
     private final Committer committer;
     private final TableLogs leaders;
     private final LongAdder failures = new LongAdder();
+    private final AtomicBoolean isResumed = new AtomicBoolean();
     private Schedule schedule = new Schedule();
     private volatile Assignment assignment;
     private volatile Map<Integer, LeaderLog> logs = Map.of();
@@ -48,7 +50,7 @@ final class TableTask {
 
     /// Runs a round if one is due, and returns whether it did.
     boolean poll(Assignment now) {
-        if (!now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new Schedule();
+        if (isResumed.getAndSet(false) || !now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new Schedule();
         assignment = now;
         long startMs = steadyMs();
         polledMs = startMs;
@@ -78,6 +80,10 @@ final class TableTask {
             onFailure(Causes.describe(e), false, startMs);
         }
         return true;
+    }
+
+    void onResumed() {
+        isResumed.set(true);
     }
 
     void runRoundNow() {
@@ -137,7 +143,7 @@ final class TableTask {
         Optional<Problem> now = currentProblem();
         Progress progress = version.map(TableVersion::state)
                 .filter(state ->
-                        state.source().topicId().equals(assignment.topic().id()))
+                        state.topicId().equals(assignment.topic().id()))
                 .map(TableState::progress)
                 .orElse(Progress.NONE);
         return TableReports.status(

@@ -1,5 +1,6 @@
 package io.chronik.iceberg.state;
 
+import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Optional;
 
@@ -30,6 +31,28 @@ public record Position(
     /// Ahead of every log, so that the table stays stopped when the record that showed it has gone.
     public Position diverged() {
         return new Position(endOffset, Long.MAX_VALUE, originEpoch, last, compactedEnd);
+    }
+
+    boolean isDiverged() {
+        return originOffset == Long.MAX_VALUE;
+    }
+
+    /// The position in a log that has other records from `offset` on. Transactions that were open there are aborted,
+    /// so the last record may be gone even if it is below that offset.
+    Position cutAt(long offset) {
+        return originOffset < offset && endOffset <= offset
+                ? new Position(endOffset, originOffset, originEpoch, last, Math.min(compactedEnd, offset))
+                : movedTo(Math.min(endOffset, offset));
+    }
+
+    Position movedTo(long offset) {
+        return new Position(offset, offset - 1, -1, Optional.empty(), Math.min(compactedEnd, offset));
+    }
+
+    /// Whether exactly one restore lies between this position and the log, judging by the leader epochs that each skips.
+    boolean isOneRestoreBefore(LeaderLog log, long restoredEnd) {
+        int epoch = log.epochAt(restoredEnd) < 0 ? log.leaderEpoch() : log.epochAt(restoredEnd);
+        return restoredEnd >= log.startOffset() && Math.round((double) (epoch - originEpoch) / RecoveryPlanner.EPOCH_SKIP) == 1;
     }
 
     /// How many offsets were deleted or compacted before the table had them.

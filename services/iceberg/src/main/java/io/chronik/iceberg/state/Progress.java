@@ -3,6 +3,7 @@ package io.chronik.iceberg.state;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -10,8 +11,10 @@ import java.util.stream.Collectors;
 ///
 /// @param positions by partition
 /// @param missedMs when offsets were last found to be missed
-public record Progress(Map<Integer, Position> positions, long missedOffsets, long missedMs) {
-    public static final Progress NONE = new Progress(Map.of(), 0, 0);
+/// @param lineage empty in format 1
+/// @param rewoundMs when a position last moved back, so that the table has rows which the log lacks
+public record Progress(Map<Integer, Position> positions, long missedOffsets, long missedMs, Optional<Lineage> lineage, Optional<Long> rewoundMs) {
+    public static final Progress NONE = new Progress(Map.of(), 0, 0, Optional.empty(), Optional.empty());
 
     /// A table begins with all partitions at once, so one that it does not know afterwards has been added.
     public boolean hasBegun() {
@@ -20,6 +23,39 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
 
     public Position of(LeaderLog log) {
         return positions.getOrDefault(log.partition(), hasBegun() ? Position.ADDED : Position.startOf(log));
+    }
+
+    /// Follows a restore, if there was one, and records the origin. The result needs format 2.
+    public Progress in(LogOrigin origin, Collection<LeaderLog> logs) {
+        if (lineage.isPresent()) return lineage.get().follow(this, origin);
+        Lineage first = Lineage.of(origin, Map.of());
+        if (origin.restore().isEmpty()) return with(first);
+        LogOrigin.Restore restore = origin.restore().get();
+        Map<Integer, Position> moved = new TreeMap<>();
+        for (LeaderLog log : logs) {
+            Position position = of(log);
+            long end = restore.endOffset(log.partition());
+            if (position.isAheadOf(log))
+                moved.put(log.partition(), position.isOneRestoreBefore(log, end) ? position.cutAt(end) : position.diverged());
+        }
+        Progress next = movedTo(moved, restore.timeMs());
+        int restored = restore.endOffsets().size();
+        return logs.stream().filter(log -> log.partition() < restored).count() == restored ? next.with(first) : next;
+    }
+
+    Progress with(Lineage next) {
+        return new Progress(positions, missedOffsets, missedMs, Optional.of(next), rewoundMs);
+    }
+
+    Progress movedTo(Map<Integer, Position> moved, long timeMs) {
+        boolean rewinds = moved.entrySet().stream().anyMatch(each -> each.getValue().endOffset() < positions.getOrDefault(each.getKey(), Position.ADDED).endOffset());
+        return new Progress(with(moved).positions, missedOffsets, missedMs, lineage, rewinds ? Optional.of(timeMs) : rewoundMs);
+    }
+
+    /// Whether a table that is built from these logs would get every record that this one has read.
+    public boolean canBeReadAgainFrom(Collection<LeaderLog> logs) {
+        return rewoundMs.isEmpty() && logs.size() >= positions.size()
+                && logs.stream().allMatch(log -> log.startOffset() == 0 && log.cleanEndOffset() <= 0 && !of(log).isAheadOf(log));
     }
 
     /// Where reading goes on in these logs.
@@ -34,18 +70,18 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
             Position position = of(log);
             missed += position.missedIn(log);
             if (needsAll && missed > 0)
-                throw TableStopped.diverged(
+                throw TableStopped.resumable(
                         "records of partition " + log.partition() + " from offset " + position.endOffset()
                                 + " on were deleted or compacted before the table had them, so it may lack updates and deletes");
             next.put(log.partition(), position.skippingMissed(log));
         }
-        return new Progress(next, missedOffsets + missed, missed > 0 ? nowMs : missedMs);
+        return new Progress(next, missedOffsets + missed, missed > 0 ? nowMs : missedMs, lineage, rewoundMs);
     }
 
     public void requireContinuedBy(Collection<LeaderLog> logs) {
         for (LeaderLog log : logs) {
             if (of(log).isAheadOf(log))
-                throw TableStopped.diverged("the table is ahead of the log: partition " + log.partition()
+                throw TableStopped.resumable("the table is ahead of the log: partition " + log.partition()
                         + " was truncated or restored after the table had read it up to offset " + of(log).endOffset());
         }
     }
@@ -53,7 +89,7 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
     public Progress with(Map<Integer, Position> advanced) {
         Map<Integer, Position> next = new TreeMap<>(positions);
         next.putAll(advanced);
-        return new Progress(next, missedOffsets, missedMs);
+        return new Progress(next, missedOffsets, missedMs, lineage, rewoundMs);
     }
 
     public long lagIn(Collection<LeaderLog> logs) {

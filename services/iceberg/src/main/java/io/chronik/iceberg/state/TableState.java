@@ -12,10 +12,15 @@ public record TableState(int format, Source source, long commit, long records, P
 
     /// What a table is made from. It never changes.
     ///
+    /// @param topicId of the first topic of this name that it has read
     /// @param location the URL of its directory. A store has one owner, so that identifies the cluster.
     public record Source(String topic, Uuid topicId, String mode, String location) {
         public boolean isLatest() {
             return mode.equals(TableSettings.LATEST);
+        }
+
+        public Source withTopicId(Uuid id) {
+            return new Source(topic, id, mode, location);
         }
 
         /// @throws TableStopped unless `wanted` is this source
@@ -41,8 +46,18 @@ public record TableState(int format, Source source, long commit, long records, P
     }
 
     public TableState with(Progress newProgress, Decoding newDecoding) {
-        boolean isFormat2 = newDecoding.columns().origins().isPresent() || newDecoding.conversion().isPresent();
+        boolean isFormat2 = newProgress.lineage().isPresent() || newProgress.rewoundMs().isPresent() || newDecoding.columns().origins().isPresent() || newDecoding.conversion().isPresent();
  return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
+    }
+
+    /// Of the topic that its positions refer to.
+    public Uuid topicId() {
+        return progress.lineage().map(Lineage::topicId).orElse(source.topicId());
+    }
+
+    /// Whether its positions refer to this log, and not to one before a restore or a deletion.
+    public boolean reads(LogOrigin origin) {
+        return topicId().equals(origin.topicId()) && progress.lineage().filter(known -> known.precedes(origin)).isEmpty();
     }
 
     public TableState afterSnapshot(long newRecords) {

@@ -7,7 +7,7 @@ import { href } from "../place.js";
 import { tags, view } from "../view.js";
 
 const { a, h1, h2 } = tags;
-const TONES = { active: "good", failing: "warn", stopped: "bad" };
+const TONES = { active: "good", converting: "good", failing: "warn", stopped: "bad" };
 
 const COLUMNS = [
   ["Table", ({ table }) => table, "wrap"],

@@ -123,8 +123,8 @@ class IcebergSecurityTest {
     }
 
     @Test
-    void purgeAndDropNeedDeleteOnTheTopic() {
-        for (String change : List.of("iceberg purge -y --all ", "iceberg drop -y ")) {
+    void resumePurgeAndDropNeedDeleteOnTheTopic() {
+        for (String change : List.of("iceberg resume -y ", "iceberg purge -y --all ", "iceberg drop -y ")) {
             assertThat(chronik("alice", change + "sales").err()).contains("DELETE");
             assertThat(chronik("alice", change + "renamed").err()).isNotEmpty().doesNotContain("hidden");
             assertHasItsRow("sales");

@@ -6,6 +6,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.metadata.controller.trash.RestoreDecision;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class TopicPlanner {
         SortedMap<String, String> configs =
                 new TreeMap<>(image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
         configs.keySet().removeAll(THROTTLES);
+        if (!target.name().equals(topic.name())) configs.remove(RestoreDecision.TABLE_NAME);
         if (TieringConfig.isEnabled(configs) && source.ownUrl().isEmpty()) {
             configs.remove(TieringConfig.ENABLE);
             notes.add("It is no longer tiered, because this cluster has no " + TieringConfig.STORAGE_URL + ".");

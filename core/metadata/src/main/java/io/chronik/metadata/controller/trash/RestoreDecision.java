@@ -45,6 +45,9 @@ import org.apache.kafka.common.internals.Topic;
 /// Decides a restore. It is rejected with the cause if the topic would come back incomplete, unless it is forced.
 /// Whatever is missing or unavailable afterwards is in the response.
 public final class RestoreDecision {
+    /// A table belongs to one topic name, so a topic that is restored under another loses this setting.
+    public static final String TABLE_NAME = "chronik.iceberg.table.name";
+
     private static final int PARTITIONS_IN_MESSAGE = 10;
     private static final long NOTABLE_ABSENCE_MS = 60_000;
 
@@ -144,6 +147,7 @@ public final class RestoreDecision {
             if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
         });
         SortedMap<String, String> configs = new TreeMap<>(topic.configs());
+        if (!request.name().equals(topic.name())) configs.remove(TABLE_NAME);
         configs.putAll(request.configs());
         SchemaValidationCheck.check(image, topic.configs(), configs);
         SearchConfig.check(request.name(), configs);

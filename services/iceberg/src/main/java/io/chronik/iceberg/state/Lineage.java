@@ -1,0 +1,61 @@
+package io.chronik.iceberg.state;
+
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
+
+/// The log that a table's positions refer to, and those that it has read before. Any of them can be restored.
+///
+/// @param restoredMs the restore that the log began with
+/// @param earlier by cluster id and partition
+public record Lineage(Uuid topicId, String clusterId, Optional<Long> restoredMs, Map<String, Map<Integer, EarlierLog>> earlier) {
+    /// @param readEnd the table has its records below this offset
+    /// @param sharedEnd below this offset, the present log has the same records
+    public record EarlierLog(long readEnd, long sharedEnd) {
+        private static final EarlierLog NONE = new EarlierLog(0, 0);
+    }
+
+    static Lineage of(LogOrigin origin, Map<String, Map<Integer, EarlierLog>> earlier) {
+        return new Lineage(origin.topicId(), origin.clusterId(), origin.restoredMs(), earlier);
+    }
+
+    /// Whether the topic has been restored since.
+    public boolean precedes(LogOrigin origin) {
+        return origin.restore().isPresent() && !origin.restoredMs().equals(restoredMs);
+    }
+
+    /// Moves the positions to the first records of the restored log that the table lacks.
+    Progress follow(Progress progress, LogOrigin origin) {
+        if (!precedes(origin)) return progress.with(of(origin, earlier));
+        LogOrigin.Restore restore = origin.restore().orElseThrow();
+        String sourceId = restore.sourceClusterId();
+        Map<Integer, Position> moved = new TreeMap<>();
+        Map<String, Map<Integer, EarlierLog>> next = new TreeMap<>();
+        progress.positions().forEach((partition, position) -> {
+            long end = restore.endOffset(partition);
+            Map<String, EarlierLog> logs = logsOf(partition, position);
+            EarlierLog source = logs.getOrDefault(sourceId, EarlierLog.NONE);
+            if (sourceId.equals(clusterId)) moved.put(partition, position.isDiverged() ? position : position.cutAt(end));
+            else if (logs.containsKey(sourceId)) moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
+            // The table has missed a restore, which may have ended anywhere.
+            else if (position.originOffset() >= end || position.endOffset() > end) moved.put(partition, position.diverged());
+            logs.forEach((id, log) -> {
+                long shared = id.equals(sourceId) ? end : Math.min(end, Math.min(log.sharedEnd(), source.sharedEnd()));
+                next.computeIfAbsent(id, _ -> new TreeMap<>()).put(partition, new EarlierLog(log.readEnd(), shared));
+            });
+        });
+        return progress.movedTo(moved, restore.timeMs()).with(of(origin, next));
+    }
+
+    /// By cluster id, including the log that the table is leaving.
+    private Map<String, EarlierLog> logsOf(int partition, Position position) {
+        Map<String, EarlierLog> logs = new TreeMap<>();
+        earlier.forEach((id, partitions) -> {
+            EarlierLog log = partitions.getOrDefault(partition, EarlierLog.NONE);
+            logs.put(id, new EarlierLog(Math.max(log.readEnd(), Math.min(log.sharedEnd(), position.endOffset())), log.sharedEnd()));
+        });
+        logs.put(clusterId, new EarlierLog(position.endOffset(), Long.MAX_VALUE));
+        return logs;
+    }
+}

@@ -1,0 +1,138 @@
+package io.chronik.iceberg;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.chronik.iceberg.state.LogOrigin;
+import io.chronik.iceberg.state.ResumePlan;
+import io.chronik.iceberg.state.TableSettings;
+import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.sql.copies.plan.LeaderLog;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class TableRestoreTest {
+    private final TestTable t;
+    private int restores;
+
+    TableRestoreTest(@TempDir Path directory) {
+        t = new TestTable(directory);
+    }
+
+    private void produce(Number... values) {
+        for (Number n : values) t.topics.append("t", 0, 1_000, "k" + n, "{\"n\":" + n + "}");
+    }
+
+    private void commit(Number... values) {
+        produce(values);
+        t.round();
+    }
+
+    /// The topic keeps its id, and its epochs reveal nothing.
+    private void restore(String from, String to, Number... values) {
+        t.topics.create("t", 2);
+        produce(values);
+        t.clusterId = to;
+        t.restore = Optional.of(new LogOrigin.Restore(++restores, from, List.of((long) values.length, 0L)));
+    }
+
+    private void assertRows(Integer... values) {
+        assertThat(t.rows("n::INTEGER")).map(Integer::valueOf).containsExactlyInAnyOrder(values);
+    }
+
+    private List<String> resume(long endOffset, Map<Integer, Long> offsets) {
+        var log = new LeaderLog(0, t.epochs.getLast().epoch(), 0, endOffset, endOffset, 0, t.cleanEndOffset, t.epochs);
+        return t.committer.resume(TableSettings.of("t", t.settings), t.version().state().source(), state -> ResumePlan.of(state, t.originOf(t.topic.id()), List.of(log), offsets, 1));
+    }
+
+    @Test
+    void aTableFollowsRestoresOfAnyClusterThatItHasRead() {
+        commit(1, 2, 3);
+        restore("first", "second", 1);
+        commit(4, 5, 6);
+        restore("second", "third", 1, 4);
+        commit(7);
+        restore("first", "fourth", 1, 2, 3, 8);
+        commit(9);
+        restore("first", "fifth", 1, 2, 3, 8);
+        commit(10, 11);
+        assertRows(1, 2, 3, 4, 5, 6, 7, 8, 9, 10, 11);
+    }
+
+    @Test
+    void aRestoreThatTheTableHasMissedNeedsTheOperator() {
+        commit(1, 2, 3);
+        restore("unseen", "third", 1, 4);
+        assertThatThrownBy(() -> commit(5, 6)).hasMessageContaining("iceberg resume");
+        assertThatThrownBy(() -> resume(4, Map.of(0, 5L))).hasMessageContaining("from 0 to 4");
+        resume(4, Map.of(0, 1L));
+        t.round();
+        assertRows(1, 2, 3, 4, 5, 6);
+    }
+
+    @Test
+    void aTableOfFormat1FollowsARestore() {
+        t.allowsFormat2 = false;
+        commit(1, 2);
+        assertThat(t.version().state().format()).isOne();
+        t.allowsFormat2 = true;
+        restore("first", "second", 1);
+        t.epochs = List.of(new LeaderLog.EpochStart(RecoveryPlanner.EPOCH_SKIP, 1));
+        commit(3, 4);
+        commit(5);
+        assertRows(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void aConversionGoesOnAfterARestore() {
+        t.settings.put(TableSettings.MAX_REWRITE, "0");
+        for (int n = 1; n <= 4; n++) commit(n);
+        produce(9.25);
+        t.step(t.committer);
+        assertThat(t.version().state().decoding().conversion()).isPresent();
+        restore("first", "second", 1);
+        commit(5.25);
+        assertRows(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void newRecordsBeatRowsAndTombstonesWithHigherOffsets() {
+        t.settings.put("chronik.iceberg.mode", "latest");
+        produce(1, 2, 3, 4, 5, 6, 7, 8, 9);
+        t.topics.append("t", 0, 1_000, "k10", null);
+        t.round();
+        restore("first", "second");
+        commit(9, 10);
+        t.topics.append("t", 1, 5, "k10", "{}");
+        t.round();
+        assertThat(t.rows("_key, _offset")).hasSize(10).contains("k9|0", "k10|1");
+
+        t.cleanEndOffset = 3;
+        assertThatThrownBy(() -> commit(11)).hasMessageContaining("iceberg resume");
+        assertThat(resume(3, Map.of())).singleElement().asString().contains("compacted");
+        assertThat(t.version().state().progress().missedOffsets()).isOne();
+    }
+
+    @Test
+    void aTruncatedOrRecreatedTopicIsResumed() {
+        commit(1, 2);
+        t.topics.create("t", 2);
+        t.epochs = List.of(new LeaderLog.EpochStart(0, 0), new LeaderLog.EpochStart(1, 1));
+        assertThatThrownBy(() -> commit(1, 3, 4)).hasMessageContaining("iceberg resume");
+        assertThat(resume(3, Map.of())).singleElement().asString().contains("continues at 1");
+        t.round();
+
+        t.topic = t.topics.create("t", 2);
+        assertThatThrownBy(() -> commit(5)).hasMessageContaining("iceberg resume");
+        resume(1, Map.of());
+        t.round();
+        assertThat(resume(1, Map.of())).isEmpty();
+        assertRows(1, 2, 3, 4, 5);
+    }
+}
