@@ -24,13 +24,15 @@ public final class Call {
     private final Request request;
     private final KafkaPrincipal principal;
     private final List<Parameter> declared;
+    private final boolean hasForm;
     private final Map<String, String> pathValues;
     private @Nullable JsonObject parameters;
 
-    Call(Request request, KafkaPrincipal principal, List<Parameter> declared, Map<String, String> pathValues) {
+    Call(Request request, KafkaPrincipal principal, Route route, Map<String, String> pathValues) {
         this.request = request;
         this.principal = principal;
-        this.declared = declared;
+        this.declared = route.parameters();
+        this.hasForm = route.takesFormOf(request);
         this.pathValues = pathValues;
     }
 
@@ -69,8 +71,22 @@ public final class Call {
     }
 
     private Map<String, Optional<String>> sent() {
-        Map<String, Optional<String>> values = new HashMap<>(body().fields());
-        for (String pair : request.query().split("&", -1)) {
+        Map<String, Optional<String>> values = new HashMap<>(hasForm ? form() : body().fields());
+        values.putAll(pairs(request.query()));
+        return values;
+    }
+
+    private Map<String, Optional<String>> form() {
+        try {
+            return pairs(UTF_8.decode(request.body().duplicate()).toString());
+        } catch (IllegalArgumentException _) {
+            throw new HttpError(400, "the form has an invalid percent-encoding");
+        }
+    }
+
+    private static Map<String, Optional<String>> pairs(String encoded) {
+        Map<String, Optional<String>> values = new HashMap<>();
+        for (String pair : encoded.split("&", -1)) {
             String[] parts = pair.split("=", 2);
             if (parts.length == 2)
                 values.put(URLDecoder.decode(parts[0], UTF_8), Optional.of(URLDecoder.decode(parts[1], UTF_8)));

@@ -47,6 +47,7 @@ public final class Route {
     private final @Nullable Predicate<Request> condition;
     private final boolean allowsAnyPrefix;
     private final boolean allowsAnyHost;
+    private final boolean allowsForm;
     private final @Nullable Function<String, ?> whileNotReady;
     private final Function<Call, ?> handler;
     private final FeatureGuard guard;
@@ -62,6 +63,7 @@ public final class Route {
         this.condition = builder.condition;
         this.allowsAnyPrefix = builder.allowsAnyPrefix;
         this.allowsAnyHost = builder.allowsAnyHost;
+        this.allowsForm = builder.allowsForm;
         this.whileNotReady = builder.whileNotReady;
         this.handler = handler;
         this.guard = FeatureGuard.REQUIRED;
@@ -82,6 +84,7 @@ public final class Route {
         this.condition = route.condition;
         this.allowsAnyPrefix = route.allowsAnyPrefix;
         this.allowsAnyHost = route.allowsAnyHost;
+        this.allowsForm = route.allowsForm;
         this.whileNotReady = route.whileNotReady;
         this.handler = route.handler;
         this.guard = guard;
@@ -156,6 +159,10 @@ public final class Route {
         return allowsAnyHost;
     }
 
+    boolean takesFormOf(Request request) {
+        return allowsForm && request.header("Content-Type").split(";", 2)[0].strip().equalsIgnoreCase("application/x-www-form-urlencoded");
+    }
+
     Optional<Object> resultWhileNotReady(String reason) {
         return Optional.ofNullable(whileNotReady).map(result -> result.apply(reason));
     }
@@ -182,6 +189,7 @@ public final class Route {
         private @Nullable Predicate<Request> condition;
         private boolean allowsAnyPrefix;
         private boolean allowsAnyHost;
+        private boolean allowsForm;
         private @Nullable Function<String, ?> whileNotReady;
 
         private Builder(String method, String path, AccessLevel access, String description) {
@@ -222,6 +230,13 @@ public final class Route {
         /// Skips the `Host` check of [AccessLevel#MONITORING] (`docs/design/features.md`).
         public Builder allowAnyHost() {
             allowsAnyHost = true;
+            return this;
+        }
+
+        /// Also takes the parameters as a form. Another web site can make an old browser send one, so the route must
+        /// not change the cluster.
+        public Builder allowForm() {
+            allowsForm = true;
             return this;
         }
 

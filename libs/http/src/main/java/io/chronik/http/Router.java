@@ -20,7 +20,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,6 +54,7 @@ public final class Router implements HttpApi {
     private final ResponseBuffers buffers;
     private final AtomicReference<@Nullable Mount> mount;
     private final AtomicReference<@Nullable Lazy<Fallback>> fallback;
+    private final Map<String, Function<Request, Response>> rejections;
     private final FeatureGuard guard;
 
     /// `notReadyReason` tells why the node serves no Kafka clients at the moment.
@@ -63,6 +66,7 @@ public final class Router implements HttpApi {
         buffers = ResponseBuffers.forHeap(Runtime.getRuntime().maxMemory());
         mount = new AtomicReference<>();
         fallback = new AtomicReference<>();
+        rejections = new ConcurrentHashMap<>();
         guard = FeatureGuard.REQUIRED;
     }
 
@@ -75,6 +79,7 @@ public final class Router implements HttpApi {
         buffers = shared.buffers;
         mount = shared.mount;
         fallback = shared.fallback;
+        rejections = shared.rejections;
     }
 
     /// The same router for an optional feature. The routes that it adds respond with status 503 once it is disabled.
@@ -120,6 +125,12 @@ public final class Router implements HttpApi {
                 return new Fallback(List.of(), _ -> Optional.empty());
             }
         }));
+    }
+
+    /// Replaces status 404 and 405 at and below `pathPrefix`, for another product's API. `rejection` is called without
+    /// authentication.
+    public void rejectBelow(String pathPrefix, Function<Request, Response> rejection) {
+        rejections.put(pathPrefix + "/", rejection);
     }
 
     public Optional<Mount> mounted() {
@@ -213,7 +224,7 @@ public final class Router implements HttpApi {
                 if (!gate.canAuthenticate()) return whileStarting(route, request);
                 CrossSiteCheck.requireSameOrigin(request, isSafeHost);
             }
-            if (!route.hasMethodOf(request)) return Response.allowing(request, allowedMethods(matches));
+            if (!route.hasMethodOf(request)) return ownRejection(request).orElseGet(() -> Response.allowing(request, allowedMethods(matches)));
             Object result = run(match, request, gate.admit(route, request, isSafeHost));
             return result instanceof Response response ? GuardedBody.around(response, route.guard()) : json(result);
         } catch (HttpError error) {
@@ -249,7 +260,12 @@ public final class Router implements HttpApi {
     private Response notFound(Request request) {
         String reason = "not found; this node serves " + String.join(", ", table.probePaths())
                 + ". Behind a proxy that passes on a path prefix, set " + HttpConfig.PATH_PREFIX;
-        return new HttpError(404, reason).toResponse(request.path());
+        return ownRejection(request).orElseGet(() -> new HttpError(404, reason).toResponse(request.path()));
+    }
+
+    private Optional<Response> ownRejection(Request request) {
+        if (request.method().equals("OPTIONS")) return Optional.empty();
+        return rejections.entrySet().stream().filter(each -> (request.path() + "/").startsWith(each.getKey())).findFirst().map(each -> each.getValue().apply(request));
     }
 
     private static String allowedMethods(List<Match> matches) {
@@ -271,7 +287,7 @@ public final class Router implements HttpApi {
     private Object run(Match match, Request request, KafkaPrincipal principal) {
         Route route = match.route();
         route.guard().requireEnabled();
-        Call call = new Call(request, principal, route.parameters(), match.pathValues());
+        Call call = new Call(request, principal, route, match.pathValues());
         if (!route.access().isApi()) return route.handle(call);
         if (!request.isRead() && (request.failsIfMatch() || request.failsIfNoneMatch()))
             throw new HttpError(412, "nothing was changed: this API has no entity tags for If-Match or If-None-Match");

@@ -16,6 +16,7 @@ import io.chronik.http.Call;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.iceberg.catalog.RestRoutes;
+import io.chronik.iceberg.catalog.TokenRoute;
 import io.chronik.iceberg.message.IcebergRequest;
 import io.chronik.iceberg.message.IcebergTables;
 import io.chronik.iceberg.node.CatalogSettings;
@@ -67,25 +68,28 @@ public final class IcebergFeature implements Service, HoldSource {
         node.router()
                 .addLazily(
                         List.of("/iceberg", "/v1/iceberg"),
-                        () -> routes(node.config().settings()));
+                        () -> routes(node));
+        // A method reference would load the class now.
+        node.router().rejectBelow("/iceberg", request -> RestRoutes.reject(request));
         node.metrics().register(families -> IcebergMetrics.collect(families, tables.ifBuilt()));
         node.health()
                 .add(() -> tables.ifBuilt().isEmpty() ? List.of() : tables.get().findings());
     }
 
-    private List<Route> routes(NodeSettings settings) {
+    private List<Route> routes(ServiceNode node) {
         Function<Call, ClientPermissions> permissions = call -> cluster()
                 .security()
                 .permissionsOf(
                         Caller.ofHttp(call.principal(), call.request().client().address()));
         List<Route> routes =
-                new ArrayList<>(new RestRoutes(settings, () -> tables.get().catalog(), permissions).routes());
+                new ArrayList<>(new RestRoutes(node.config().settings(), () -> tables.get().catalog(), permissions).routes());
         routes.add(Route.get(
                         "/v1/iceberg", AccessLevel.READ, "Lists the Iceberg tables with their state, lag and errors.")
                 .json(
                         IcebergTables.class,
                         call -> service()
                                 .handle(new IcebergRequest.DescribeTables(Optional.empty()), permissions.apply(call))));
+        routes.add(new TokenRoute(node.router()::authenticator).route());
         return routes;
     }
 

@@ -84,6 +84,11 @@ public final class Authenticator {
         return sessions.begin(verify(request, login), nowMs());
     }
 
+    /// Keeps a session from expiring. False if it has ended.
+    public boolean renew(String token) {
+        return sessions.use(token, nowMs()).isPresent();
+    }
+
     /// Ends the request's session, if it has one.
     public void logOut(Request request) {
         token(request).ifPresent(sessions::end);

@@ -10,6 +10,7 @@ import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.HttpError;
+import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.TableKeys;
@@ -36,6 +37,7 @@ public record RestRoutes(
         Supplier<Optional<StoreCatalog>> catalog,
         Function<Call, ClientPermissions> permissions) {
     private static final String NAME = "chronik";
+    private static final char LEVEL_SEPARATOR = 0x1f;
     private static final String NAMESPACES = "/namespaces";
     private static final String NAMESPACE = NAMESPACES + "/{namespace}";
     private static final String TABLES = NAMESPACE + "/tables";
@@ -59,7 +61,13 @@ public record RestRoutes(
                 get(TABLES, "Lists Iceberg tables.").with(namespace).raw(json, inNamespace(this::tables)),
                 get(TABLE, "Returns the metadata of an Iceberg table.")
                         .with(namespace, table)
-                        .raw(json, inNamespace(this::load)));
+                        .raw(json, fromStore(this::load)));
+    }
+
+    /// For a request that no route takes.
+    public static Response reject(Request request) {
+        return error(request.isRead() ? new HttpError(404, "the catalog has no such endpoint; /iceberg/v1/config lists them")
+                : new HttpError(406, "the catalog is read-only; a table is written through its topic"));
     }
 
     private static Route.Builder get(String path, String description) {
@@ -87,12 +95,14 @@ public record RestRoutes(
     }
 
     private static Function<Call, Response> inNamespace(Function<Call, Response> handler) {
+        return fromStore(call -> {
+            requireNamespace(call.parameters().text("namespace"));
+            return handler.apply(call);
+        });
+    }
+
+    private static Function<Call, Response> fromStore(Function<Call, Response> handler) {
         return call -> {
-            String namespace = call.parameters().text("namespace");
-            // Clients ask for a metadata table, such as orders.snapshots, as a table first.
-            if (call.parameters().has("table") && !namespace.equals(NAME))
-                throw noTable(namespace + "." + call.parameters().text("table"));
-            requireNamespace(namespace);
             try {
                 Response response = handler.apply(call);
                 return call.request().method().equals("HEAD") ? Response.text(204, "") : response;
@@ -121,8 +131,14 @@ public record RestRoutes(
     }
 
     private Response load(Call call) {
-        String name = call.parameters().text("table");
+        // Some clients take all before a name's last dot for the namespace.
+        String namespace = call.parameters().text("namespace").replace(LEVEL_SEPARATOR, '.');
+        String qualified = namespace + "." + call.parameters().text("table");
+        if (!qualified.startsWith(NAME + ".")) throw noTable(qualified);
+        String name = qualified.substring(NAME.length() + 1);
         Optional<Head> head = catalog.get().flatMap(all -> all.head(name));
+        // Others ask in that way for a metadata table, such as orders.snapshots, and go on only after status 404.
+        if (!namespace.equals(NAME) && head.filter(found -> permissions.apply(call).isAllowed(DESCRIBE.on(found.topic()))).isEmpty()) throw noTable(name);
         if (!permissions.apply(call).authorize(READ.on(head.map(Head::topic).orElse(name))))
             throw new HttpError(
                     403, call.principal() + " is not authorized: the table " + name + " needs READ on its topic");
@@ -151,8 +167,11 @@ public record RestRoutes(
 
     private static Response error(HttpError error) {
         Object type = error.detail("type").orElseGet(() -> switch (error.status()) {
+            case 400 -> "BadRequestException";
             case 401 -> "NotAuthorizedException";
             case 403 -> "ForbiddenException";
+            case 404 -> "NotFoundException";
+            case 406 -> "UnsupportedOperationException";
             case 503 -> "ServiceUnavailableException";
             default -> "RESTException";
         });
