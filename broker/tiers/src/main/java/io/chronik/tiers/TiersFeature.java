@@ -12,6 +12,7 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
+import io.chronik.objectstore.StoreOpener;
 import io.chronik.partitions.RemoteStorage;
 import io.chronik.replication.RemotePart;
 import io.chronik.replication.ReplicaTiering;
@@ -46,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds tiered storage, backup and restore to a node. The rest is loaded only if the node has an object store, or when
 /// the metadata first has a remote log.
-public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore {
+public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore, StoreOpener {
     private volatile @Nullable Lazy<NodeTiers> tiers;
 
     // Guarded by this object's monitor.
@@ -174,6 +175,11 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore 
     @Override
     public Optional<ObjectStore> writable() {
         return tiers().access().generation().isPresent() ? tiers().stores().own() : Optional.empty();
+    }
+
+    @Override
+    public ObjectStore open(String url) {
+        return tiers().stores().of(url);
     }
 
     private NodeTiers tiers() {

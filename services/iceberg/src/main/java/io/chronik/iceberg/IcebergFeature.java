@@ -16,6 +16,7 @@ import io.chronik.http.Call;
 import io.chronik.http.Route;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.iceberg.catalog.RestRoutes;
+import io.chronik.iceberg.catalog.TableStores;
 import io.chronik.iceberg.catalog.TokenRoute;
 import io.chronik.iceberg.message.IcebergRequest;
 import io.chronik.iceberg.message.IcebergTables;
@@ -61,6 +62,7 @@ public final class IcebergFeature implements Service, HoldSource {
         if (settings.isSet(CatalogSettings.URL)
                 || settings.isSet(CatalogSettings.FILE)
                 || settings.isSet(CatalogSettings.NAMESPACE)) CatalogSettings.check(settings, problems);
+        if (settings.isSet(TableStores.URL)) TableStores.check(settings, problems);
     }
 
     @Override

@@ -150,6 +150,9 @@ final class TestTable implements Surroundings, AutoCloseable {
     }
 
     @Override
+    public void requireNowhereElse(String table) {}
+
+    @Override
     public StoreCatalog catalog() {
         return new StoreCatalog(new NodeStore(() -> Optional.of(store)));
     }

@@ -15,6 +15,9 @@ import org.apache.kafka.common.Uuid;
 public interface Surroundings {
     StoreCatalog catalog();
 
+    /// Throws `TableStopped` if a new table of this name could be the second one, in another store.
+    void requireNowhereElse(String table);
+
     Optional<Job.ExternalCatalog> externalCatalog();
 
     WallClock clock();

@@ -31,6 +31,7 @@ final class TableSession {
         term = node.catalog().begin(table);
         keys = new TableKeys(node.catalog().store().url(), table, term.name());
         version().ifPresent(version -> version.state().source().require(source));
+        if (version().isEmpty()) node.requireNowhereElse(table);
         // A new table would take them for orphans.
         if (term.head().isEmpty()
                 && !node.catalog().store().list(keys.prefix() + "data/").isEmpty())

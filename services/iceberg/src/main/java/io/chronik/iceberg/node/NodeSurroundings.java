@@ -11,6 +11,7 @@ import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.NodeStore;
 import io.chronik.iceberg.catalog.StoreCatalog;
+import io.chronik.iceberg.catalog.TableStores;
 import io.chronik.iceberg.commit.Surroundings;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableStopped;
@@ -21,6 +22,7 @@ import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreOpener;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.WallClock;
@@ -34,6 +36,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
 
 /// Connects committers to the store, the child and the other nodes.
 final class NodeSurroundings implements Surroundings {
@@ -48,6 +51,7 @@ final class NodeSurroundings implements Surroundings {
     private final long builtNs = System.nanoTime();
     private final ServiceCluster cluster;
     private final ChildJobs child;
+    private volatile @Nullable TableStores stores;
 
     NodeSurroundings(ServiceCluster cluster, EngineProcesses processes) {
         this.cluster = cluster;
@@ -56,6 +60,16 @@ final class NodeSurroundings implements Surroundings {
 
     /// Empty if the node has no object store.
     Optional<StoreCatalog> findCatalog() {
+        return stores().map(TableStores::catalog);
+    }
+
+    /// Two threads may both open them, which only repeats a check.
+    private Optional<TableStores> stores() {
+        if (stores == null) openStores().ifPresent(opened -> stores = opened);
+        return Optional.ofNullable(stores);
+    }
+
+    private Optional<TableStores> openStores() {
         return cluster.node()
                         .config()
                         .settings()
@@ -65,7 +79,11 @@ final class NodeSurroundings implements Surroundings {
                 ? Optional.empty()
                 : cluster.replicas()
                         .remoteStorageAs(ClaimedStore.class)
-                        .map(store -> new StoreCatalog(new NodeStore(() -> awaitClaim(store))));
+                        .map(store -> new TableStores(new NodeStore(() -> awaitClaim(store)), cluster.replicas().remoteStorageAs(StoreOpener.class).orElseThrow(), separateUrl()));
+    }
+
+    private Optional<String> separateUrl() {
+        return TableStores.urlIn(cluster.node().config().settings());
     }
 
     /// A node that has just started needs a moment to confirm its claim.
@@ -80,6 +98,13 @@ final class NodeSurroundings implements Surroundings {
         return findCatalog()
                 .orElseThrow(() ->
                         new TableStopped("node " + cluster.nodeId() + " has no object store; set chronik.storage.url"));
+    }
+
+    @Override
+    public void requireNowhereElse(String table) {
+        if (separateUrl().isPresent() && !allowsFormat2())
+            throw new TableStopped(TableStores.URL + " needs metadata version 9; finalize the upgrade");
+        stores().orElseThrow().requireNowhereElse(table);
     }
 
     @Override
@@ -151,6 +176,8 @@ final class NodeSurroundings implements Surroundings {
 
     private Written writeHere(Write write) {
         try {
+            if (!write.keys().storeUrl().equals(catalog().store().url()))
+                throw new Failure("it has another store than the committer; set the same " + TableStores.URL + " on all nodes");
             return ((ChildCall.FileWritten) run(new Job.WriteFile(write))).written();
         } catch (Failure | TableStopped | ChildEnded e) {
             return Written.failed("node " + cluster.nodeId() + " cannot write its file: " + e.getMessage());
