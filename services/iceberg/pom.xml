@@ -16,7 +16,7 @@
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-core</artifactId></dependency>
     <dependency><groupId>org.apache.parquet</groupId><artifactId>parquet-format-structures</artifactId></dependency>
-    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>org.immutables</groupId><artifactId>value-annotations</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId><type>test-jar</type><scope>test</scope></dependency>

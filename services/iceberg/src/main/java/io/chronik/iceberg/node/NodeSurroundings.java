@@ -109,7 +109,7 @@ final class NodeSurroundings implements Surroundings {
 
     @Override
     public Optional<Job.ExternalCatalog> externalCatalog() {
-        return CatalogSettings.read(cluster.node().config().settings());
+        return CatalogSettings.resolve(cluster.node().config().settings());
     }
 
     @Override
