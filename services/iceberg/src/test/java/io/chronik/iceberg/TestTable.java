@@ -12,8 +12,9 @@ import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.NodeStore;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.child.JobRunner;
+import io.chronik.iceberg.commit.CommitContext;
 import io.chronik.iceberg.commit.Committer;
-import io.chronik.iceberg.commit.Surroundings;
+import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableSettings;
@@ -40,7 +41,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The topic `t` with two partitions, its table in a store in memory, and a reader that shares no code with the writer.
-final class TestTable implements Surroundings, AutoCloseable {
+final class TestTable implements CommitContext, AutoCloseable {
     static final String URL = "s3://bucket/cluster";
 
     final MemoryTopics topics = new MemoryTopics();
@@ -83,10 +84,10 @@ final class TestTable implements Surroundings, AutoCloseable {
 
     /// Also completes a conversion, and commits the records that have waited for it.
     void round(Committer by) {
-        for (int steps = 0; step(by).hasConverted(); steps++) assertThat(steps).isLessThan(500);
+        for (int steps = 0; step(by) instanceof RoundOutcome.Converting; steps++) assertThat(steps).isLessThan(500);
     }
 
-    Committer.Outcome step(Committer by) {
+    RoundOutcome step(Committer by) {
         return by.round(
                 topic,
                 TableSettings.of("t", settings),

@@ -2,7 +2,9 @@ package io.chronik.iceberg.commit;
 
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.iceberg.call.Job;
+import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.ResumePlan;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableSettings;
@@ -26,12 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class Committer {
     private static final int ROUNDS_PER_SWEEP = 10;
 
-    /// @param hasChanged whether the table has a new version
-    /// @param hasBacklog whether the next round should not wait for the interval
-    /// @param problem why some partitions were left out
-    public record Outcome(boolean hasChanged, boolean hasRecords, boolean hasBacklog, boolean hasConverted, Optional<String> problem) {}
-
-    private final Surroundings node;
+    private final CommitContext node;
 
     /// Fair, so that a backlog does not keep a purge waiting.
     private final ReentrantLock turn = new ReentrantLock(true);
@@ -43,7 +40,7 @@ public final class Committer {
     /// A conversion that fails must not keep new records out of the table.
     private boolean hasAppendFailed;
 
-    public Committer(Surroundings node) {
+    public Committer(CommitContext node) {
         this.node = node;
     }
 
@@ -53,52 +50,28 @@ public final class Committer {
     }
 
     /// @param logs asks the leaders. That must follow reading the table, or a log could seem to be behind it.
-    public Outcome round(SourceTopic topic, TableSettings settings, Supplier<Map<Integer, LeaderLog>> logs) {
-        if (topic.isInternal()) throw new TableStopped("an internal topic cannot be a table");
-        if (!Topic.isValid(settings.table()))
-            throw new TableStopped(
-                    TableSettings.NAME + " may have only letters, digits, '.', '_' and '-', at most 249");
-        var source = new TableState.Source(
-                topic.name(),
-                topic.id(),
-                settings.mode(),
-                TableKeys.location(node.catalog().store().url(), settings.table()));
-        return inSession(settings.table(), source, table -> {
+    public RoundOutcome round(SourceTopic topic, TableSettings settings, Supplier<Map<Integer, LeaderLog>> logs) {
+        return inSession(settings.table(), sourceOf(topic, settings), table -> {
             TableVersion before = table.open(settings);
             version = before;
             requireSameLog(before.state(), topic);
             // First, so that rounds which keep failing do not fill the store.
             if (++roundsSinceSweep >= ROUNDS_PER_SWEEP) sweep(table, settings);
-            Map<Integer, LeaderLog> found = logs.get();
-            Optional<String> silence = topic.partitions().stream()
-                    .filter(partition -> !found.containsKey(partition))
-                    .findFirst()
-                    .map(partition -> "the leader of partition " + partition + " does not respond");
-            if (silence.isPresent() && !before.state().progress().hasBegun())
-                return new Outcome(false, false, false, false, silence);
-            Intake.Result intake = new Intake(node, table.keys(), topic, settings, before.state(), found).run();
-            Optional<String> problem = intake.problem().or(() -> silence);
-            boolean isBehind = intake.progress().lagIn(found.values()) > 0;
-            // New files lack the tombstones, which must outlast the older records of other partitions.
-            boolean mayReplaceFiles = !source.isLatest() || (!isBehind && problem.isEmpty());
-            boolean hasNews = !intake.progress().equals(before.state().progress()) || !intake.decoding().equals(before.state().decoding());
- boolean converts = intake.decoding().conversion().isPresent();
-            if (hasNews) {
-                var append = new Job.Append(
-                        intake.files(), intake.progress(), intake.decoding(), !hasAppendFailed);
-                hasAppendFailed = true;
-                version = table.apply(settings, append);
-                hasAppendFailed = false;
-            }
-            intake.progress().requireContinuedBy(found.values());
-            if (converts) version = table.apply(settings, new Job.Convert());
- if (mayReplaceFiles) version = table.apply(settings, new Job.Maintain());
-            if (!hasNews && !converts && problem.isEmpty()) sweep(table, settings);
-            return new Outcome(
-                    !before.equals(version),
-                    hasNews && before.state().progress().lagIn(found.values()) > 0,
-                    isBehind && problem.isEmpty(), converts, problem);
+            return new Round(table, settings, before, logs.get()).run(topic);
         });
+    }
+
+    private TableState.Source sourceOf(SourceTopic topic, TableSettings settings) {
+        if (topic.isInternal()) throw new TableStopped("an internal topic cannot be a table");
+        if (!Topic.isValid(settings.table()))
+            throw new TableStopped(
+                    TableSettings.NAME + " may have only letters, digits, '.', '_' and '-', at most 249");
+        return new TableState.Source(
+                topic.name(),
+                topic.id(),
+                settings.mode(),
+                TableKeys.location(node.catalog().store().url(), settings.table()));
+        
     }
 
     private void requireSameLog(TableState state, SourceTopic topic) {
@@ -176,6 +149,73 @@ public final class Committer {
             return result;
         } finally {
             turn.unlock();
+        }
+    }
+
+    /// The steps from one version of the table towards the ends of these logs.
+    private final class Round {
+        private final TableSession table;
+        private final TableSettings settings;
+        private final TableVersion before;
+        private final Map<Integer, LeaderLog> logs;
+
+        Round(TableSession table, TableSettings settings, TableVersion before, Map<Integer, LeaderLog> logs) {
+            this.table = table;
+            this.settings = settings;
+            this.before = before;
+            this.logs = logs;
+        }
+
+        RoundOutcome run(SourceTopic topic) {
+            Optional<String> missingLeader = findMissingLeader(topic);
+            if (missingLeader.isPresent() && !before.state().progress().hasBegun()) return new RoundOutcome.Incomplete(missingLeader.get());
+
+            AppendWriter.Result written = new AppendWriter(node, table.keys(), topic, settings, before.state(), logs).run();
+            Optional<String> problem = written.problem().or(() -> missingLeader);
+            boolean hasAppended = append(written);
+            written.progress().requireContinuedBy(logs.values());
+            boolean hasConverted = convert(written.decoding());
+            maintain(problem.isEmpty() && !isBehind(written.progress()));
+
+            if (problem.isPresent()) return new RoundOutcome.Incomplete(problem.get());
+            if (hasConverted) return new RoundOutcome.Converting();
+            if (!hasAppended) sweep(table, settings);
+            else if (isBehind(written.progress())) return new RoundOutcome.Behind();
+            else if (isBehind(before.state().progress())) return new RoundOutcome.CaughtUp();
+            return before.equals(version) ? new RoundOutcome.Unchanged() : new RoundOutcome.Maintained();
+        }
+
+        private Optional<String> findMissingLeader(SourceTopic topic) {
+            return topic.partitions().stream()
+                    .filter(partition -> !logs.containsKey(partition))
+                    .findFirst()
+                    .map(partition -> "the leader of partition " + partition + " does not respond");
+        }
+
+        /// Returns whether there was anything to commit.
+        private boolean append(AppendWriter.Result written) {
+            if (written.progress().equals(before.state().progress()) && written.decoding().equals(before.state().decoding())) return false;
+            var append = new Job.Append(written.files(), written.progress(), written.decoding(), !hasAppendFailed);
+            hasAppendFailed = true;
+            version = table.apply(settings, append);
+            hasAppendFailed = false;
+            return true;
+        }
+
+        /// Returns whether there was a conversion.
+        private boolean convert(Decoding decoding) {
+            if (decoding.conversion().isEmpty()) return false;
+            version = table.apply(settings, new Job.Convert());
+            return true;
+        }
+
+        /// Merged files lack the tombstones, which must outlast the older records of other partitions.
+        private void maintain(boolean hasAllRecords) {
+            if (hasAllRecords || !table.source().isLatest()) version = table.apply(settings, new Job.Maintain());
+        }
+
+        private boolean isBehind(Progress progress) {
+            return progress.lagIn(logs.values()) > 0;
         }
     }
 }

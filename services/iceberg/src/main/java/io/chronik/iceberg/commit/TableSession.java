@@ -20,12 +20,12 @@ final class TableSession {
     /// Iceberg rejects metadata whose times go back by a minute, so one commit from the future would stop the table.
     private static final long MAX_SKEW_MS = 25_000;
 
-    private final Surroundings node;
+    private final CommitContext node;
     private final TableState.Source source;
     private final StoreCatalog.Term term;
     private final TableKeys keys;
 
-    TableSession(Surroundings node, String table, TableState.Source source) {
+    TableSession(CommitContext node, String table, TableState.Source source) {
         this.node = node;
         this.source = source;
         term = node.catalog().begin(table);

@@ -41,7 +41,7 @@ public final class NodeTables implements AutoCloseable {
     private final ServiceCluster cluster;
     private final BooleanSupplier isServing;
     private final EngineProcesses processes;
-    private final NodeSurroundings node;
+    private final NodeCommitContext node;
     private final TableLogs leaders;
     private final TableHolds holds;
 
@@ -55,7 +55,7 @@ public final class NodeTables implements AutoCloseable {
         this.isServing = isServing;
         processes = new EngineProcesses(
                 "iceberg", cluster.node().config(), cluster.node().guard());
-        node = new NodeSurroundings(cluster, processes);
+        node = new NodeCommitContext(cluster, processes);
         leaders = new TableLogs(new ClusterLeadership(cluster, isServing), cluster.metadata()::image);
         holds = new TableHolds(node, leaders);
     }

@@ -1,6 +1,6 @@
 package io.chronik.iceberg.node;
 
-import io.chronik.iceberg.commit.Surroundings;
+import io.chronik.iceberg.commit.CommitContext;
 import io.chronik.iceberg.state.Head;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.TableSettings;
@@ -19,13 +19,13 @@ import org.apache.kafka.common.TopicIdPartition;
 
 /// Keeps the records that a table lacks. Its committed head decides, so a new leader needs no handover. Thread-safe.
 public final class TableHolds {
-    private final Surroundings node;
+    private final CommitContext node;
     private final TableLogs leaders;
 
     /// By table. The partitions of one check share the request that is in flight.
     private final Map<String, CompletableFuture<Optional<TableState>>> asked = new ConcurrentHashMap<>();
 
-    TableHolds(Surroundings node, TableLogs leaders) {
+    TableHolds(CommitContext node, TableLogs leaders) {
         this.node = node;
         this.leaders = leaders;
     }

@@ -2,8 +2,9 @@ package io.chronik.iceberg.node;
 
 import io.chronik.api.child.ChildEnded;
 import io.chronik.host.isolation.Causes;
+import io.chronik.iceberg.commit.CommitSchedule;
 import io.chronik.iceberg.commit.Committer;
-import io.chronik.iceberg.commit.Schedule;
+import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.message.TableStatus;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableState;
@@ -36,7 +37,7 @@ final class TableTask {
     private final TableLogs leaders;
     private final LongAdder failures = new LongAdder();
     private final AtomicBoolean isResumed = new AtomicBoolean();
-    private Schedule schedule = new Schedule();
+    private CommitSchedule schedule = new CommitSchedule();
     private volatile Assignment assignment;
     private volatile Map<Integer, LeaderLog> logs = Map.of();
     private volatile @Nullable Problem problem;
@@ -50,7 +51,7 @@ final class TableTask {
 
     /// Runs a round if one is due, and returns whether it did.
     boolean poll(Assignment now) {
-        if (isResumed.getAndSet(false) || !now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new Schedule();
+        if (isResumed.getAndSet(false) || !now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new CommitSchedule();
         assignment = now;
         long startMs = steadyMs();
         polledMs = startMs;
@@ -61,9 +62,8 @@ final class TableTask {
                         || progress.of(log).isAheadOf(log));
         if (!schedule.isDue(hasNews, startMs)) return false;
         try {
-            Committer.Outcome outcome = committer.round(now.topic(), now.settings(), this::askLeaders);
-            if (outcome.problem().isPresent())
-                throw new Failure(outcome.problem().get());
+            RoundOutcome outcome = committer.round(now.topic(), now.settings(), this::askLeaders);
+            if (outcome instanceof RoundOutcome.Incomplete(String reason)) throw new Failure(reason);
             schedule.onRound(now.settings(), outcome, startMs);
             if (problem != null)
                 LOG.atInfo().addKeyValue("topic", now.topic().name()).log("an Iceberg table is written again");

@@ -31,7 +31,7 @@ import java.util.stream.Collectors;
 /// Has the leaders write the records that a table lacks, all with the same columns.
 ///
 /// @param logs by partition, without those whose leader is unknown
-record Intake(Surroundings node, TableKeys keys, SourceTopic topic, TableSettings settings, TableState state, Map<Integer, LeaderLog> logs) {
+record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, TableSettings settings, TableState state, Map<Integer, LeaderLog> logs) {
     /// @param problem why some partitions were left out
     record Result(List<PartitionFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
 

@@ -12,7 +12,7 @@ import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.NodeStore;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.catalog.TableStores;
-import io.chronik.iceberg.commit.Surroundings;
+import io.chronik.iceberg.commit.CommitContext;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.metadata.MetadataVersions;
@@ -39,7 +39,7 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// Connects committers to the store, the child and the other nodes.
-final class NodeSurroundings implements Surroundings {
+final class NodeCommitContext implements CommitContext {
     private static final PeerCall<Write, Written> WRITE = new PeerCall<>(
             new Extension<>(Tags.PEER_ICEBERG_WRITE, "Iceberg tables", Write.class, Written.class),
             PeerNetwork.Purpose.ICEBERG,
@@ -53,7 +53,7 @@ final class NodeSurroundings implements Surroundings {
     private final ChildJobs child;
     private volatile @Nullable TableStores stores;
 
-    NodeSurroundings(ServiceCluster cluster, EngineProcesses processes) {
+    NodeCommitContext(ServiceCluster cluster, EngineProcesses processes) {
         this.cluster = cluster;
         child = new ChildJobs(cluster, processes, call -> catalog().store().call(call));
     }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /// What a committer uses of its node and the cluster. Thread-safe. Methods block, and may throw a `Failure`.
-public interface Surroundings {
+public interface CommitContext {
     StoreCatalog catalog();
 
     /// Throws `TableStopped` if a new table of this name could be the second one, in another store.
