@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// they would be with another converter.
 ///
 /// @param dataType the same object for envelopes with the same schema, while that is cached
-public record ConnectEnvelope(String json, DataType dataType) {
+/// @param showsAll whether the envelope's values can be told from the typed form, in which each field is a member
+public record ConnectEnvelope(String json, DataType dataType, boolean showsAll) {
     static final ObjectMapper JSON = new ObjectMapper(JsonFactories.create());
     private static final List<String> MEMBERS = List.of("schema", "payload");
     private static final BoundedCache<String, Known> SCHEMAS = new BoundedCache<>(2 << 20);
@@ -58,25 +59,27 @@ public record ConnectEnvelope(String json, DataType dataType) {
     /// Null if the bytes are not an envelope.
     public static @Nullable ConnectEnvelope read(byte[] in, int from, int to) {
         try {
-            Map<String, String> members = members(in, from, to);
+            Map<String, String> members = new HashMap<>();
+            int count = readMembers(in, from, to, members);
             String schemaText = members.get("schema");
             String payload = members.get("payload");
-            if (schemaText == null || payload == null) return null;
+            if (count == 0 || schemaText == null || payload == null) return null;
             Known known = schemaOf(schemaText);
             if (known == null) return null;
-            return new ConnectEnvelope(typed(schemaText, known.schema, payload), known.dataType);
+            return typed(schemaText, known, payload, count > members.size());
         } catch (IOException notJson) {
             return null;
         }
     }
 
-    /// The text of each member; empty if the object has others.
-    private static Map<String, String> members(byte[] in, int from, int to) throws IOException {
-        Map<String, String> members = new HashMap<>();
+    /// Adds the text of each member. Returns how many it has read, or 0 if the object has others.
+    private static int readMembers(byte[] in, int from, int to, Map<String, String> members) throws IOException {
+        int count = 0;
         try (JsonParser json = JSON.createParser(in, from, to - from)) {
-            if (json.nextToken() != JsonToken.START_OBJECT) return Map.of();
+            if (json.nextToken() != JsonToken.START_OBJECT) return 0;
             for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
-                if (!MEMBERS.contains(name)) return Map.of();
+                if (!MEMBERS.contains(name)) return 0;
+                count++;
                 boolean isNumber = json.nextToken().isNumeric();
                 int start = (int) json.currentTokenLocation().getByteOffset();
                 json.skipChildren();
@@ -84,7 +87,7 @@ public record ConnectEnvelope(String json, DataType dataType) {
                 int length = (int) json.currentLocation().getByteOffset() - start;
                 members.put(name, isNumber ? json.getText() : new String(in, from + start, length, UTF_8));
             }
-            return json.nextToken() == null ? members : Map.of();
+            return json.nextToken() == null ? count : 0;
         }
     }
 
@@ -106,7 +109,10 @@ public record ConnectEnvelope(String json, DataType dataType) {
         return known;
     }
 
-    private static String typed(String schemaText, ConnectSchema schema, String payload) throws IOException {
+    private static ConnectEnvelope typed(String schemaText, Known known, String payload, boolean repeatsMember)
+            throws IOException {
+        ConnectSchema schema = known.schema;
+        boolean showsAll = !repeatsMember;
         StringWriter text = new StringWriter(schemaText.length() + 2 * payload.length());
         try (JsonGenerator out = JSON.createGenerator(text)) {
             out.writeStartObject();
@@ -115,26 +121,33 @@ public record ConnectEnvelope(String json, DataType dataType) {
             out.writeFieldName("payload");
             try (JsonParser in = JSON.createParser(payload)) {
                 in.nextToken();
-                schema.copy(in, out);
+                showsAll &= schema.copy(in, out);
             }
-            if (schema.hasFields()) copyFields(schema, payload, out);
+            if (schema.hasFields()) showsAll &= copyFields(schema, payload, out);
             out.writeEndObject();
         }
-        return text.toString();
+        String json = text.toString();
+        // An escape can be half of a surrogate pair, which UTF-8 cannot hold.
+        showsAll &= !payload.contains("\\u") || UTF_8.newEncoder().canEncode(json);
+        return new ConnectEnvelope(json, known.dataType, showsAll);
     }
 
-    private static void copyFields(ConnectSchema schema, String payload, JsonGenerator out) throws IOException {
+    /// Returns false if a field is left out for its name.
+    private static boolean copyFields(ConnectSchema schema, String payload, JsonGenerator out) throws IOException {
+        boolean hasAll = true;
         try (JsonParser in = JSON.createParser(payload)) {
-            if (in.nextToken() != JsonToken.START_OBJECT) return;
+            if (in.nextToken() != JsonToken.START_OBJECT) return true;
             for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
                 in.nextToken();
                 if (MEMBERS.contains(name)) {
                     in.skipChildren();
+                    hasAll = false;
                 } else {
                     out.writeFieldName(name);
                     schema.member(name).copy(in, out);
                 }
             }
         }
+        return hasAll;
     }
 }

@@ -90,52 +90,53 @@ final class ConnectSchema {
         return logical == null && type.equals("struct");
     }
 
-    /// Copies the value at which the parser is.
-    void copy(JsonParser in, JsonGenerator out) throws IOException {
-        if (in.hasToken(JsonToken.START_OBJECT)) {
-            if (logical instanceof ConnectType.VariableScale) copyVariableScale(in, out);
-            else copyObject(in, out);
-        } else if (in.hasToken(JsonToken.START_ARRAY)) {
-            out.writeStartArray();
-            while (in.nextToken() != JsonToken.END_ARRAY) {
-                if (key != null && in.hasToken(JsonToken.START_ARRAY)) copyPair(key, in, out);
-                else element().copy(in, out);
-            }
-            out.writeEndArray();
-        } else if (!decode(in, out)) {
-            // As text, a number keeps every digit.
-            if (in.currentToken().isNumeric()) out.writeNumber(in.getText());
-            else out.copyCurrentEvent(in);
+    /// Copies the value at which the parser is. Returns false if another value has the same copy.
+    boolean copy(JsonParser in, JsonGenerator out) throws IOException {
+        if (in.hasToken(JsonToken.START_OBJECT))
+            return logical instanceof ConnectType.VariableScale ? copyVariableScale(in, out) : copyObject(in, out);
+        if (!in.hasToken(JsonToken.START_ARRAY)) return copyScalar(in, out);
+        boolean isExact = true;
+        out.writeStartArray();
+        while (in.nextToken() != JsonToken.END_ARRAY) {
+            if (key != null && in.hasToken(JsonToken.START_ARRAY)) isExact &= copyPair(key, in, out);
+            else isExact &= element().copy(in, out);
         }
+        out.writeEndArray();
+        return isExact;
     }
 
-    private void copyObject(JsonParser in, JsonGenerator out) throws IOException {
+    private boolean copyObject(JsonParser in, JsonGenerator out) throws IOException {
+        boolean isExact = true;
         out.writeStartObject();
         for (String name = in.nextFieldName(); name != null; name = in.nextFieldName()) {
             out.writeFieldName(name);
             in.nextToken();
-            member(name).copy(in, out);
+            isExact &= member(name).copy(in, out);
         }
         out.writeEndObject();
+        return isExact;
     }
 
-    private void copyPair(ConnectSchema first, JsonParser in, JsonGenerator out) throws IOException {
+    private boolean copyPair(ConnectSchema first, JsonParser in, JsonGenerator out) throws IOException {
+        boolean isExact = true;
         out.writeStartArray();
-        for (ConnectSchema next = first; in.nextToken() != JsonToken.END_ARRAY; next = element()) next.copy(in, out);
+        for (ConnectSchema next = first; in.nextToken() != JsonToken.END_ARRAY; next = element())
+            isExact &= next.copy(in, out);
         out.writeEndArray();
+        return isExact;
     }
 
-    private static void copyVariableScale(JsonParser in, JsonGenerator out) throws IOException {
+    private static boolean copyVariableScale(JsonParser in, JsonGenerator out) throws IOException {
         JsonNode value = ConnectEnvelope.JSON.readTree(in);
         String number = value.size() == 2 && value.path("scale").isInt()
                 ? decimal(value.path("value").asText(), value.path("scale").intValue())
                 : null;
         if (number != null) out.writeNumber(number);
         else ConnectEnvelope.JSON.writeTree(out, value);
+        return number != null && value.path("value").isTextual() && value.path("scale").intValue() >= 0;
     }
 
-    /// Returns false if it has written nothing.
-    private boolean decode(JsonParser in, JsonGenerator out) throws IOException {
+    private boolean copyScalar(JsonParser in, JsonGenerator out) throws IOException {
         boolean isString = in.hasToken(JsonToken.VALUE_STRING);
         boolean isLong =
                 in.hasToken(JsonToken.VALUE_NUMBER_INT) && in.getNumberType() != JsonParser.NumberType.BIG_INTEGER;
@@ -145,10 +146,21 @@ final class ConnectSchema {
             case ConnectType.Count count when isLong -> count.decode(in.getLongValue());
             case null, default -> null;
         };
-        if (decoded == null) return false;
+        if (decoded == null) {
+            // As text, a number keeps every digit.
+            boolean isNumber = in.currentToken().isNumeric();
+            if (isNumber) out.writeNumber(in.getText());
+            else out.copyCurrentEvent(in);
+            // With `decimal.format=NUMERIC`, a decimal is a number already.
+            return logical == null
+                    || in.hasToken(JsonToken.VALUE_NULL)
+                    || (isNumber && logical instanceof ConnectType.FixedScale);
+        }
         if (logical instanceof ConnectType.FixedScale) out.writeNumber(decoded);
         else out.writeString(decoded);
-        return true;
+        // Several numbers stand for infinity.
+        Long usual = logical instanceof ConnectType.Count count ? count.special(decoded) : null;
+        return usual == null || usual == in.getLongValue();
     }
 
     private static @Nullable String decimal(String base64, int scale) {

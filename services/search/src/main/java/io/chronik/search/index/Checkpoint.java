@@ -34,6 +34,10 @@ record Checkpoint(
     private static final String FORMAT_KEY = "chronik.format";
     private static final String STATE_KEY = "chronik.checkpoint";
 
+    /// Without it, only tombstones have deleted documents. Another [#FORMAT] would also rebuild the indexes of topics
+    /// that are not compacted, and lose their embeddings.
+    static final String DELETES_KEY = "chronik.deletes";
+
     record MappedPath(String path, List<FieldKind> kinds, boolean isProse, boolean isFractional, boolean isCopy) {}
 
     /// The index has the records [start, next) of the partition.
@@ -59,7 +63,13 @@ record Checkpoint(
     static Optional<Checkpoint> of(Map<String, String> commitData) {
         String state = commitData.get(STATE_KEY);
         if (state == null || !FORMAT.equals(commitData.get(FORMAT_KEY))) return Optional.empty();
-        return Optional.of(RecordCodec.read(Checkpoint.class, state.getBytes(StandardCharsets.UTF_8)));
+        Checkpoint stored = RecordCodec.read(Checkpoint.class, state.getBytes(StandardCharsets.UTF_8));
+        boolean mayHaveDeletedRows = stored.spec.isCompacted() && !commitData.containsKey(DELETES_KEY);
+        return Optional.of(mayHaveDeletedRows ? stored.outdated() : stored);
+    }
+
+    private Checkpoint outdated() {
+        return new Checkpoint(spec, model, dimensions, paths, positions, bases, true);
     }
 
     static List<MappedPath> paths(Mapping mapping) {
@@ -75,7 +85,7 @@ record Checkpoint(
 
     Map<String, String> commitData() {
         String state = new String(RecordCodec.write(Checkpoint.class, this), StandardCharsets.UTF_8);
-        return Map.of(FORMAT_KEY, FORMAT, STATE_KEY, state);
+        return Map.of(FORMAT_KEY, FORMAT, STATE_KEY, state, DELETES_KEY, "true");
     }
 
     Mapping mapping() {

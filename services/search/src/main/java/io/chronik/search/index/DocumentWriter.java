@@ -4,6 +4,7 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.base.Digests;
 import io.chronik.protocol.Failure;
+import io.chronik.schemas.connect.ConnectDeletes;
 import io.chronik.search.mapping.Gap;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;
@@ -31,7 +32,7 @@ final class DocumentWriter {
     /// A record that is ready to be written, except for its embedding.
     ///
     /// @param identity null unless the record replaces earlier ones with its key
-    /// @param mapped null for a tombstone in a compacted topic
+    /// @param mapped null for a delete in a compacted topic
     /// @param knownEmbedding null unless the previous index had one for the text
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Change(
@@ -91,6 +92,9 @@ final class DocumentWriter {
                 : RecordText.typed(decoder, spec.topic(), key, value, record.headers());
         var address = new RecordAddress(record.partition(), record.offset());
         text.basis().ifPresent(basis -> bases.add(basis, decoder));
+        String typed = text.value();
+        if (identity != null && typed != null && ConnectDeletes.isDelete(typed))
+            return new Change(record.offset(), identity, null, false, null);
         MappedRecord mapped = mapper.map(address, record.timestampMs(), text);
         return new Change(
                 record.offset(),

@@ -56,7 +56,7 @@ final class IndexFiles {
             } else if (!model.isEmpty() && !model.equals(found.get().model())) {
                 reason = "the embedding model has changed";
             } else if (found.get().isOutdated()) {
-                reason = "a schema has a new version";
+                reason = "a new schema version or release reads its records differently";
             } else {
                 return found;
             }

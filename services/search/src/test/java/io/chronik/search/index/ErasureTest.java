@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -46,6 +47,28 @@ class ErasureTest {
                 assertThat(hasValue(path)).isFalse();
             });
             assertThat(store.documents()).isEqualTo(500);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void debeziumDeletesRemoveDocumentsOnlyOfACompactedTopic(boolean isCompacted, @TempDir Path path)
+            throws IOException {
+        MemoryTopics topics = new MemoryTopics();
+        var spec = new IndexSpec("t", topics.create("t", 1).id(), isCompacted, "standard", List.of(), Optional.empty());
+        for (String key : List.of("a", "b", "c")) topics.append("t", 0, 1, key, "{\"op\":\"d\"}");
+        topics.append("t", 0, 1, "a", "{\"schema\":{\"type\":\"struct\",\"fields\":[]},\"payload\":null}");
+        topics.append("t", 0, 1, "b", "{\"__deleted\":\"true\"}");
+        try (IndexStore store = IndexStore.open(path, spec, "")) {
+            var indexer = new TopicIndexer(store, new DocumentWriter(store));
+
+            work(store, indexer, new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0), 0);
+
+            assertThat(store.documents()).isEqualTo(isCompacted ? 1 : 5);
+            var commit = new HashMap<>(store.committed().commitData());
+            assertThat(Checkpoint.of(commit).orElseThrow().isOutdated()).isFalse();
+            commit.remove(Checkpoint.DELETES_KEY);
+            assertThat(Checkpoint.of(commit).orElseThrow().isOutdated()).isEqualTo(isCompacted);
         }
     }
 

@@ -188,7 +188,8 @@ final class LogTable implements TopicTable {
                 layout().table().has(ScanColumn.Origin.FIELD),
                 layout().table().lacksFields(),
                 List.copyOf(counters.beyondDoubleColumns),
-                requireNonNull(sampled).bases());
+                requireNonNull(sampled).bases(),
+                Optional.of(true));
     }
 
     ScanCounters counters() {

@@ -13,7 +13,7 @@ public record TableColumn(String name, String type) {
     public static final TableColumn VALUE = new TableColumn("_value", "VARCHAR");
     public static final TableColumn HEADERS = new TableColumn("_headers", "MAP(VARCHAR, VARCHAR)");
 
-    /// Whether the value is null. Users do not see this column; it lets `latest` work without reading values.
+    /// Whether the record deletes its key. Users do not see this column; it lets `latest` work without reading values.
     public static final TableColumn TOMBSTONE = new TableColumn("_tombstone", "BOOLEAN");
 
     /// The columns that every topic has, before its typed columns.

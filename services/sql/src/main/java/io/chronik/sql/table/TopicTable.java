@@ -25,7 +25,7 @@ public interface TopicTable {
     ///     `_offset` are always included. Use `_ -> true` if the query has a star or is otherwise in doubt.
     String select(ScanBounds bounds, Predicate<String> isMentioned);
 
-    /// Like [#select], but only the last record of each key, unless that is a tombstone. Pass the query's bounds: only
+    /// Like [#select], but only the last record of each key, unless that is a delete. Pass the query's bounds: only
     /// those that cannot change which record is the last are used.
     String selectLatest(ScanBounds bounds, Predicate<String> isMentioned);
 

@@ -105,11 +105,17 @@ class DebeziumTest {
                 enableIcebergTable();
                 for (int round = 1; round <= 3; round++) {
                     change(database, 200);
+                    sql.execute("DELETE FROM items WHERE id = (SELECT max(id) FROM items)");
                     awaitMarker(sql, -round, worker);
                 }
             }
 
             // Then
+            assertThat(node.query("SELECT _key FROM \"" + TOPIC + "\" GROUP BY _key"
+                                    + " HAVING count(id) > 0 AND arg_max(_value IS NULL, _offset)")
+                            .rows())
+                    .as("the rows whose last change is a tombstone")
+                    .isNotEmpty();
             assertThat(differences(database, latestRows(chronik))).isEmpty();
             assertThat(differences(database, icebergRows())).isEmpty();
             assertThat(node.query("SELECT DISTINCT typeof(c3), typeof(c13), typeof(c14), typeof(c15), typeof(c17) FROM "

@@ -55,6 +55,7 @@ final class CopyReads {
     }
 
     private static boolean canRead(TableColumn column, @Nullable String storedType, ColumnFacts facts) {
+        if (column.equals(TableColumn.TOMBSTONE) && !facts.marksDeletes().orElse(false)) return false;
         // A name with a suffix can stand for a field that the file has under its own name.
         if (storedType == null)
             return !facts.lacksFields() && !SUFFIXED.matcher(column.name()).matches();

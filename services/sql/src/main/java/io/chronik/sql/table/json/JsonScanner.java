@@ -110,7 +110,7 @@ public final class JsonScanner {
             int valueStart = space(in, afterColon, end);
             at = value(in, valueStart, end, depth);
             if (at < 0) return INVALID;
-            if (found != null) found.onValue(valueStart, at);
+            if (found != null) found.onValue(in, valueStart, at);
             at = space(in, at, end);
             if (at >= end) return INVALID;
             if (in[at] != ',') return in[at] == '}' ? at + 1 : INVALID;

@@ -1,5 +1,6 @@
 package io.chronik.sql.table.json;
 
+import io.chronik.schemas.connect.ConnectDeletes;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -18,9 +19,13 @@ public final class MemberPositions {
     /// The bytes from a name's opening quote to its colon, as two masked words.
     ///
     /// @param index into `names`, [#IGNORED] or [#NEW]
-    private record Name(long low, long lowMask, long high, long highMask, int length, int index) {}
+    private record Name(long low, long lowMask, long high, long highMask, int length, int index, boolean isMarker) {}
 
     private final byte[][] names;
+
+    /// For each name, whether it is one of [ConnectDeletes#MARKERS].
+    private final boolean[] markers;
+
     private final int[] starts;
     private final int[] ends;
 
@@ -30,6 +35,8 @@ public final class MemberPositions {
     private final @Nullable Name[] lastNames = new Name[REMEMBERED_NAMES];
     private final Predicate<String> isNew;
     private int current;
+    private boolean isMarker;
+    private boolean mayDelete;
     private boolean hasNew;
     private boolean hasRepeated;
 
@@ -46,6 +53,7 @@ public final class MemberPositions {
                 .distinct()
                 .map(name -> name.getBytes(StandardCharsets.UTF_8))
                 .toArray(byte[][]::new);
+        markers = new boolean[names.length];
         starts = new int[wanted.size()];
         ends = new int[wanted.size()];
         slots = new int[Integer.highestOneBit(names.length * 8 + 256)];
@@ -53,6 +61,7 @@ public final class MemberPositions {
             int slot = hash(names[index], 0, names[index].length);
             while (slots[slot] != 0) slot = (slot + 1) & (slots.length - 1);
             slots[slot] = index + 1;
+            markers[index] = ConnectDeletes.MARKERS.contains(new String(names[index], StandardCharsets.UTF_8));
         }
     }
 
@@ -77,7 +86,13 @@ public final class MemberPositions {
         return hasRepeated;
     }
 
+    /// False if the object is certainly not a [delete][ConnectDeletes].
+    public boolean mayDelete() {
+        return mayDelete;
+    }
+
     void clear() {
+        mayDelete = false;
         hasRepeated = false;
         hasNew = false;
         Arrays.fill(ends, 0);
@@ -92,6 +107,7 @@ public final class MemberPositions {
                 | ((JsonScanner.word(in, at + Long.BYTES) ^ last.high) & last.highMask);
         if (difference != 0) return JsonScanner.INVALID;
         current = last.index;
+        isMarker = last.isMarker;
         return at + last.length;
     }
 
@@ -99,7 +115,8 @@ public final class MemberPositions {
     /// @param start at the opening quote
     /// @param isPlain whether the name is known to have no escapes
     void onName(int member, byte[] in, int start, int end, boolean isPlain, int afterColon) {
-        current = isPlain ? indexOf(in, start + 1, end - 1) : indexOf(JsonStrings.unquote(in, start, end));
+        if (isPlain) lookUp(in, start + 1, end - 1);
+        else lookUp(JsonStrings.unquote(in, start, end));
         int length = afterColon - start;
         if (member >= lastNames.length || length > NAME_BYTES || start > in.length - NAME_BYTES) return;
         lastNames[member] = new Name(
@@ -108,7 +125,8 @@ public final class MemberPositions {
                 JsonScanner.word(in, start + Long.BYTES),
                 mask(length - Long.BYTES),
                 length,
-                current);
+                current,
+                isMarker);
     }
 
     static long mask(int bytes) {
@@ -116,7 +134,8 @@ public final class MemberPositions {
     }
 
     /// The value of the last name.
-    void onValue(int start, int end) {
+    void onValue(byte[] in, int start, int end) {
+        if (isMarker) mayDelete |= ConnectDeletes.mayMark(in, start);
         if (current < 0) {
             hasNew |= current == NEW;
             return;
@@ -126,17 +145,22 @@ public final class MemberPositions {
         ends[current] = end;
     }
 
-    private int indexOf(byte[] name) {
-        return indexOf(name, 0, name.length);
+    private void lookUp(byte[] name) {
+        lookUp(name, 0, name.length);
     }
 
-    private int indexOf(byte[] in, int start, int end) {
+    private void lookUp(byte[] in, int start, int end) {
         for (int slot = hash(in, start, end); slots[slot] != 0; slot = (slot + 1) & (slots.length - 1)) {
-            byte[] name = names[slots[slot] - 1];
-            if (Arrays.equals(name, 0, name.length, in, start, end))
-                return slots[slot] > ends.length ? IGNORED : slots[slot] - 1;
+            int index = slots[slot] - 1;
+            if (Arrays.equals(names[index], 0, names[index].length, in, start, end)) {
+                current = index < ends.length ? index : IGNORED;
+                isMarker = markers[index];
+                return;
+            }
         }
-        return isNew.test(new String(in, start, end - start, StandardCharsets.UTF_8)) ? NEW : IGNORED;
+        String name = new String(in, start, end - start, StandardCharsets.UTF_8);
+        current = isNew.test(name) ? NEW : IGNORED;
+        isMarker = ConnectDeletes.MARKERS.contains(name);
     }
 
     private int hash(byte[] in, int start, int end) {

@@ -6,6 +6,7 @@ import io.chronik.schemas.DataType;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.TypedReader;
+import io.chronik.schemas.connect.ConnectDeletes;
 import io.chronik.schemas.connect.ConnectEnvelope;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.columns.ValueSchema;
@@ -29,6 +30,7 @@ public final class RecordJson {
     private TopicSchemas.@Nullable Payload payload;
     private @Nullable TypedReader typedReader;
     private @Nullable String schemaProblem;
+    private boolean isLossyEnvelope;
 
     public RecordJson(TopicSchemas schemas, MemberPositions members) {
         this.schemas = schemas;
@@ -81,6 +83,7 @@ public final class RecordJson {
         schema = ValueSchema.NONE;
         if (!scan(in, from, to)) return false;
         ConnectEnvelope envelope = ConnectEnvelope.Start.isIn(in, from, to) ? ConnectEnvelope.read(in, from, to) : null;
+        isLossyEnvelope = envelope != null && !envelope.showsAll();
         if (envelope == null) return true;
         if (envelopes.size() > TopicShape.MAX_COLUMNS) envelopes.clear();
         schema = envelopes.computeIfAbsent(envelope.dataType(), ValueSchema::of);
@@ -124,9 +127,11 @@ public final class RecordJson {
                 : "it is not valid JSON in UTF-8, or has more than " + JsonScanner.MAX_DEPTH + " levels";
     }
 
-    /// Whether the value says that its key's row was deleted.
+    /// Whether the value says that its key's row was deleted. Valid if the value is JSON.
     public boolean isDelete() {
-        return false;
+        if (array[start] != '{') return array[start] == 'n';
+        return members.mayDelete()
+                && ConnectDeletes.isDelete(new String(array, start, end - start, StandardCharsets.UTF_8));
     }
 
     /// Null for plain JSON and for an envelope.
@@ -136,8 +141,8 @@ public final class RecordJson {
 
     /// Whether the typed form has all that the value says.
     public boolean showsAll() {
-        return payload == null
-                || (typedReader != null && typedReader.showsAll(payload.body().payload()));
+        if (payload == null) return !isLossyEnvelope;
+        return typedReader != null && typedReader.showsAll(payload.body().payload());
     }
 
     /// The same object for records with the same schema.

@@ -102,7 +102,7 @@ final class RowWriter {
                 case KEY -> column.setDocument(count, RecordTexts.key(record, topic.schemas));
                 case VALUE -> column.setDocument(count, isJson ? json.shown(record) : RecordTexts.value(record));
                 case HEADERS -> column.setText(count, RecordTexts.headers(record));
-                case TOMBSTONE -> column.setBoolean(count, isTombstone);
+                case TOMBSTONE -> column.setBoolean(count, isTombstone || (isJson && json.isDelete()));
             }
         }
         if (!fits) layout.onMisfit(record, json);
@@ -120,7 +120,7 @@ final class RowWriter {
     }
 
     private void checkOther(RecordCursor record, boolean isJson) {
-        if (isJson && !hasFields) return;
+        if (isJson && (!hasFields || json.isDelete())) return;
         String reason = isJson ? "it is JSON, but not an object" : json.problem();
         Problem problem = new Problem(record.partition(), record.offset(), 1, reason);
         undecodable.add(problem);

@@ -27,6 +27,7 @@ import io.chronik.sql.table.TopicTables;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -44,6 +45,7 @@ import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
@@ -179,6 +181,27 @@ class CopiedTablesTest {
 
         assertThat(stats.parquetRecords()).isOne();
         assertThat(stats.topics().getFirst().notes()).singleElement().asString().contains("JSON functions round");
+    }
+
+    @Test
+    void latestReadsOnlyCopiesThatMarkEveryDelete() throws Exception {
+        // Given
+        topics.append("orders", 0, 1, "kept", "{\"__deleted\":false}");
+        topics.append("orders", 0, 1, "gone", "{\"__deleted\":true}");
+        catchUp();
+        Function<TopicTable, String> latest = table -> table.selectLatest(ScanBounds.ALL, _ -> true);
+        assertThat(assertSame(latest)).isEqualTo(2);
+        assertThat(query("SELECT _key FROM latest.orders", 256 << 20).lines()).containsExactly("kept");
+
+        // When
+        String older = Files.readString(file(".columns")).substring(8).replace(",\"marksDeletes\":true", "");
+        CRC32C crc = new CRC32C();
+        crc.update(older.getBytes(StandardCharsets.UTF_8));
+        Files.writeString(file(".columns"), "%08x%s".formatted(crc.getValue(), older));
+
+        // Then
+        assertThat(assertSame(latest)).isZero();
+        assertThat(assertSame(table -> table.select(ScanBounds.ALL, _ -> true))).isEqualTo(2);
     }
 
     private TestEngine.Result query(String text, long memoryBytes) {

@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 
@@ -140,7 +141,7 @@ final class ModelLog implements CopyWriter {
             List<String> lines = read(range.start(), fileEnd);
             Files.write(path, lines);
             FileContents contents = new FileContents(
-                    TableColumn.FIXED, DecodingCounts.NONE, new ColumnFacts(false, false, List.of(), List.of()));
+                    TableColumn.FIXED, DecodingCounts.NONE, new ColumnFacts(false, false, List.of(), List.of(), Optional.of(true)));
             return new WrittenFile(
                     fileEnd,
                     layout,
