@@ -39,28 +39,41 @@ final class QueryBinder {
     private static final int MAX_LISTED_PARTITIONS = 32;
 
     private final QueryDatabase database;
-    private final StatementText text;
-    private final SyntaxNode statement;
-    private final TableReferences references;
-    private final QueryParameters parameters;
+    private final TopicTables tables;
+    private final SqlQuery query;
+    private final TopicNames topicNames;
     private final TopicCatalog catalog;
+    private final QuotedFields quotedFields;
+    private StatementText text;
+    private SyntaxNode statement;
+    private TableReferences references;
+    private QueryParameters parameters;
+    private boolean hasSearchedSpellings;
     private Map<String, String> nanosecondNames = Map.of();
     private final Map<TableReferences.Use, TopicNames.Target> targets = new LinkedHashMap<>();
 
     QueryBinder(QueryDatabase database, TopicSource source, TopicTables tables, StatementText text, SqlQuery query)
             throws SQLException, IOException {
         this.database = database;
-        this.text = text;
+        this.tables = tables;
+        this.query = query;
+        topicNames = new TopicNames(source, tables);
+        catalog = new TopicCatalog(source, tables, database);
+        parse(text);
+        quotedFields = new QuotedFields(text, statement, this::qualifiersOf);
+    }
+
+    private void parse(StatementText newText) throws SQLException, IOException {
+        text = newText;
         statement = database.parse(text);
         references = new TableReferences(statement);
         if (references.uses().size() > MAX_USES)
             throw QueryRejected.notSupported("a query can name tables at most " + MAX_USES + " times");
         parameters = new QueryParameters(statement, query.parameters(), query.output() != SqlQuery.Output.COLUMNS);
         tables.require(references.mentionedNames());
-        catalog = new TopicCatalog(source, tables, database);
-        TopicNames names = new TopicNames(source, tables);
+        targets.clear();
         for (TableReferences.Use use : references.uses())
-            targets.put(use, names.resolve(use.table().path()));
+            targets.put(use, topicNames.resolve(use.table().path()));
     }
 
     boolean mayStopEarly() {
@@ -86,13 +99,14 @@ final class QueryBinder {
     /// removes the views.
     /// With `hasAllColumns`, views have columns that the query does not name, so that errors can suggest them.
     BoundQuery bind(boolean hasAllColumns) throws SQLException, IOException {
+        resolveQuotedFields();
         Map<SyntaxNode, Predicate<String>> mentioned = new HashMap<>();
         Map<SyntaxNode, List<TableColumn>> columns = new HashMap<>();
         targets.forEach((use, target) -> {
             if (!(target instanceof TopicNames.OfTopic topic)) return;
             Optional<Set<String>> names = hasAllColumns ? Optional.empty() : references.columnsOf(use);
             Predicate<String> isMentioned =
-                    name -> names.isEmpty() || names.get().contains(SqlNames.fold(name));
+                    name -> names.isEmpty() || names.get().contains(SqlNames.fold(name)) || quotedFields.mayMean(name);
             mentioned.put(use.table(), isMentioned);
             columns.put(
                     use.table(),
@@ -117,6 +131,27 @@ final class QueryBinder {
         Rewrite rewrite = rewrite(schemas);
         for (SyntaxNode text : fractions) rewrite.replaceConstant(text, QuotedFractions.numberOf(text));
         return new BoundQuery(checked("(" + rewrite.text() + "\n)"), rewrite, parameters, scans);
+    }
+
+    /// Comes first, so that pruning and the other rewrites see the columns that the query reads.
+    private void resolveQuotedFields() throws SQLException, IOException {
+        if (!hasSearchedSpellings && quotedFields.lacksSpelling(topicFields())) {
+            hasSearchedSpellings = true;
+            var _ = tables.findField();
+            tables.restart();
+        }
+        String resolved = quotedFields.resolve(topicFields());
+        if (!resolved.equals(text.text())) parse(new StatementText(resolved));
+    }
+
+    private List<QuotedFields.Table> topicFields() {
+        List<QuotedFields.Table> fields = new ArrayList<>();
+        targets.forEach((use, target) -> {
+            if (!(target instanceof TopicNames.OfTopic topic)) return;
+            var _ = columnsOf(use.table(), topic);
+            fields.add(new QuotedFields.Table(use.alias(), topic.table().columnsByField()));
+        });
+        return fields;
     }
 
     /// Prepares the statement over empty views, in a transaction of its own, because an error aborts that.

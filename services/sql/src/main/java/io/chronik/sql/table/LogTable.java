@@ -74,6 +74,13 @@ final class LogTable implements TopicTable {
     }
 
     @Override
+    public Map<String, String> columnsByField() {
+        Map<String, String> names = new TreeMap<>();
+        for (ScanColumn column : scanColumns()) names.putIfAbsent(column.member().name(), column.name());
+        return names;
+    }
+
+    @Override
     public void sampleOnly(List<Integer> partitions) {
         sampled = open(List.of(), partitions);
         restart();

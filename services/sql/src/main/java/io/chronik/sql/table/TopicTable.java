@@ -3,6 +3,7 @@ package io.chronik.sql.table;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 
 /// A topic as one query sees it. The first call that needs them fixes the end offsets, and reads a sample for the first
@@ -14,6 +15,9 @@ public interface TopicTable {
 
     /// [TableColumn#FIXED], then the typed columns.
     List<TableColumn> columns();
+
+    /// The name of each of the [#columns], by that of its field. A fixed column wins over a field of the same name.
+    Map<String, String> columnsByField();
 
     /// After [#columns] has failed, takes the columns from these partitions alone. A later select that needs another
     /// partition still fails if that is unavailable.

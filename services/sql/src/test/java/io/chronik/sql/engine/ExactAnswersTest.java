@@ -53,6 +53,16 @@ class ExactAnswersTest {
         create(topic, i -> "{'v':" + (i == ODD ? odd : usual) + "}");
     }
 
+    @Test
+    void aQuotedNameFindsItsFieldOutsideOfTheSample() {
+        create("t", i -> i == ODD ? "{'v':1,'V':7}" : "{'v':1}");
+        create("u", i -> i == ODD ? "{'v':7,'V':1}" : "{'V':1}");
+
+        assertThat(engine.lines("SELECT \"V\" FROM t LIMIT 1")).containsExactly("null");
+        assertThat(engine.lines("SELECT sum(\"V\") FROM t")).containsExactly("7");
+        assertThat(engine.lines("SELECT sum(\"V\") FROM u")).containsExactly(String.valueOf(RECORDS));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             20                     | 19.99                              | DOUBLE        | 20.0                 | 19.99
