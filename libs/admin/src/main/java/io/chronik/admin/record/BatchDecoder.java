@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -34,7 +35,12 @@ public class BatchDecoder {
     protected static final int MAX_QUERY_RECORD_BYTES = 128 << 20;
 
     private @Nullable BatchPieces pieces;
-    private ByteBuffer records = ByteBuffer.allocate(0);
+
+    /// Holds the current piece, whose unread bytes are those from `position` up to `limit`.
+    private byte[] array = {};
+
+    private int position;
+    private int limit;
     private int recordsLeft;
     private long baseOffset;
     private long baseTimestampMs;
@@ -87,7 +93,7 @@ public class BatchDecoder {
         baseTimestampMs = hasAppendTime ? batch.maxTimestamp() : batch.baseTimestamp();
         if (stored != null && !batch.isCompressed()) {
             pieces = null;
-            records = stored.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD);
+            begin(stored.position(DefaultRecordBatch.RECORD_BATCH_OVERHEAD));
             return;
         }
         pieces = new BatchPieces(batch, maxRecordBytes, largeOffset -> {
@@ -99,46 +105,88 @@ public class BatchDecoder {
     /// Moves to the next [piece][BatchPieces#next], once all records of this one have been read. Returns false at the
     /// end of the batch.
     protected final boolean nextPiece(IntConsumer beforeLarge) throws IOException {
-        if (pieces != null) records = pieces.next(beforeLarge);
-        if (records.hasRemaining()) return true;
+        if (pieces != null) begin(pieces.next(beforeLarge));
+        if (position < limit) return true;
         if (recordsLeft != 0) throw new IOException("the number of records differs from the batch's header");
         return false;
     }
 
+    private void begin(ByteBuffer piece) {
+        array = piece.array();
+        position = piece.arrayOffset() + piece.position();
+        limit = piece.arrayOffset() + piece.limit();
+    }
+
     /// Moves to the next record, and returns false at the end of the piece.
     protected final boolean nextInPiece() throws IOException {
-        if (!records.hasRemaining()) return false;
+        if (position >= limit) return false;
         if (--recordsLeft < 0) throw new IOException("there are bytes after the last record");
-        try {
-            recordPosition = records.position();
-            int end = ByteUtils.readVarint(records) + records.position();
-            records.get(); // The attributes are unused.
-            long timestampDelta = ByteUtils.readVarlong(records);
-            timestampMs = hasAppendTime ? baseTimestampMs : baseTimestampMs + timestampDelta;
-            offset = baseOffset + ByteUtils.readVarint(records);
-            keyLength = ByteUtils.readVarint(records);
-            keyStart = skip(keyLength);
-            valueLength = ByteUtils.readVarint(records);
-            valueStart = skip(valueLength);
-            headersStart = skip(0);
-            if (records.position() >= end) throw new IOException("a field is longer than its record");
-            records.position(end);
-            return true;
-        } catch (IllegalArgumentException | BufferUnderflowException e) {
-            throw new IOException("a record is malformed", e);
+        recordPosition = position;
+        int end = varint() + position;
+        position++; // The attributes are unused.
+        long timestampDelta = varlong();
+        timestampMs = hasAppendTime ? baseTimestampMs : baseTimestampMs + timestampDelta;
+        offset = baseOffset + varint();
+        keyLength = varint();
+        keyStart = skip(keyLength);
+        valueLength = varint();
+        valueStart = skip(valueLength);
+        headersStart = position;
+        if (position >= end) throw new IOException("a field is longer than its record");
+        if (end > limit) throw malformed();
+        position = end;
+        return true;
+    }
+
+    private int varint() throws IOException {
+        int zigzag = (int) unsigned(Integer.SIZE);
+        return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+
+    private long varlong() throws IOException {
+        long zigzag = unsigned(Long.SIZE);
+        return (zigzag >>> 1) ^ -(zigzag & 1);
+    }
+
+    private long unsigned(int maxBits) throws IOException {
+        long value = nextByte();
+        if (value >= 0) return value;
+        long second = nextByte();
+        value = (value & 0x7F) | ((second & 0x7F) << 7);
+        return second >= 0 ? value : value | highBits(maxBits);
+    }
+
+    /// Reads a number from its third byte on.
+    private long highBits(int maxBits) throws IOException {
+        long value = 0;
+        for (int shift = 14; shift < maxBits; shift += 7) {
+            long part = nextByte();
+            value |= (part & 0x7F) << shift;
+            if (part >= 0) return value;
         }
+        throw malformed();
+    }
+
+    private byte nextByte() throws IOException {
+        if (position >= limit) throw malformed();
+        return array[position++];
     }
 
     /// Returns where the skipped bytes start in the array.
-    private int skip(int length) {
-        int position = records.position();
-        if (length > 0) records.position(position + length);
-        return records.arrayOffset() + position;
+    private int skip(int length) throws IOException {
+        int start = position;
+        if (length > limit - start) throw malformed();
+        position += Math.max(0, length);
+        return start;
+    }
+
+    private static IOException malformed() {
+        return new IOException("a record is malformed");
     }
 
     /// The bytes of the piece after the current record.
     int unreadBytes() {
-        return records.remaining();
+        return limit - position;
     }
 
     /// Frees the codec of a batch that is not read to its end.
@@ -157,7 +205,7 @@ public class BatchDecoder {
 
     /// The array that holds the key and the value. It is never changed, so it stays valid after [#nextPiece].
     public byte[] array() {
-        return records.array();
+        return array;
     }
 
     public int keyStart() {
@@ -218,16 +266,15 @@ public class BatchDecoder {
                 timestampMs,
                 keyLength < 0 ? null : new ByteRange(array(), keyStart, keyStart + keyLength),
                 valueLength < 0 ? null : new ByteRange(array(), valueStart, valueStart + valueLength),
-                new ByteRange(array(), headersStart, records.arrayOffset() + records.position()),
+                new ByteRange(array(), headersStart, position),
                 null,
                 null);
     }
 
     /// The current record, without a reference to the other records of its piece.
     private Record detached(DefaultRecordBatch batch) {
-        ByteBuffer record = records.slice(recordPosition, records.position() - recordPosition);
-        if (record.remaining() < records.capacity())
-            record = ByteBuffer.allocate(record.remaining()).put(record).flip();
+        boolean isAlone = position - recordPosition == array.length;
+        ByteBuffer record = ByteBuffer.wrap(isAlone ? array : Arrays.copyOfRange(array, recordPosition, position));
         return DefaultRecord.readFrom(
                 record, baseOffset, batch.baseTimestamp(), batch.baseSequence(), hasAppendTime ? timestampMs : null);
     }
