@@ -107,6 +107,8 @@ public final class EngineProcesses implements AutoCloseable {
                             // Less inlining lets a new child reach its full speed sooner.
                             "-XX:FreqInlineSize=100",
                             "-XX:InlineSmallCode=1000",
+                            // Otherwise the threads of a scan write to the same cache line for each record.
+                            "-XX:+UseCondCardMark",
                             "-Djava.library.path=" + libraryDirectory,
                             "-DZstdTempFolder=" + codecs,
                             "-Dorg.xerial.snappy.tempdir=" + codecs),

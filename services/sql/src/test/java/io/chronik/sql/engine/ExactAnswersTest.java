@@ -54,6 +54,15 @@ class ExactAnswersTest {
     }
 
     @Test
+    void aScanThatReadsAheadReturnsEachRecordOnce() {
+        create("t", i -> "{'v':" + i + ",'text':'" + "x".repeat(200) + "'}");
+
+        assertThat(engine.lines("SELECT count(*), count(DISTINCT v) FROM t WHERE v = _offset"))
+                .containsExactly(RECORDS + "|" + RECORDS);
+        assertThat(engine.lines("SELECT v FROM t WHERE v = 15000 LIMIT 1")).containsExactly("15000");
+    }
+
+    @Test
     void aQuotedNameFindsItsFieldOutsideOfTheSample() {
         create("t", i -> i == ODD ? "{'v':1,'V':7}" : "{'v':1}");
         create("u", i -> i == ODD ? "{'v':7,'V':1}" : "{'V':1}");

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.scan.MemoryTopics;
 import java.sql.DriverManager;
 import java.sql.SQLException;
+import java.util.List;
+import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -66,6 +68,25 @@ class JsonColumnsTest {
                     assertThat(tables.hasReadLongFraction()).isFalse();
                 assertThat(columns.join()).extracting(TableColumn::name).contains("id");
             }
+        }
+    }
+
+    @Test
+    void textsOfEveryLengthEqualThoseThatDuckDbParses() throws SQLException {
+        Random random = new Random(1);
+        List<String> parts = List.of("a", "b", "c", "xyz", "é", "😀", "\\n", "\\\\", "\\u0000");
+        String[] values = new String[5_000];
+        for (int i = 0; i < values.length; i++) {
+            String text = random.ints(i % 1_000 == 7 ? 40_000 : random.nextInt(20), 0, 1 + random.nextInt(parts.size()))
+                    .mapToObj(parts::get)
+                    .collect(Collectors.joining());
+            values[i] = i % 11 == 0 ? "{}" : "{'n':" + i + ",'l':['" + text + "'],'s':'" + text + "'}";
+        }
+        try (var query = over(values)) {
+            assertThat(query.row("SELECT count(*), count(s), count(n) FROM t WHERE hash(s) = hash(_value->>'s')"
+                            + " AND s IS NOT DISTINCT FROM (_value->>'s') AND s IS NOT DISTINCT FROM l[1]"
+                            + " AND coalesce(n, _offset) = _offset"))
+                    .isEqualTo("5000|4545|4545");
         }
     }
 

@@ -103,7 +103,8 @@ public final class NestedConverter {
     }
 
     private void writeScalar(DataType type, byte[] in, int start, int end) {
-        if (!scalars.convert(type, in, start, end)) writeMismatch();
+        if (type == Scalar.STRING && JsonStrings.isPlain(in, start, end)) out.append(in, start, end);
+        else if (!scalars.convert(type, in, start, end)) writeMismatch();
         else if (SqlTypes.transport(type) == SqlTypes.Transport.VARCHAR) JsonStrings.quote(scalars.text(), out);
         else out.append(in, start, end);
     }

@@ -7,18 +7,15 @@ import io.chronik.sql.table.json.BinaryText;
 import io.chronik.sql.table.json.IsoTime;
 import io.chronik.sql.table.json.JsonNumbers;
 import io.chronik.sql.table.json.JsonStrings;
-import io.chronik.sql.table.json.RecentStrings;
 import io.chronik.sql.table.json.TextBuffer;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Base64;
-import org.jspecify.annotations.Nullable;
 
 /// Converts valid JSON values other than `null` to scalar types, exactly or not at all. Not thread-safe.
 public final class ScalarConverter {
     private final IsoTime time = new IsoTime();
-    private @Nullable RecentStrings strings;
     private long longValue;
     private double doubleValue;
     private byte[] text = {};
@@ -40,17 +37,12 @@ public final class ScalarConverter {
     /// Returns false if the value needs a wider type.
     public boolean convert(DataType type, byte[] in, int start, int end) {
         // The most common values stay out of the large method, which the JIT compiler does not inline.
-        if (type == Scalar.STRING && in[start] == '"') return text(strings().unquote(in, start, end));
+        if (type == Scalar.STRING && in[start] == '"') return text(JsonStrings.unquote(in, start, end));
         if (type == Scalar.LONG) {
             longValue = JsonNumbers.toSmallCount(in, start, end);
             if (longValue >= 0) return true;
         }
         return convertAny(type, in, start, end);
-    }
-
-    private RecentStrings strings() {
-        if (strings == null) strings = new RecentStrings();
-        return strings;
     }
 
     private boolean convertAny(DataType type, byte[] in, int start, int end) {

@@ -114,6 +114,14 @@ public final class JsonNumbers {
         return value;
     }
 
+    /// The value of [plain][MemberPositions#isPlain] digits. Each step joins neighbouring groups of them.
+    public static long ofPlain(byte[] in, int start, int end) {
+        long digits = JsonScanner.word(in, start) << (Long.SIZE - Byte.SIZE * (end - start));
+        long pairs = ((digits & 0x0F0F0F0F0F0F0F0FL) * ((10 << 8) + 1)) >>> 8;
+        long fours = ((pairs & 0x00FF00FF00FF00FFL) * ((100 << 16) + 1)) >>> 16;
+        return ((fours & 0x0000FFFF0000FFFFL) * ((10_000L << 32) + 1)) >>> 32;
+    }
+
     private static int digitCount(byte[] in, int start, int end) {
         return end - start - (in[start] == '-' ? 1 : 0);
     }

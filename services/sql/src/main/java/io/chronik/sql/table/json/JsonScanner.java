@@ -5,7 +5,6 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
-import org.jspecify.annotations.Nullable;
 
 /// Checks JSON (RFC 8259, in UTF-8) and finds where its values end. It also accepts `NaN`, `Infinity` and `-Infinity`,
 /// which Python writes. The methods read `in` from `at` up to `end`, and return the position after what they have
@@ -16,6 +15,7 @@ public final class JsonScanner {
 
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final long ONES = 0x0101010101010101L;
+    private static final long HIGH_BITS = 0x80 * ONES;
     private static final byte[] TRUE = {'t', 'r', 'u', 'e'};
     private static final byte[] FALSE = {'f', 'a', 'l', 's', 'e'};
     private static final byte[] NULL = {'n', 'u', 'l', 'l'};
@@ -45,8 +45,7 @@ public final class JsonScanner {
 
     /// Reads the object whose brace is at `at`, and tells `found` where its members are.
     public static int object(byte[] in, int at, int end, MemberPositions found) {
-        found.clear();
-        return object(in, at, end, 1, found);
+        return found.scan(in, at, end);
     }
 
     /// The array must be valid.
@@ -77,11 +76,11 @@ public final class JsonScanner {
         return space(in, space(in, at, end) + 1, end);
     }
 
-    private static int value(byte[] in, int at, int end, int depth) {
+    static int value(byte[] in, int at, int end, int depth) {
         if (at >= end) return INVALID;
         return switch (in[at]) {
             case '"' -> string(in, at, end);
-            case '{' -> object(in, at, end, depth + 1, null);
+            case '{' -> nestedObject(in, at, end, depth + 1);
             case '[' -> array(in, at, end, depth + 1);
             case 't' -> literal(in, at, end, TRUE);
             case 'f' -> literal(in, at, end, FALSE);
@@ -99,36 +98,49 @@ public final class JsonScanner {
         return word < end && in[word] == 'I' ? literal(in, word, end, INFINITY) : INVALID;
     }
 
-    private static int object(byte[] in, int at, int end, int depth, @Nullable MemberPositions found) {
+    private static int nestedObject(byte[] in, int at, int end, int depth) {
         if (depth > MAX_DEPTH) return INVALID;
         at = space(in, at + 1, end);
         if (at < end && in[at] == '}') return at + 1;
-        for (int member = 0; at < end && in[at] == '"'; member++) {
-            int afterColon = found == null ? INVALID : found.skipRepeatedName(member, in, at);
-            if (afterColon < 0) afterColon = name(in, at, end, member, found);
-            if (afterColon < 0) return INVALID;
-            int valueStart = space(in, afterColon, end);
-            at = value(in, valueStart, end, depth);
+        while (true) {
+            at = afterColon(in, name(in, at, end), end);
             if (at < 0) return INVALID;
-            if (found != null) found.onValue(in, valueStart, at);
+            at = value(in, at, end, depth);
+            if (at < 0) return INVALID;
             at = space(in, at, end);
             if (at >= end) return INVALID;
             if (in[at] != ',') return in[at] == '}' ? at + 1 : INVALID;
             at = space(in, at + 1, end);
         }
-        return INVALID;
     }
 
-    /// Reads a member's name and its colon.
-    private static int name(byte[] in, int start, int end, int member, @Nullable MemberPositions found) {
-        int nameEnd = plainText(in, start + 1, end);
-        boolean isPlain = nameEnd < end && in[nameEnd] == '"';
-        nameEnd = isPlain ? nameEnd + 1 : string(in, start, end);
-        if (nameEnd < 0) return INVALID;
-        int colon = space(in, nameEnd, end);
-        if (colon >= end || in[colon] != ':') return INVALID;
-        if (found != null) found.onName(member, in, start, nameEnd, isPlain, colon + 1);
-        return colon + 1;
+    static int name(byte[] in, int at, int end) {
+        return at < end && in[at] == '"' ? string(in, at, end) : INVALID;
+    }
+
+    /// Skips a colon and the whitespace around it. `at` may be [#INVALID].
+    static int afterColon(byte[] in, int at, int end) {
+        int colon = at < 0 ? end : space(in, at, end);
+        return colon < end && in[colon] == ':' ? space(in, colon + 1, end) : INVALID;
+    }
+
+    /// Reads a [plain][MemberPositions#isPlain] value of a member. For any other, the result is [#INVALID].
+    static int plainValue(byte[] in, int at, int end) {
+        if (in[at] != '"') return at <= in.length - Long.BYTES ? fewDigits(in, at, end) : INVALID;
+        int quote = plainWords(in, at + 1, end);
+        return quote < end && in[quote] == '"' ? quote + 1 : INVALID;
+    }
+
+    private static int fewDigits(byte[] in, int at, int end) {
+        int count = leadingDigits(word(in, at));
+        int after = at + count;
+        if (count == 0 || count == Long.BYTES || after >= end || (in[at] == '0' && count > 1)) return INVALID;
+        return in[after] == ',' || in[after] == '}' ? after : INVALID;
+    }
+
+    private static int leadingDigits(long word) {
+        long values = word ^ ('0' * ONES);
+        return Long.numberOfTrailingZeros(((values + (0x80 - 10) * ONES) | values) & HIGH_BITS) >>> 3;
     }
 
     private static int array(byte[] in, int at, int end, int depth) {
@@ -158,15 +170,39 @@ public final class JsonScanner {
 
     /// Stops at a quote, a backslash, a control character or a byte above 127. The result can be beyond `end`.
     private static int plainText(byte[] in, int at, int end) {
+        at = plainWords(in, at, end);
+        while (at < end && in[at] >= ' ' && in[at] != '"' && in[at] != '\\') at++;
+        return at;
+    }
+
+    /// Like [#plainText], but also stops near the end of the array.
+    private static int plainWords(byte[] in, int at, int end) {
+        for (; at < end && at <= in.length - 2 * Long.BYTES; at += 2 * Long.BYTES) {
+            long first = stops(word(in, at));
+            long second = stops(word(in, at + Long.BYTES));
+            if ((first | second) == 0) continue;
+            // Without a branch on the length, which the processor could not predict.
+            int bits = Long.numberOfTrailingZeros(first);
+            return at + ((bits + (bits >>> 6) * Long.numberOfTrailingZeros(second)) >>> 3);
+        }
+        return at;
+    }
+
+    /// A subtraction sets the high bit of each byte that is too small, and one of the two keeps a high bit. Borrows
+    /// affect only later bytes. Flipping a bit makes the quote the neighbour of the control characters.
+    private static long stops(long word) {
+        return (((word ^ (2 * ONES)) - '!' * ONES) | ((word ^ ('\\' * ONES)) - ONES)) & HIGH_BITS;
+    }
+
+    /// The position of the next backslash. If there is none, the result is `end` or beyond.
+    static int backslash(byte[] in, int at, int end) {
         while (at < end && at <= in.length - Long.BYTES) {
-            long word = word(in, at);
-            // A subtraction sets the high bit of each byte that is too small. Borrows affect only later bytes.
-            long stops = (((word ^ ('"' * ONES)) - ONES) | ((word ^ ('\\' * ONES)) - ONES) | (word - ' ' * ONES) | word)
-                    & 0x8080808080808080L;
-            if (stops != 0) return at + (Long.numberOfTrailingZeros(stops) >>> 3);
+            long word = word(in, at) ^ ('\\' * ONES);
+            long zeros = (word - ONES) & ~word & HIGH_BITS;
+            if (zeros != 0) return at + (Long.numberOfTrailingZeros(zeros) >>> 3);
             at += Long.BYTES;
         }
-        while (at < end && in[at] >= ' ' && in[at] != '"' && in[at] != '\\') at++;
+        while (at < end && in[at] != '\\') at++;
         return at;
     }
 

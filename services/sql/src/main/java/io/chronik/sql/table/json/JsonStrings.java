@@ -11,11 +11,15 @@ public final class JsonStrings {
 
     private JsonStrings() {}
 
+    /// Whether a valid value is a string without escapes, whose content is thus the bytes between its quotes.
+    public static boolean isPlain(byte[] in, int start, int end) {
+        return in[start] == '"' && JsonScanner.backslash(in, start + 1, end) >= end;
+    }
+
     /// The content of a valid string, whose quotes are at `start` and before `end`.
     public static byte[] unquote(byte[] in, int start, int end) {
-        int at = start + 1;
-        while (at < end && in[at] != '\\') at++;
-        if (at == end) return Arrays.copyOfRange(in, start + 1, end - 1);
+        int at = JsonScanner.backslash(in, start + 1, end);
+        if (at >= end) return Arrays.copyOfRange(in, start + 1, end - 1);
         TextBuffer out = new TextBuffer(end - start).append(in, start + 1, at);
         while (at < end - 1) {
             if (in[at] != '\\') {

@@ -8,12 +8,13 @@ import io.chronik.sql.table.columns.ScalarConverter;
 import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.SqlTypes;
 import io.chronik.sql.table.json.JsonNumbers;
+import io.chronik.sql.table.json.JsonStrings;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.ProblemCounter.Problem;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import org.duckdb.ChronikVector;
 import org.duckdb.DuckDBWritableVector;
 import org.jspecify.annotations.Nullable;
 
@@ -31,8 +32,7 @@ public final class ColumnWriter {
     private final List<Problem> mismatches = new ArrayList<>();
     private final String mismatchReason;
     private boolean isBeyondDouble;
-    private @Nullable DuckDBWritableVector vector;
-    private byte @Nullable [][] texts;
+    private @Nullable ChronikVector vector;
 
     /// @param memberIndex of a field in [RecordJson#members]
     ColumnWriter(ScanColumn column, int memberIndex) {
@@ -54,12 +54,11 @@ public final class ColumnWriter {
     }
 
     public void begin(DuckDBWritableVector target) {
-        vector = target;
-        if (transport == SqlTypes.Transport.VARCHAR) texts = new byte[(int) target.rowCount()][];
+        vector = new ChronikVector(target);
     }
 
     public void setNull(int row) {
-        if (texts == null && vector != null) vector.setNull(row);
+        if (transport != SqlTypes.Transport.VARCHAR && vector != null) vector.setNull(row);
     }
 
     public void setLong(int row, long value) {
@@ -71,15 +70,29 @@ public final class ColumnWriter {
     }
 
     public void setText(int row, byte @Nullable [] text) {
-        if (text != null && texts != null) texts[row] = text;
+        if (text != null && vector != null) vector.setText(row, text, 0, text.length);
     }
 
     /// Returns false if the value does not fit.
     public boolean setMember(int row, RecordCursor record, RecordJson json) {
         MemberPositions members = json.members();
-        if (members.has(memberIndex))
-            return set(row, record, json.array(), members.start(memberIndex), members.end(memberIndex));
-        setNull(row);
+        if (!members.has(memberIndex)) {
+            setNull(row);
+            return true;
+        }
+        int start = members.start(memberIndex);
+        int end = members.end(memberIndex);
+        return (members.isPlain(memberIndex) && setPlain(row, json.array(), start, end))
+                || set(row, record, json.array(), start, end);
+    }
+
+    /// Returns false if the value needs a conversion.
+    private boolean setPlain(int row, byte[] in, int start, int end) {
+        boolean isString = in[start] == '"';
+        if (type != (isString ? DataType.Scalar.STRING : DataType.Scalar.LONG)) return false;
+        if (vector == null) return true;
+        if (isString) vector.setText(row, in, start + 1, end - 1);
+        else vector.setLong(row, JsonNumbers.ofPlain(in, start, end));
         return true;
     }
 
@@ -89,6 +102,7 @@ public final class ColumnWriter {
             setNull(row);
             return true;
         }
+        if (type == DataType.Scalar.STRING && JsonStrings.isPlain(in, start, end)) return setPlain(row, in, start, end);
         if (!isScalar || type == DataType.Scalar.ANY) isBeyondDouble |= JsonNumbers.hasLongFraction(in, start, end);
         if (!isScalar) {
             setText(row, nested.convert(type, in, start, end));
@@ -124,14 +138,14 @@ public final class ColumnWriter {
     }
 
     public void finish(int rows, OffsetRange done, ScanCounters counters) {
-        if (texts != null) vector().setStringUtf8Batch(0, rows == texts.length ? texts : Arrays.copyOf(texts, rows));
-        texts = null;
+        if (vector != null) vector.finish();
+        vector = null;
         if (!mismatches.isEmpty()) counters.mismatches(column.name()).add(done, mismatches);
         mismatches.clear();
         if (isBeyondDouble) counters.beyondDoubleColumns.add(column.name());
     }
 
-    private DuckDBWritableVector vector() {
+    private ChronikVector vector() {
         return Objects.requireNonNull(vector);
     }
 }

@@ -9,6 +9,11 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -16,6 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /// The fetches of one query: counts them, cancels them, and remembers why one failed. Thread-safe.
 public final class LogReads {
+    private static final Executor FETCHERS = Executors.newCachedThreadPool(
+            Thread.ofPlatform().daemon().name("read-ahead").factory());
+
     private final TopicSource source;
     private final AtomicLong bytes = new AtomicLong();
     private final AtomicReference<@Nullable Failure> failure = new AtomicReference<>();
@@ -43,6 +51,25 @@ public final class LogReads {
         RecordCursor cursor = call(_ -> source.read(topic, range, (int) Math.max(1, maxBytes)));
         bytes.addAndGet(cursor.sizeBytes());
         return cursor;
+    }
+
+    /// Reads on another thread.
+    Future<RecordCursor> readAhead(SourceTopic topic, OffsetRange range, long maxBytes) {
+        FutureTask<RecordCursor> response = new FutureTask<>(() -> read(topic, range, maxBytes));
+        FETCHERS.execute(response);
+        return response;
+    }
+
+    /// Fails as [#read] would.
+    RecordCursor await(Future<RecordCursor> response) {
+        try {
+            return response.get();
+        } catch (InterruptedException e) {
+            response.cancel(true);
+            throw new Failure("The query was cancelled.", e);
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : new IllegalStateException(e);
+        }
     }
 
     public long bytes() {

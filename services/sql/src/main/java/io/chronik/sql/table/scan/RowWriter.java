@@ -81,11 +81,12 @@ final class RowWriter {
         if (!isTombstone && !isObject) checkOther(record, isJson);
         boolean fits = !isJson || hasKnownShape(isObject);
         for (ColumnWriter column : columns) {
+            if (isObject && column.origin() == ScanColumn.Origin.FIELD) {
+                fits &= column.setMember(count, record, json);
+                continue;
+            }
             switch (column.origin()) {
-                case FIELD -> {
-                    if (isObject) fits &= column.setMember(count, record, json);
-                    else column.setNull(count);
-                }
+                case FIELD -> column.setNull(count);
                 case WHOLE_VALUE -> {
                     if (isJson) fits &= column.set(count, record, json.array(), json.start(), json.end());
                     else column.setNull(count);

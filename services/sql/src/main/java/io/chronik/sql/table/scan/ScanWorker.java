@@ -6,11 +6,12 @@ import io.chronik.base.Cap;
 import io.chronik.sql.table.columns.ScanColumn;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.Future;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBTableFunctionState;
 import org.jspecify.annotations.Nullable;
 
-/// One thread's part of a scan. It holds one fetch response at a time. Not thread-safe.
+/// One thread's part of a scan. It holds at most two fetch responses. Not thread-safe.
 final class ScanWorker implements DuckDBTableFunctionState {
     /// Fetches start small, so that a LIMIT reads little.
     private static final long FIRST_FETCH_BYTES = 64 << 10;
@@ -21,6 +22,7 @@ final class ScanWorker implements DuckDBTableFunctionState {
     private final SampledTopic topic;
     private final ScanCounters counters;
     private final RowWriter rows;
+    private final boolean mayReadAhead;
     private long fetchBytes = FIRST_FETCH_BYTES;
     private double bytesPerOffset;
     private OffsetRange piece = new OffsetRange(0, 0, 0);
@@ -30,9 +32,13 @@ final class ScanWorker implements DuckDBTableFunctionState {
 
     private @Nullable RecordCursor cursor;
 
+    /// The response that follows `cursor` in the piece.
+    private @Nullable Future<RecordCursor> ahead;
+
     ScanWorker(ScanFunction.Scan scan, List<ScanColumn> projected) {
         topic = scan.topic();
         counters = scan.counters();
+        mayReadAhead = scan.isSplit();
         rows = new RowWriter(scan, projected);
         bytesPerOffset = topic.bytesPerOffset();
     }
@@ -74,16 +80,27 @@ final class ScanWorker implements DuckDBTableFunctionState {
             piece = next;
             position = next.start();
         }
-        // A broker returns whatever follows the range too, up to the limit.
-        long neededBytes = (long) ((double) (piece.end() - position) * bytesPerOffset * 1.02);
-        RecordCursor records = topic.reads.read(topic.topic, piece.from(position), Math.min(fetchBytes, neededBytes));
+        OffsetRange rest = piece.from(position);
+        RecordCursor records =
+                ahead == null ? topic.reads.read(topic.topic, rest, bytesFor(rest)) : topic.reads.await(ahead);
         bytesPerOffset = (double) records.sizeBytes() / Math.max(1, records.fetchedOffsets());
+        // A scan that has come this far is likely to go on. Two batches beyond the limit may not fit into the heap.
+        boolean readsAhead = mayReadAhead && MAX_FETCH_BYTES.isReachedBy(fetchBytes) && records.sizeBytes() <= fetchBytes;
         fetchBytes = MAX_FETCH_BYTES.limit(2 * fetchBytes);
+        rest = rest.from(records.nextOffset());
+        ahead = readsAhead && !rest.isEmpty() ? topic.reads.readAhead(topic.topic, rest, bytesFor(rest)) : null;
         return records;
+    }
+
+    /// A broker returns whatever follows the range too, up to the limit.
+    private long bytesFor(OffsetRange range) {
+        return Math.min(fetchBytes, (long) ((double) (range.end() - range.start()) * bytesPerOffset * 1.02));
     }
 
     @Override
     public void close() {
+        if (ahead != null) ahead.cancel(true);
+        ahead = null;
         cursor = null;
     }
 }

@@ -67,6 +67,26 @@ class JsonScannerTest {
         }
     }
 
+    @Test
+    void anyByteAtAnyPlaceOfARepeatedRecordIsReadAsJacksonReadsIt() {
+        String record = "{\"n\":1029384,\"a_rather_long_name\": \"some plain text\",\"m\":0}";
+        byte[] usual = (record + " and the record that follows").getBytes(UTF_8);
+        int end = record.length();
+        MemberPositions found = new MemberPositions(List.of("n"));
+        for (int edit = 256; edit < 256 * end; edit++) {
+            byte[] in = usual.clone();
+            in[edit / 256] = (byte) edit;
+            assertThat(JsonScanner.object(usual, 0, end, found)).isEqualTo(end);
+
+            boolean isValid = JsonScanner.object(in, 0, end, found) == end;
+
+            assertThat(isValid).as(new String(in, UTF_8)).isEqualTo(isValidForJackson(in, end));
+            if (isValid && found.has(0) && found.isPlain(0))
+                assertThat(JsonNumbers.ofPlain(in, found.start(0), found.end(0)))
+                        .isEqualTo(JsonNumbers.toLong(in, found.start(0), found.end(0)));
+        }
+    }
+
     private static void check(byte[] in, int end) {
         String text = new String(in, 0, end, UTF_8);
         int start = JsonScanner.space(in, 0, end);
