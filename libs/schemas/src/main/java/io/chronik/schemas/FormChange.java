@@ -14,7 +14,7 @@ public interface FormChange {
     enum Extent {
         /// Nothing, or only fields that are null.
         NONE,
-        /// The values of fields that the payloads lack, or the names of enum numbers that had none.
+        /// Defaults for fields that were null, or the names of enum numbers that had none.
         DEFAULTS,
         /// The notation or the shape of values, or names within a part whose type is any JSON.
         VALUES

@@ -151,4 +151,11 @@ class ConversionTest {
         assertThat(t.rows("_value IS NULL")).containsExactly("true", "true", "false", "false", "false", "false", "false");
         assertThat(t.rows("\"at\", _nulls")).startsWith("2026-03-01 10:00:00.100+00:00|[\"/s\"]").contains("2026-03-01 10:00:00.100+02:00|-");
     }
+
+    @Test
+    void aStructThatBeganWithANullAndANumberOf17DigitsAreConverted() {
+        for (String value : List.of("{'s':{'a':null},'n':12345678.123456789}", "{'s':{'b':1}}", "{'s':{'a':1}}", "{'n':1152921504606846977}")) t.commit(value);
+
+        assertThat(t.rows("s, n")).startsWith("{'a': NULL, 'b': NULL}|12345678.123456789000000000");
+    }
 }

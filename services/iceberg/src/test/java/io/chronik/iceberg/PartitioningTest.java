@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.expressions.Expressions;
 import org.junit.jupiter.api.AfterEach;
@@ -92,5 +93,16 @@ class PartitioningTest {
 
         assertThat(partitions()).containsExactlyInAnyOrder("", "1", "a", "1", "");
         assertThat(Partitioning.of(wrong, t.version().state().decoding().columns()).problems()).hasSize(3);
+    }
+
+    @Test
+    void aTableThatIsTooWideToSortIsPartitioned() {
+        t.settings.put(TableSettings.PARTITION_BY, "p");
+        for (String prefix : List.of("a", "b")) {
+            String fields = IntStream.range(0, 950).mapToObj(i -> ",'" + prefix + i + "':'v'").collect(Collectors.joining());
+            t.commit(IntStream.range(0, 60).mapToObj(row -> "{'p':" + row % 2 + fields + "}").toArray(String[]::new));
+        }
+
+        assertThat(partitions()).containsExactlyInAnyOrder("0", "0", "1", "1");
     }
 }

@@ -2,11 +2,13 @@ package io.chronik.iceberg;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.sql.table.MemorySubject;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,10 +134,12 @@ class SchemaChangesTest {
     @Test
     void rowsThatARenameDoesNotApplyToKeepTheirName() throws Exception {
         t.commit("{'amt':7}");
+ long seen = t.snapshotId();
         commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
         commitRecord("{'name':'amount','type':'long','aliases':['amt']}", "{'amount':5}");
 
         assertThat(t.rows("amt, amount, _value")).containsExactly("7|-|-", "-|100|-", "-|5|-");
+ assertThatThrownBy(() -> t.appendedSince(seen, "amt")).hasMessageContaining("ancestor");
     }
 
     @Test
@@ -170,5 +174,18 @@ class SchemaChangesTest {
         commitRecord(field + "['A']}},{'name':'n','type':'int','default':1}", "{'e':'A','n':2}");
 
         assertThat(t.rows("e, n, _value")).containsExactly("A|1|-", "A|1|{\"e\":\"B\"}", "A|1|-", "A|2|-");
+    }
+
+    @Test
+    void aDefaultNeverReplacesAValueAfterTheVersionThatRenamedItIsDeleted() throws Exception {
+        String amount = "{'name':'amount','type':'long','default':0}";
+        commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
+        commitRecord(amount.replace("}", ",'aliases':['amt']}"), "{'amount':4}");
+        commitRecord(amount, "{'amount':5}");
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok("[1,3,4]") : subject.respond(request));
+
+        commitRecord(amount + ",{'name':'c','type':'string','default':'NO'}", "{'amount':6,'c':'x'}");
+
+        assertThat(t.rows("amount")).containsExactly("100", "4", "5", "6");
     }
 }

@@ -10,6 +10,7 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
 /// Reads values as columns of their own or of a wider type give them back. Another value throws an
 /// [IllegalArgumentException] or a [java.time.DateTimeException].
@@ -68,5 +69,18 @@ public final class ColumnValues {
         Instant instant = instant(text);
         if (!instant.truncatedTo(ChronoUnit.DAYS).equals(instant)) throw new DateTimeException("not a date");
         return LocalDate.ofInstant(instant, ZoneOffset.UTC);
+    }
+
+/// Whether `typed` has each of these values that is not null, in any notation.
+    public static boolean areIn(JsonNode values, JsonNode typed) {
+        if (values.isNull() || values.equals(typed)) return true;
+        if (values.isObject()) return typed.isObject() && values.propertyStream().allMatch(field -> areIn(field.getValue(), typed.path(field.getKey())));
+        if (values.isArray()) return typed.isArray() && values.size() == typed.size() && IntStream.range(0, values.size()).allMatch(i -> areIn(values.get(i), typed.get(i)));
+        if (!typed.isValueNode() || typed.isNull()) return false;
+        try {
+            return values.asText().equals(typed.asText()) || (typed.isNumber() ? number(values).compareTo(number(typed)) == 0 : instant(text(values)).equals(instant(text(typed))));
+        } catch (IllegalArgumentException | DateTimeException otherValue) {
+            return false;
+        }
     }
 }

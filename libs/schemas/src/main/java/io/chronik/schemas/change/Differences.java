@@ -17,6 +17,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -145,10 +146,15 @@ final class Differences {
     private static boolean changesValues(Conversion conversion) {
         return switch (conversion) {
             case Conversion.Leaf leaf -> leaf.changesValues();
-            case Conversion.Struct struct -> struct.fields().members().stream().anyMatch(Member::changesAbsent);
+            case Conversion.Struct struct -> struct.fields().members().stream().anyMatch(Member::changesAbsent) || replacesDefault(struct.fields());
             case Conversion.Wrap _, Conversion.Unwrap _ -> true;
             case Conversion.Elements _, Conversion.Union _ -> false;
         };
+    }
+
+    private static boolean replacesDefault(Conversion.Fields fields) {
+        Map<String, Default> successors = successors(fields);
+ return fields.formerDefaults().stream().anyMatch(former -> !valueOf(former).isNull() && !areEqual(valueOf(former), valueOf(successors.get(former.name()))));
     }
 
     private static boolean changesDefaults(Conversion conversion) {

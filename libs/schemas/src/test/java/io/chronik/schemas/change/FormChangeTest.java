@@ -29,8 +29,8 @@ class FormChangeTest {
         {name:a,type:int} > {name:a,type:[Null,long]},{name:b,type:[Null,int],default:null} | {'a':5} | NONE {}
         {name:a,type:int} > {name:b,aliases:[a],type:int} > {name:c,aliases:[b],type:int} | {'a':5} | NONE {[b]=c}
         {name:a,type:int} > {name:b,type:int,default:1} > {name:c,aliases:[b],type:double,default:1} | {'a':5} | NONE {[b]=c}
-        {name:a,type:int} > {name:b,type:int,default:1} > {name:b,type:int,default:2} | {'a':5} | DEFAULTS {}
-        {name:a,type:int} > {name:b,type:int,default:1} > {name:b,type:int} | {'a':5} | DEFAULTS {}
+        {name:a,type:int} > {name:b,type:int,default:1} > {name:b,type:int,default:2} | {'a':5} | VALUES {}
+        {name:a,type:int} > {name:b,type:int,default:1} > {name:b,type:int} | {'a':5} | VALUES {}
         {name:a,type:string} > {name:a,type:bytes} | {'a':'é'} | VALUES {}
         {name:a,type:[Null,R]} > {name:b,aliases:[a],type:[Null,R]} | {'a':{'a':null}} | VALUES {[a]=b}
         {name:a,type:{type:string,connect.name:io.debezium.time.IsoDate}} > {name:a,type:string} | {'a':'2026-01-31'} | VALUES {}

@@ -48,9 +48,9 @@ public record TypeChanges(Columns from, Columns to) {
         return old.type().equals(next.type()) && !old.children().isEmpty() && old.children().size() <= next.children().size();
     }
 
-    /// Parquet tells an empty list or struct from NULL only by the columns within it.
+    /// Parquet tells an empty list or struct from NULL only by the columns within it. Every file has the first.
     private static boolean keepsALeaf(Field old, Field next) {
-        return !allPairs(old.children(), next.children(), (was, is) -> was.id() != is.id());
+        return old.children().getFirst().id() == next.children().getFirst().id();
     }
 
     /// Readers reject another physical type, but take an integer for a time, and ignore a file's decimal scale.
@@ -67,9 +67,8 @@ public record TypeChanges(Columns from, Columns to) {
     private static boolean allLeaves(Field old, Field next, BiPredicate<Field, Field> test) {
         if (isReadable(old, next)) return true;
         if (old.id() != next.id()) return false;
-        return haveSameShape(old, next) && keepsALeaf(old, next)
-                ? allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test))
-                : test.test(old, next);
+        if (!haveSameShape(old, next)) return test.test(old, next);
+ return (keepsALeaf(old, next) || test.test(old, next)) && allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
     }
 
     private static boolean allPairs(List<Field> old, List<Field> next, BiPredicate<Field, Field> test) {

@@ -35,7 +35,8 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         List<ValueFormat> formats = formats(former);
         Renaming renaming = new Renaming(changes.renames(formats));
         Columns renamed = renaming.apply(known.columns());
-        FormChange.Extent extent = renaming.movesValues() ? FormChange.Extent.VALUES : changes.extent(formats);
+        boolean movesValues = renaming.movesValues() || changes.movesValues(formats);
+ FormChange.Extent extent = movesValues ? FormChange.Extent.VALUES : changes.extent(formats);
         boolean changesValues = extent == FormChange.Extent.VALUES;
 
         List<ValueSchema> declared = formats.stream()
@@ -50,7 +51,7 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         Set<LaterVersions.Basis> bases = new LinkedHashSet<>(bySubject.values());
         boolean refills = extent != FormChange.Extent.NONE || mayReadDifferently(formats, bases);
         if (changesValues || !new TypeChanges(known.columns(), columns).keepFiles()) {
-            var target = new Conversion.Target(columns, bases, refills || known.conversion().isPresent() || columns.needsRepair());
+            var target = new Conversion.Target(columns, bases, refills || known.conversion().isPresent() || columns.needsRepair(), movesValues);
             return known.with(Optional.of(Conversion.to(Optional.of(target))));
         }
         return refills ? known.with(columns, bases).refilling(write.needsKeys()) : known.with(columns, bases);

@@ -23,24 +23,32 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
     private static final Cap MAX_FILES = Cap.of("iceberg.partition.files", 400, 1);
     /// A partition's values are in the manifests.
     private static final int MAX_VALUE_BYTES = 256;
+ /// A sort needs memory for each field.
+ private static final int MAX_SORTED_FIELDS = 300;
 
     /// By the values of the partitions, which are empty for the rows that have none.
     Map<List<PartitionFile.Value>, Database.LocalFile> split(Database.LocalFile file) {
         Optional<List<PartitionFile.Value>> single = partitionOf(file);
         if (single.isPresent()) return Map.of(single.get(), file);
         List<List<PartitionFile.Value>> partitions = partitions();
-        // Sorted, so that each partition reads only its own part.
-        Path sorted = workspace.newPath();
-        database.execute("SET preserve_insertion_order = true; COPY (SELECT coalesce(p.number, 0) AS _partition, t.* FROM (" + rows(file)
-                + ") t LEFT JOIN partitions p ON p.value = " + key() + " ORDER BY 1, t._timestamp) TO " + SqlNames.literal(sorted.toString())
-                + " (FORMAT parquet, ROW_GROUP_SIZE 2048); SET preserve_insertion_order = false");
+        String numbered = numbered(file);
         Map<List<PartitionFile.Value>, Database.LocalFile> files = new LinkedHashMap<>();
         for (int number = 0; number <= partitions.size(); number++) {
-            String select = "SELECT * EXCLUDE (_partition) FROM " + ParquetText.files(List.of(sorted), "") + " WHERE _partition = " + number;
+            String select = "SELECT * EXCLUDE (_partition) FROM " + numbered + " WHERE _partition = " + number;
             files.put(number == 0 ? List.of() : partitions.get(number - 1), database.write(select, columns.all(), workspace.newPath()));
         }
         Invariant.check(files.values().stream().mapToLong(Database.LocalFile::records).sum() == file.records(), "the partitions have other rows than their file");
         return files;
+    }
+
+    /// The rows with the numbers of their partitions. If they are sorted, each partition reads only its own part.
+    private String numbered(Database.LocalFile file) {
+        String rows = "SELECT coalesce(p.number, 0) AS _partition, t.* FROM (" + rows(file) + ") t LEFT JOIN partitions p ON p.value = " + key();
+        if (columns.all().stream().flatMap(Field::all).count() > MAX_SORTED_FIELDS) return "(" + rows + ")";
+        Path sorted = workspace.newPath();
+        database.execute("SET preserve_insertion_order = true; COPY (" + rows + " ORDER BY 1, t._timestamp) TO " + SqlNames.literal(sorted.toString())
+                + " (FORMAT parquet, ROW_GROUP_SIZE 2048); SET preserve_insertion_order = false");
+        return ParquetText.files(List.of(sorted), "");
     }
 
     /// Empty unless all rows are in one partition.

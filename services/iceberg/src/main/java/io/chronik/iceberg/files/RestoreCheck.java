@@ -12,6 +12,7 @@ import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.JsonStrings;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.json.TextBuffer;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -109,11 +110,18 @@ final class RestoreCheck {
         if (!(node.type() instanceof DataType.Scalar scalar)) return !isQuoted;
         return switch (scalar) {
             case LONG -> !isQuoted;
-            case DOUBLE -> isQuoted != JsonNumbers.isFinite(in, isQuoted ? end - 1 : end);
+            case DOUBLE -> isQuoted ? !JsonNumbers.isFinite(in, end - 1) : isShortestDouble(in, start, end);
             case MIXED -> isQuoted;
             case LOCAL_TIMESTAMP, TIMESTAMP -> isJson ? hasNotation(node, in, start + 1, end - 1) : scalar == DataType.Scalar.LOCAL_TIMESTAMP || in[end - 2] == 'Z';
             default -> true;
         };
+    }
+
+    /// Several numbers of 17 digits can be the same double.
+    private static boolean isShortestDouble(byte[] in, int start, int end) {
+        if (JsonNumbers.isShort(in, start, end)) return true;
+        BigDecimal exact = JsonNumbers.toDecimal(in, start, end);
+        return exact != null && exact.compareTo(BigDecimal.valueOf(JsonNumbers.toDouble(in, start, end))) == 0;
     }
 
     private boolean hasNotation(FieldNode node, byte[] in, int start, int end) {

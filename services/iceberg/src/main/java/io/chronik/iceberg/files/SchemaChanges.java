@@ -2,6 +2,8 @@ package io.chronik.iceberg.files;
 
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.FormChange;
+import io.chronik.schemas.change.ColumnValues;
+import io.chronik.schemas.change.ConvertingChange;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.ArrayList;
@@ -16,6 +18,12 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SchemaChanges {
     /// @param schema in the later view
     record Change(FormChange form, FormChange back, FormChange same, ValueSchema schema) {
+        /// False if the row was read by other versions than the registry now shows, as after one was deleted. The change
+        /// would then take some of its values for defaults.
+        boolean appliesTo(String row) {
+            return ColumnValues.areIn(ConvertingChange.parse(row), ConvertingChange.parse(same.apply(row)));
+        }
+
         /// Such as a symbol that a later enum replaces with its default.
         boolean losesValues(String former, String changed) {
             return form.extent() == FormChange.Extent.VALUES && !back.apply(changed).equals(same.apply(former));
@@ -44,15 +52,15 @@ final class SchemaChanges {
         return all;
     }
 
-    /// What changes besides the [#renames]. If only some of a column's rows follow one, the others must move.
-    FormChange.Extent extent(List<ValueFormat> formats) {
+    /// Whether only some of a column's rows follow a rename, so that the others must move.
+    boolean movesValues(List<ValueFormat> formats) {
         Map<List<String>, String> renames = renames(formats);
-        if (!renames.isEmpty() && !formats.stream().allMatch(ValueFormat::isBinary)) return FormChange.Extent.VALUES;
-        return formats.stream()
-                .flatMap(format -> of(format).stream())
-                .map(change -> renames.keySet().stream().allMatch(path -> follows(change, path, renames)) ? change.form().extent() : FormChange.Extent.VALUES)
-                .max(Comparator.naturalOrder())
-                .orElse(FormChange.Extent.NONE);
+        return renames.keySet().stream().anyMatch(path -> formats.stream().anyMatch(format -> !format.isBinary() || of(format).filter(change -> !follows(change, path, renames)).isPresent()));
+    }
+
+    /// What changes besides the [#renames].
+    FormChange.Extent extent(List<ValueFormat> formats) {
+        return formats.stream().flatMap(format -> of(format).stream()).map(change -> change.form().extent()).max(Comparator.naturalOrder()).orElse(FormChange.Extent.NONE);
     }
 
     private static boolean follows(Change change, List<String> path, Map<List<String>, String> renames) {

@@ -161,10 +161,10 @@ final class StoredBatches implements Batches {
             if (row.format() == null) return null;
             ValueFormat format = new ValueFormat(row.format());
             byte[] json = columns.restore(row.typed().getBytes(UTF_8), utf8(row.nulls()), format.isJson() && record.valueLength() < 0);
-            Optional<SchemaChanges.Change> change = changes.of(format);
+            String former = new String(json, UTF_8);
+ Optional<SchemaChanges.Change> change = changes.of(format).filter(found -> found.appliesTo(former));
             Optional<String> lost = Optional.empty();
             if (change.isPresent()) {
-                String former = new String(json, UTF_8);
                 String changed = change.get().form().apply(former);
                 if (change.get().losesValues(former, changed)) lost = Optional.of(former);
                 json = changed.getBytes(UTF_8);

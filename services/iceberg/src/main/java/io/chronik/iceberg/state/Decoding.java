@@ -40,6 +40,6 @@ public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long err
 
     /// Has all rows decoded again for the same columns. Commits go on meanwhile, unless they could delete rows.
     public Decoding refilling(boolean isLatest) {
-        return with(Optional.of(Conversion.to(Optional.of(new Conversion.Target(columns, bases, true)).filter(_ -> isLatest))));
+        return with(Optional.of(Conversion.to(Optional.of(new Conversion.Target(columns, bases, true, false)).filter(_ -> isLatest))));
     }
 }

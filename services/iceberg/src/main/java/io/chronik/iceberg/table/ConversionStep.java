@@ -41,9 +41,9 @@ final class ConversionStep {
         before = draft.state().decoding();
         conversion = before.conversion().orElseThrow();
         staged = new StagedFiles(job.keys(), files, conversion.index());
-        convertsHistory = job.catalog().isEmpty() && !job.source().isLatest();
+        convertsHistory = job.catalog().isEmpty() && !job.source().isLatest() && conversion.target().filter(Conversion.Target::movesValues).isEmpty();
         holdsCommits = before.holdsCommits();
-        target = conversion.target().orElseGet(() -> new Conversion.Target(before.columns(), before.bases(), true));
+        target = conversion.target().orElseGet(() -> new Conversion.Target(before.columns(), before.bases(), true, false));
         retarget(target.columns());
     }
 
@@ -92,7 +92,7 @@ final class ConversionStep {
     }
 
     private void retarget(Columns columns) {
-        target = new Conversion.Target(convertsHistory ? columns : columns.withNewIdsSince(before.columns()), target.bases(), target.changesValues());
+        target = new Conversion.Target(convertsHistory ? columns : columns.withNewIdsSince(before.columns()), target.bases(), target.changesValues(), target.movesValues());
     }
 
     private void save(Collection<LiveFile> all) {
