@@ -104,5 +104,7 @@ class PartitioningTest {
         }
 
         assertThat(partitions()).containsExactlyInAnyOrder("0", "0", "1", "1");
+ t.commit("{'p':0.5}");
+ assertThat(t.version().rows()).isEqualTo(121);
     }
 }

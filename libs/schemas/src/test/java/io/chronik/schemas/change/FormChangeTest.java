@@ -41,7 +41,7 @@ class FormChangeTest {
         int32 a = 1; > repeated int32 a = 1; | {} | VALUES {}
         R a = 1; > R b = 1; | {'a':{'a':{}}} | VALUES {[a]=b}
         map<int32,I> m = 1; message I { bool a = 1; } > map<int32,I> m = 1; message I { bool b = 1; } | {'m':{'1':{}}} | NONE {[m, [], a]=b}
-        E a = 1; enum E { X = 0; } > E a = 1; enum E { X = 0; Y = 1; } | {'a':1} | DEFAULTS {}
+        E a = 1; enum E { X = 0; } > E a = 1; enum E { X = 0; Y = 1; } | {'a':0} | DEFAULTS {}
         google.protobuf.Timestamp a = 1; google.protobuf.Int64Value b = 2; > bool c = 3; | {'a':'2026-01-31T00:00:00.120Z','b':0} | DEFAULTS {}
         """)
     void theLastVersionChangesNoMoreThanItMust(String history, String json, String expected) throws Exception {

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -23,7 +24,7 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
     private static final Cap MAX_FILES = Cap.of("iceberg.partition.files", 400, 1);
     /// A partition's values are in the manifests.
     private static final int MAX_VALUE_BYTES = 256;
- /// A sort needs memory for each field.
+ /// A sort or a join needs memory for each field.
  private static final int MAX_SORTED_FIELDS = 300;
 
     /// By the values of the partitions, which are empty for the rows that have none.
@@ -31,24 +32,28 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
         Optional<List<PartitionFile.Value>> single = partitionOf(file);
         if (single.isPresent()) return Map.of(single.get(), file);
         List<List<PartitionFile.Value>> partitions = partitions();
-        String numbered = numbered(file);
+        IntFunction<String> rowsOf = rowsByNumber(file);
         Map<List<PartitionFile.Value>, Database.LocalFile> files = new LinkedHashMap<>();
         for (int number = 0; number <= partitions.size(); number++) {
-            String select = "SELECT * EXCLUDE (_partition) FROM " + numbered + " WHERE _partition = " + number;
-            files.put(number == 0 ? List.of() : partitions.get(number - 1), database.write(select, columns.all(), workspace.newPath()));
+            
+            files.put(number == 0 ? List.of() : partitions.get(number - 1), database.write(rowsOf.apply(number), columns.all(), workspace.newPath()));
         }
         Invariant.check(files.values().stream().mapToLong(Database.LocalFile::records).sum() == file.records(), "the partitions have other rows than their file");
         return files;
     }
 
-    /// The rows with the numbers of their partitions. If they are sorted, each partition reads only its own part.
-    private String numbered(Database.LocalFile file) {
-        String rows = "SELECT coalesce(p.number, 0) AS _partition, t.* FROM (" + rows(file) + ") t LEFT JOIN partitions p ON p.value = " + key();
-        if (columns.all().stream().flatMap(Field::all).count() > MAX_SORTED_FIELDS) return "(" + rows + ")";
+    /// Selects the rows of a partition, or for 0 the others. If they are sorted, each reads only its own part.
+    private IntFunction<String> rowsByNumber(Database.LocalFile file) {
+        String source = "(" + rows(file) + ") t";
+        if (columns.all().stream().flatMap(Field::all).count() > MAX_SORTED_FIELDS) {
+            database.execute("SET VARIABLE partitions = (SELECT list(value ORDER BY number) FROM partitions)");
+            return number -> "FROM " + source + " WHERE coalesce(list_position(getvariable('partitions'), " + key() + "), 0) = " + number;
+        }
+        String rows = "SELECT coalesce(p.number, 0) AS _partition, t.* FROM " + source + " LEFT JOIN partitions p ON p.value = " + key();
         Path sorted = workspace.newPath();
         database.execute("SET preserve_insertion_order = true; COPY (" + rows + " ORDER BY 1, t._timestamp) TO " + SqlNames.literal(sorted.toString())
                 + " (FORMAT parquet, ROW_GROUP_SIZE 2048); SET preserve_insertion_order = false");
-        return ParquetText.files(List.of(sorted), "");
+        return number -> "SELECT * EXCLUDE (_partition) FROM " + ParquetText.files(List.of(sorted), "") + " WHERE _partition = " + number;
     }
 
     /// Empty unless all rows are in one partition.

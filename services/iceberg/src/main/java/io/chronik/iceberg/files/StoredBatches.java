@@ -8,7 +8,6 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.base.Cap;
 import io.chronik.iceberg.columns.Columns;
-import io.chronik.metadata.controller.trash.RestoreDecision.Restored;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.scan.RecordTexts;
