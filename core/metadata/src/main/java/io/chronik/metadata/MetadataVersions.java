@@ -119,7 +119,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case TIERS -> "tiered storage and backup to an object store";
                     case FAULT_TOLERANCE ->
                         "eligible leader replicas, consistent backup points, and encrypted link credentials";
-                    case LONG_ABSENCES -> "data directories that return, certificates that nodes renew, and new Iceberg formats";
+                    case LONG_ABSENCES ->
+                        "data directories that return, certificates that nodes renew, and new Iceberg formats";
                     default -> null;
                 });
     }

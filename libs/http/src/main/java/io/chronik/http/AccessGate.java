@@ -47,7 +47,8 @@ final class AccessGate {
             if (!isSafeHost && !route.allowsAnyHost()) throw new HttpError(403, HostCheck.REJECTION);
             authorizeMonitoring(request);
         }
-        if (access.isApi() && !route.takesFormOf(request)) CrossSiteCheck.requireJson(request, access == AccessLevel.READ);
+        if (access.isApi() && !route.takesFormOf(request))
+            CrossSiteCheck.requireJson(request, access == AccessLevel.READ);
         String readOnly = readOnlyReason;
         if (access == AccessLevel.WRITE && readOnly != null) throw new HttpError(403, readOnly);
         return access.needsUser() ? authenticator().authenticate(request) : KafkaPrincipal.ANONYMOUS;

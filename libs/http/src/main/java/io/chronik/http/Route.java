@@ -160,7 +160,11 @@ public final class Route {
     }
 
     boolean takesFormOf(Request request) {
-        return allowsForm && request.header("Content-Type").split(";", 2)[0].strip().equalsIgnoreCase("application/x-www-form-urlencoded");
+        return allowsForm
+                && request.header("Content-Type")
+                        .split(";", 2)[0]
+                        .strip()
+                        .equalsIgnoreCase("application/x-www-form-urlencoded");
     }
 
     Optional<Object> resultWhileNotReady(String reason) {

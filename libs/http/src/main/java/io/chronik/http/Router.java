@@ -224,7 +224,8 @@ public final class Router implements HttpApi {
                 if (!gate.canAuthenticate()) return whileStarting(route, request);
                 CrossSiteCheck.requireSameOrigin(request, isSafeHost);
             }
-            if (!route.hasMethodOf(request)) return ownRejection(request).orElseGet(() -> Response.allowing(request, allowedMethods(matches)));
+            if (!route.hasMethodOf(request))
+                return ownRejection(request).orElseGet(() -> Response.allowing(request, allowedMethods(matches)));
             Object result = run(match, request, gate.admit(route, request, isSafeHost));
             return result instanceof Response response ? GuardedBody.around(response, route.guard()) : json(result);
         } catch (HttpError error) {
@@ -265,7 +266,10 @@ public final class Router implements HttpApi {
 
     private Optional<Response> ownRejection(Request request) {
         if (request.method().equals("OPTIONS")) return Optional.empty();
-        return rejections.entrySet().stream().filter(each -> (request.path() + "/").startsWith(each.getKey())).findFirst().map(each -> each.getValue().apply(request));
+        return rejections.entrySet().stream()
+                .filter(each -> (request.path() + "/").startsWith(each.getKey()))
+                .findFirst()
+                .map(each -> each.getValue().apply(request));
     }
 
     private static String allowedMethods(List<Match> matches) {

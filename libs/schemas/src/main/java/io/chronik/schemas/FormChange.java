@@ -1,6 +1,5 @@
 package io.chronik.schemas;
 
-
 import java.util.List;
 import java.util.Map;
 
@@ -26,8 +25,8 @@ public interface FormChange {
     Extent extent();
 
     /// Turns the former typed form into the new one. Fields that the payloads lack get their new defaults, whatever
-    /// `json` has for them. It also takes the form as columns of wider types give it back: in another order, without
-    /// nulls, with other notations of numbers and times, or with numbers and booleans as strings. Whatever it does not
-    /// understand stays as it is.
+    /// `json` has for them. It also takes the form as columns of wider types give it back: in another order,
+    /// without nulls, with other notations of numbers and times, or with numbers and booleans as strings. Whatever
+    /// it does not understand stays as it is.
     String apply(String json);
 }

@@ -67,10 +67,7 @@ public final class IcebergFeature implements Service, HoldSource {
 
     @Override
     public void configure(ServiceNode node) {
-        node.router()
-                .addLazily(
-                        List.of("/iceberg", "/v1/iceberg"),
-                        () -> routes(node));
+        node.router().addLazily(List.of("/iceberg", "/v1/iceberg"), () -> routes(node));
         // A method reference would load the class now.
         node.router().rejectBelow("/iceberg", request -> RestRoutes.reject(request));
         node.metrics().register(families -> IcebergMetrics.collect(families, tables.ifBuilt()));
@@ -83,8 +80,8 @@ public final class IcebergFeature implements Service, HoldSource {
                 .security()
                 .permissionsOf(
                         Caller.ofHttp(call.principal(), call.request().client().address()));
-        List<Route> routes =
-                new ArrayList<>(new RestRoutes(node.config().settings(), () -> tables.get().catalog(), permissions).routes());
+        List<Route> routes = new ArrayList<>(
+                new RestRoutes(node.config().settings(), () -> tables.get().catalog(), permissions).routes());
         routes.add(Route.get(
                         "/v1/iceberg", AccessLevel.READ, "Lists the Iceberg tables with their state, lag and errors.")
                 .json(

@@ -16,8 +16,9 @@ final class IcebergMetrics {
                 "chronik_iceberg_active",
                 "1 while an Iceberg table that this node commits is written; 0 if it is starting, failing or stopped.",
                 "topic");
-        var converting = families.gauge("chronik_iceberg_converting", "1 while the table's files are converted for other columns.", "topic");
- var lag = families.gauge("chronik_iceberg_lag_offsets", "Committed offsets that the table lacks.", "topic");
+        var converting = families.gauge(
+                "chronik_iceberg_converting", "1 while the table's files are converted for other columns.", "topic");
+        var lag = families.gauge("chronik_iceberg_lag_offsets", "Committed offsets that the table lacks.", "topic");
         var committed = families.gauge(
                 "chronik_iceberg_last_commit_timestamp_seconds", "The time of the table's newest snapshot.", "topic");
         var rows = families.gauge("chronik_iceberg_rows", "Rows in the table.", "topic");
@@ -37,8 +38,8 @@ final class IcebergMetrics {
             String topic = status.topic();
             if (!seen.add(topic)) return; // A deleted topic of this name is ending its last round.
             boolean isConverting = status.state().equals(TableStatus.CONVERTING);
- active.add(status.state().equals(TableStatus.ACTIVE) || isConverting ? 1 : 0, topic);
- converting.add(isConverting ? 1 : 0, topic);
+            active.add(status.state().equals(TableStatus.ACTIVE) || isConverting ? 1 : 0, topic);
+            converting.add(isConverting ? 1 : 0, topic);
             status.lagOffsets().ifPresent(offsets -> lag.add(offsets, topic));
             status.lastCommitMs().ifPresent(timeMs -> committed.add(timeMs / 1_000, topic));
             rows.add(status.rows(), topic);

@@ -15,25 +15,55 @@ public final class ChronikManifests {
     /// Each entry keeps its position, status, snapshot and sequence numbers.
     ///
     /// @param replacement is given each file, and whether it is live
-    public static ManifestFile copy(ManifestFile manifest, TableOperations table, OutputFile out, BiFunction<DataFile, Boolean, DataFile> replacement) {
-        ManifestWriter<DataFile> writer = ManifestFiles.write(2, table.current().spec(manifest.partitionSpecId()), out, manifest.snapshotId());
-        try (writer; ManifestReader<DataFile> reader = ManifestFiles.read(manifest, table.io(), table.current().specsById())) {
+    public static ManifestFile copy(
+            ManifestFile manifest,
+            TableOperations table,
+            OutputFile out,
+            BiFunction<DataFile, Boolean, DataFile> replacement) {
+        ManifestWriter<DataFile> writer =
+                ManifestFiles.write(2, table.current().spec(manifest.partitionSpecId()), out, manifest.snapshotId());
+        try (writer;
+                ManifestReader<DataFile> reader =
+                        ManifestFiles.read(manifest, table.io(), table.current().specsById())) {
             for (ManifestEntry<DataFile> entry : reader.entries()) {
                 DataFile file = replacement.apply(entry.file(), entry.isLive());
                 if (entry.status() == ManifestEntry.Status.ADDED) writer.add(file, entry.dataSequenceNumber());
-                else if (entry.isLive()) writer.existing(file, entry.snapshotId(), entry.dataSequenceNumber(), entry.fileSequenceNumber());
+                else if (entry.isLive())
+                    writer.existing(file, entry.snapshotId(), entry.dataSequenceNumber(), entry.fileSequenceNumber());
                 else writer.delete(file, entry.dataSequenceNumber(), entry.fileSequenceNumber());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
         ManifestFile copy = writer.toManifestFile();
-        return new GenericManifestFile(copy.path(), copy.length(), copy.partitionSpecId(), copy.content(), manifest.sequenceNumber(), manifest.minSequenceNumber(), manifest.snapshotId(), copy.partitions(), null,
-                copy.addedFilesCount(), copy.addedRowsCount(), copy.existingFilesCount(), copy.existingRowsCount(), copy.deletedFilesCount(), copy.deletedRowsCount(), null);
+        return new GenericManifestFile(
+                copy.path(),
+                copy.length(),
+                copy.partitionSpecId(),
+                copy.content(),
+                manifest.sequenceNumber(),
+                manifest.minSequenceNumber(),
+                manifest.snapshotId(),
+                copy.partitions(),
+                null,
+                copy.addedFilesCount(),
+                copy.addedRowsCount(),
+                copy.existingFilesCount(),
+                copy.existingRowsCount(),
+                copy.deletedFilesCount(),
+                copy.deletedRowsCount(),
+                null);
     }
 
     public static void writeList(Snapshot snapshot, List<ManifestFile> manifests, OutputFile out) {
-        try (ManifestListWriter writer = ManifestLists.write(2, out, PlaintextEncryptionManager.instance(), snapshot.snapshotId(), snapshot.parentId(), snapshot.sequenceNumber(), null)) {
+        try (ManifestListWriter writer = ManifestLists.write(
+                2,
+                out,
+                PlaintextEncryptionManager.instance(),
+                snapshot.snapshotId(),
+                snapshot.parentId(),
+                snapshot.sequenceNumber(),
+                null)) {
             writer.addAll(manifests);
         } catch (IOException e) {
             throw new UncheckedIOException(e);

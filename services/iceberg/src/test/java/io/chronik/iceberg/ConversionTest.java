@@ -73,7 +73,7 @@ class ConversionTest {
 
     @Test
     @Tag("slow")
- void anIncrementalReaderGetsValuesFromFilesThatWereMergedSince() {
+    void anIncrementalReaderGetsValuesFromFilesThatWereMergedSince() {
         t.commit("{'n':0}");
         long seen = t.snapshotId();
         for (int n = 1; n < 14; n++) t.commit("{'n':" + n + "}");
@@ -82,13 +82,14 @@ class ConversionTest {
 
         assertThat(t.appendedSince(seen, "n")).hasSize(14).startsWith("1.0").endsWith("13.0", "14.5");
         assertThat(t.rows(t.table().newScan().useSnapshot(seen), "n")).containsExactly("0.0");
-        assertThat(t.rows(t.table().newScan().filter(Expressions.equal("n", 12.0)), "n")).contains("12.0");
+        assertThat(t.rows(t.table().newScan().filter(Expressions.equal("n", 12.0)), "n"))
+                .contains("12.0");
     }
 
     @ParameterizedTest
     @CsvSource({"true,1", "false,10000000000000000000"})
     @Tag("slow")
- void anIncrementalReaderFailsIfTheHistoryCannotFollow(boolean isExternal, String first) throws IOException {
+    void anIncrementalReaderFailsIfTheHistoryCannotFollow(boolean isExternal, String first) throws IOException {
         if (isExternal) t.useExternalCatalog();
         t.commit("{'n':" + first + "}");
         long seen = t.snapshotId();
@@ -112,22 +113,25 @@ class ConversionTest {
 
     @Test
     @Tag("slow")
- void aTableOfFormat1KeepsItsColumnsAndRawValues() {
+    void aTableOfFormat1KeepsItsColumnsAndRawValues() {
         t.allowsFormat2 = false;
         for (String n : List.of("1", "2", "3", "3.5")) t.commit("{'m':1,'n':" + n + "}");
-        assertThat(t.objects(".commit")).noneMatch(key -> new String(t.store.objects().get(key), UTF_8).contains("conversion"));
+        assertThat(t.objects(".commit"))
+                .noneMatch(key -> new String(t.store.objects().get(key), UTF_8).contains("conversion"));
 
         t.allowsFormat2 = true;
         t.commit("{'m':0.5}");
 
-        assertThat(t.rows("n, m, _value")).startsWith("1.0|1.0|{\"m\":1,\"n\":1}").endsWith("-|0.5|{\"m\":0.5}");
+        assertThat(t.rows("n, m, _value"))
+                .startsWith("1.0|1.0|{\"m\":1,\"n\":1}")
+                .endsWith("-|0.5|{\"m\":0.5}");
         assertThat(t.type("_format")).isEqualTo("null");
     }
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     @Tag("slow")
- void deletedKeysStayDeleted(boolean allowsFormat2) {
+    void deletedKeysStayDeleted(boolean allowsFormat2) {
         t.allowsFormat2 = allowsFormat2;
         t.settings.put("chronik.iceberg.mode", "latest");
         append(0, 1, "kept", "{'n':1}");
@@ -148,13 +152,20 @@ class ConversionTest {
         t.settings.put(TableSettings.RAW, "true");
         t.commit("{'at':'soon'}");
 
-        assertThat(t.rows("_value IS NULL")).containsExactly("true", "true", "false", "false", "false", "false", "false");
-        assertThat(t.rows("\"at\", _nulls")).startsWith("2026-03-01 10:00:00.100+00:00|[\"/s\"]").contains("2026-03-01 10:00:00.100+02:00|-");
+        assertThat(t.rows("_value IS NULL"))
+                .containsExactly("true", "true", "false", "false", "false", "false", "false");
+        assertThat(t.rows("\"at\", _nulls"))
+                .startsWith("2026-03-01 10:00:00.100+00:00|[\"/s\"]")
+                .contains("2026-03-01 10:00:00.100+02:00|-");
     }
 
     @Test
     void aStructThatBeganWithANullAndANumberOf17DigitsAreConverted() {
-        for (String value : List.of("{'s':{'a':null},'n':12345678.123456789}", "{'s':{'b':1}}", "{'s':{'a':1}}", "{'n':1152921504606846977}")) t.commit(value);
+        for (String value : List.of(
+                "{'s':{'a':null},'n':12345678.123456789}",
+                "{'s':{'b':1}}",
+                "{'s':{'a':1}}",
+                "{'n':1152921504606846977}")) t.commit(value);
 
         assertThat(t.rows("s, n")).startsWith("{'a': NULL, 'b': NULL}|12345678.123456789000000000");
     }

@@ -72,7 +72,8 @@ class ExternalCatalogTest {
             String url = t.table().location() + "/data/compacted.parquet";
             t.store.objects().put(MemoryFiles.keyOf(url), t.store.objects().get(MemoryFiles.keyOf(old.location())));
             t.table()
-                    .newRewrite().validateFromSnapshot(t.snapshotId())
+                    .newRewrite()
+                    .validateFromSnapshot(t.snapshotId())
                     .deleteFile(old)
                     .addFile(DataFiles.builder(t.table().spec())
                             .copy(old)

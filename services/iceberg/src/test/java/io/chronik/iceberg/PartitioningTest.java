@@ -33,12 +33,21 @@ class PartitioningTest {
 
     private List<String> partitions() {
         List<String> paths = new ArrayList<>();
-        t.table().newScan().planFiles().forEach(task -> paths.add(task.spec().partitionToPath(task.partition()).replaceAll("\\w+=", "")));
+        t.table()
+                .newScan()
+                .planFiles()
+                .forEach(task ->
+                        paths.add(task.spec().partitionToPath(task.partition()).replaceAll("\\w+=", "")));
         return paths;
     }
 
     @ParameterizedTest
-    @CsvSource({"year,1969,2026", "month,1969-12,2026-02", "DAY,1969-12-31,2026-02-28", "hours,1969-12-31-23,2026-02-28-22"})
+    @CsvSource({
+        "year,1969,2026",
+        "month,1969-12,2026-02",
+        "DAY,1969-12-31,2026-02-28",
+        "hours,1969-12-31-23,2026-02-28-22"
+    })
     void timesAreInIcebergsPartitions(String unit, String early, String late) {
         t.settings.put(TableSettings.PARTITION_BY, unit + "(at)");
 
@@ -66,7 +75,9 @@ class PartitioningTest {
 
         // Then
         assertThat(partitions()).hasSize(3).containsOnly("1970-01-01/0", "1970-01-01/1");
-        assertThat(t.rows(t.table().newScan().filter(Expressions.equal("c.id", 1)), "n")).hasSize(mode.equals("latest") ? 1 : 8).contains("13.0");
+        assertThat(t.rows(t.table().newScan().filter(Expressions.equal("c.id", 1)), "n"))
+                .hasSize(mode.equals("latest") ? 1 : 8)
+                .contains("13.0");
         t.topics.append("t", 0, 21, "k9", "{\"c\":{\"id\":0.5}}");
         t.round();
         t.round();
@@ -77,10 +88,14 @@ class PartitioningTest {
     void rowsBeyondTheLimitsShareAFileThatEveryFilterReads() {
         t.settings.put(TableSettings.PARTITION_BY, "s");
 
-        t.commit(IntStream.range(0, 403).mapToObj(i -> "{'s':'" + (i == 0 ? "x".repeat(300) : "v" + i) + "'}").toArray(String[]::new));
+        t.commit(IntStream.range(0, 403)
+                .mapToObj(i -> "{'s':'" + (i == 0 ? "x".repeat(300) : "v" + i) + "'}")
+                .toArray(String[]::new));
 
         assertThat(partitions()).hasSize(401);
-        assertThat(t.rows(t.table().newScan().filter(Expressions.startsWith("s", "x")), "length(s)")).hasSize(3).contains("300");
+        assertThat(t.rows(t.table().newScan().filter(Expressions.startsWith("s", "x")), "length(s)"))
+                .hasSize(3)
+                .contains("300");
     }
 
     @Test
@@ -92,19 +107,25 @@ class PartitioningTest {
         }
 
         assertThat(partitions()).containsExactlyInAnyOrder("", "1", "a", "1", "");
-        assertThat(Partitioning.of(wrong, t.version().state().decoding().columns()).problems()).hasSize(3);
+        assertThat(Partitioning.of(wrong, t.version().state().decoding().columns())
+                        .problems())
+                .hasSize(3);
     }
 
     @Test
     void aTableThatIsTooWideToSortIsPartitioned() {
         t.settings.put(TableSettings.PARTITION_BY, "p");
         for (String prefix : List.of("a", "b")) {
-            String fields = IntStream.range(0, 950).mapToObj(i -> ",'" + prefix + i + "':'v'").collect(Collectors.joining());
-            t.commit(IntStream.range(0, 60).mapToObj(row -> "{'p':" + row % 2 + fields + "}").toArray(String[]::new));
+            String fields = IntStream.range(0, 950)
+                    .mapToObj(i -> ",'" + prefix + i + "':'v'")
+                    .collect(Collectors.joining());
+            t.commit(IntStream.range(0, 60)
+                    .mapToObj(row -> "{'p':" + row % 2 + fields + "}")
+                    .toArray(String[]::new));
         }
 
         assertThat(partitions()).containsExactlyInAnyOrder("0", "0", "1", "1");
- t.commit("{'p':0.5}");
- assertThat(t.version().rows()).isEqualTo(121);
+        t.commit("{'p':0.5}");
+        assertThat(t.version().rows()).isEqualTo(121);
     }
 }

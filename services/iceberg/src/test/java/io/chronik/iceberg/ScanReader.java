@@ -52,18 +52,23 @@ record ScanReader(FileIO files, Path directory) {
     private String select(FileScanTask task, Schema schema, Statement statement) throws IOException, SQLException {
         String file = local(task.file());
         Map<Integer, String> names = new HashMap<>();
-        try (ResultSet found = statement.executeQuery("SELECT field_id, name, type FROM parquet_schema(" + file + ") WHERE field_id > 0")) {
+        try (ResultSet found = statement.executeQuery(
+                "SELECT field_id, name, type FROM parquet_schema(" + file + ") WHERE field_id > 0")) {
             while (found.next()) {
                 names.put(found.getInt(1), SqlNames.quoted(found.getString(2)));
                 Type type = schema.findType(found.getInt(1));
-                if (type != null) assertThat(String.valueOf(found.getString(3))).as("the stored type of %s", found.getString(2)).matches(storedType(type));
+                if (type != null)
+                    assertThat(String.valueOf(found.getString(3)))
+                            .as("the stored type of %s", found.getString(2))
+                            .matches(storedType(type));
             }
         }
         StringBuilder select = new StringBuilder(schema.columns().stream()
                 .map(field -> member("r", field, names) + " AS " + SqlNames.quoted(field.name()))
                 .collect(Collectors.joining(", ", "SELECT ", " FROM " + file + " r WHERE true")));
         for (DeleteFile deletes : task.deletes())
-            select.append(" AND file_row_number NOT IN (SELECT pos FROM " + local(deletes) + " WHERE file_path = '" + task.file().location() + "')");
+            select.append(" AND file_row_number NOT IN (SELECT pos FROM " + local(deletes) + " WHERE file_path = '"
+                    + task.file().location() + "')");
         return select.toString();
     }
 
@@ -86,12 +91,17 @@ record ScanReader(FileIO files, Path directory) {
         if (!names.containsKey(field.fieldId())) return "NULL";
         String each = "e" + field.fieldId();
         return switch (field.type()) {
-            case Types.StructType struct -> struct.fields().stream()
-                    .map(child -> SqlNames.literal(child.name()) + ": " + member("(" + source + ")", child, names))
-                    .collect(Collectors.joining(", ", "CASE WHEN " + source + " IS NOT NULL THEN {", "} END"));
-            case Types.ListType list -> "list_transform(" + source + ", lambda " + each + ": " + value(each, list.fields().getFirst(), names) + ")";
-            case Types.MapType map when map.valueType().isNestedType() ->
-                "map(map_keys(" + source + "), list_transform(map_values(" + source + "), lambda " + each + ": " + value(each, map.fields().getLast(), names) + "))";
+            case Types.StructType struct ->
+                struct.fields().stream()
+                        .map(child -> SqlNames.literal(child.name()) + ": " + member("(" + source + ")", child, names))
+                        .collect(Collectors.joining(", ", "CASE WHEN " + source + " IS NOT NULL THEN {", "} END"));
+            case Types.ListType list ->
+                "list_transform(" + source + ", lambda " + each + ": "
+                        + value(each, list.fields().getFirst(), names) + ")";
+            case Types.MapType map
+            when map.valueType().isNestedType() ->
+                "map(map_keys(" + source + "), list_transform(map_values(" + source + "), lambda " + each + ": "
+                        + value(each, map.fields().getLast(), names) + "))";
             default -> source;
         };
     }

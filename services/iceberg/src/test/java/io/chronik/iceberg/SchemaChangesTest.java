@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
@@ -80,7 +79,7 @@ class SchemaChangesTest {
         commit("'long'", "1");
         subject.status = 404;
         t.commit("{'v':2.5}");
-        
+
         assertThat(t.rows("v")).containsExactly("1.0", "2.5");
     }
 
@@ -113,10 +112,12 @@ class SchemaChangesTest {
     void renamesAndOptionalFieldsChangeOnlyMetadata(boolean allowsFormat2) throws Exception {
         // Given
         t.allowsFormat2 = allowsFormat2;
-        String items = "{'name':'items','type':{'type':'array','items':{'type':'record','name':'I','fields':[{'type':'long',$}]}}},";
+        String items =
+                "{'name':'items','type':{'type':'array','items':{'type':'record','name':'I','fields':[{'type':'long',$}]}}},";
         commitRecord(items.replace("$", "'name':'q'") + "{'name':'amt','type':'int'}", "{'items':[{'q':1}],'amt':100}");
         String first = t.objects(".parquet").getFirst();
-        String renamed = items.replace("$", "'name':'qty','aliases':['q']") + "{'name':'amount','type':'long','aliases':['amt']},{'name':'note','type':['null','string'],'default':null}";
+        String renamed = items.replace("$", "'name':'qty','aliases':['q']")
+                + "{'name':'amount','type':'long','aliases':['amt']},{'name':'note','type':['null','string'],'default':null}";
 
         // When
         commitRecord(renamed, "{'items':[{'qty':2}],'amount':5}");
@@ -124,7 +125,8 @@ class SchemaChangesTest {
         // Then
         assertThat(t.rows("items[1].qty, amount, note")).containsExactly("1|100|-", "2|5|-");
         assertThat(t.table().snapshots()).map(Snapshot::operation).containsExactly("append", "append");
-        assertThat(t.table().newScan().planFiles()).anyMatch(task -> task.file().location().endsWith(first));
+        assertThat(t.table().newScan().planFiles())
+                .anyMatch(task -> task.file().location().endsWith(first));
         assertThat(t.version().state().format()).isEqualTo(allowsFormat2 ? 2 : 1);
         for (int i = 0; i < 6; i++) commitRecord(renamed, "{'items':[],'amount':0}");
         assertThat(t.version().files()).as("merged").isOne();
@@ -134,17 +136,17 @@ class SchemaChangesTest {
     @Test
     void rowsThatARenameDoesNotApplyToKeepTheirName() throws Exception {
         t.commit("{'amt':7}");
- long seen = t.snapshotId();
+        long seen = t.snapshotId();
         commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
         commitRecord("{'name':'amount','type':'long','aliases':['amt']}", "{'amount':5}");
 
         assertThat(t.rows("amt, amount, _value")).containsExactly("7|-|-", "-|100|-", "-|5|-");
- assertThatThrownBy(() -> t.appendedSince(seen, "amt")).hasMessageContaining("ancestor");
+        assertThatThrownBy(() -> t.appendedSince(seen, "amt")).hasMessageContaining("ancestor");
     }
 
     @Test
     @Tag("slow")
- void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
+    void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
         // Given
         t.settings.put(TableSettings.MAX_REWRITE, "0");
         t.round();
@@ -155,14 +157,19 @@ class SchemaChangesTest {
         }
 
         // When
-        append(SchemaType.PROTOBUF, "syntax='proto3'; message M { int32 b = 1; string a = 2; int32 c = 3; }", "{'b':2,'a':'y','c':3}");
+        append(
+                SchemaType.PROTOBUF,
+                "syntax='proto3'; message M { int32 b = 1; string a = 2; int32 c = 3; }",
+                "{'b':2,'a':'y','c':3}");
         t.step(t.committer);
 
         // Then
         assertThat(t.version().state().decoding().conversion()).isPresent();
         assertThat(t.rows("b, a")).containsExactly("1|x", "1|x", "1|x", "1|x", "2|y");
         t.round();
-        assertThat(t.rows("b, a, c")).containsExactly("1|x|0", "1|x|0", "1|x|0", "1|x|0", "2|y|3").isEqualTo(t.appendedSince(seen, "b, a, c"));
+        assertThat(t.rows("b, a, c"))
+                .containsExactly("1|x|0", "1|x|0", "1|x|0", "1|x|0", "2|y|3")
+                .isEqualTo(t.appendedSince(seen, "b, a, c"));
     }
 
     @Test
@@ -182,7 +189,9 @@ class SchemaChangesTest {
         commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
         commitRecord(amount.replace("}", ",'aliases':['amt']}"), "{'amount':4}");
         commitRecord(amount, "{'amount':5}");
-        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok("[1,3,4]") : subject.respond(request));
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
+                ? RegistryResponse.ok("[1,3,4]")
+                : subject.respond(request));
 
         commitRecord(amount + ",{'name':'c','type':'string','default':'NO'}", "{'amount':6,'c':'x'}");
 

@@ -6,7 +6,6 @@ import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.chronik.iceberg.columns.Field;
-import io.chronik.iceberg.state.TableSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Collections;
@@ -90,11 +89,17 @@ class TableColumnsTest {
 
     @Test
     void everyTopLevelFieldHasAColumnWhenStructsHaveNoMoreRoom() {
-        IntFunction<String> struct = count -> IntStream.range(0, count).mapToObj(i -> "'f" + i + "':1").collect(Collectors.joining(",", "{", "}"));
-        t.commit(IntStream.range(0, 20).mapToObj(i -> "{'k" + i + "':" + struct.apply(100) + "}").toArray(String[]::new));
-        t.commit(IntStream.range(0, 6).mapToObj(i -> "{'late':{'a':1},'k" + i + "':" + struct.apply(200) + "}").toArray(String[]::new));
+        IntFunction<String> struct = count ->
+                IntStream.range(0, count).mapToObj(i -> "'f" + i + "':1").collect(Collectors.joining(",", "{", "}"));
+        t.commit(IntStream.range(0, 20)
+                .mapToObj(i -> "{'k" + i + "':" + struct.apply(100) + "}")
+                .toArray(String[]::new));
+        t.commit(IntStream.range(0, 6)
+                .mapToObj(i -> "{'late':{'a':1},'k" + i + "':" + struct.apply(200) + "}")
+                .toArray(String[]::new));
 
-        assertThat(List.of(t.type("k4.f199"), t.type("k5"), t.type("late"))).containsExactly("long", "string", "string");
+        assertThat(List.of(t.type("k4.f199"), t.type("k5"), t.type("late")))
+                .containsExactly("long", "string", "string");
         assertThat(t.version().state().decoding().errorRecords()).isZero();
         assertThat(t.version().rows()).isEqualTo(26);
     }
@@ -103,7 +108,8 @@ class TableColumnsTest {
     void aRecordWithFieldsBeyondTheLastColumnKeepsItsRawValue() {
         t.commit(IntStream.range(0, 2_001).mapToObj(i -> "{'f" + i + "':1}").toArray(String[]::new));
 
-        assertThat(t.rows("f1999, _value, _error")).endsWith("1|-|-", "-|{\"f2000\":1}|The value has fields that are not columns.");
+        assertThat(t.rows("f1999, _value, _error"))
+                .endsWith("1|-|-", "-|{\"f2000\":1}|The value has fields that are not columns.");
     }
 
     @Test
@@ -146,12 +152,17 @@ class TableColumnsTest {
     @Test
     void everyJsonValueComesBackFromItsColumnsOrItsRawValue(@TempDir Path directory) throws IOException {
         ObjectMapper mapper = new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
-        Comparator<JsonNode> byValue = (a, b) -> a.isNumber() && b.isNumber() ? a.decimalValue().compareTo(b.decimalValue()) : a.equals(b) ? 0 : 1;
+        Comparator<JsonNode> byValue = (a, b) ->
+                a.isNumber() && b.isNumber() ? a.decimalValue().compareTo(b.decimalValue()) : a.equals(b) ? 0 : 1;
         int withoutRaw = 0;
         for (int seed = 0; seed < 2 * Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
             TestTable table = new TestTable(directory);
-            List<String> values = Stream.generate(() -> "{\"s\":" + object(random, 3, true) + "," + object(random, 3, false).substring(1)).map(json -> json.replace(",}", "}")).limit(10).toList();
+            List<String> values = Stream.generate(() -> "{\"s\":" + object(random, 3, true) + ","
+                            + object(random, 3, false).substring(1))
+                    .map(json -> json.replace(",}", "}"))
+                    .limit(10)
+                    .toList();
             values.forEach(table::commit);
 
             // Names that differ only in case make the struct JSON text.
@@ -159,7 +170,11 @@ class TableColumnsTest {
 
             List<String> kept = table.rows("coalesce(_value, '{\"s\":' || s || '}')");
             for (int i = 0; i < values.size(); i++)
-                assertThat(mapper.readTree(kept.get(i)).get("s").equals(byValue, mapper.readTree(values.get(i)).get("s"))).as("seed %d: %s for %s", seed, kept.get(i), values.get(i)).isTrue();
+                assertThat(mapper.readTree(kept.get(i))
+                                .get("s")
+                                .equals(byValue, mapper.readTree(values.get(i)).get("s")))
+                        .as("seed %d: %s for %s", seed, kept.get(i), values.get(i))
+                        .isTrue();
             withoutRaw += Collections.frequency(table.rows("_value").subList(0, values.size()), "-");
         }
         assertThat(withoutRaw).isGreaterThan(3);
@@ -187,7 +202,12 @@ class TableColumnsTest {
                 "file_index",
                 "key",
                 Field.ID_NAME);
-        return random.ints(random.nextInt(4), 0, hasPlainNames ? names.indexOf("A") : names.size()).mapToObj(names::get).distinct().toList().stream()
+        return random
+                .ints(random.nextInt(4), 0, hasPlainNames ? names.indexOf("A") : names.size())
+                .mapToObj(names::get)
+                .distinct()
+                .toList()
+                .stream()
                 .map(name -> "\"" + name + "\":" + value(random, depth - 1))
                 .collect(Collectors.joining(",", "{", "}"));
     }

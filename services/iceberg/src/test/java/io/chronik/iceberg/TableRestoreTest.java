@@ -48,7 +48,10 @@ class TableRestoreTest {
 
     private List<String> resume(long endOffset, Map<Integer, Long> offsets) {
         var log = new LeaderLog(0, t.epochs.getLast().epoch(), 0, endOffset, endOffset, 0, t.cleanEndOffset, t.epochs);
-        return t.committer.resume(TableSettings.of("t", t.settings), t.version().state().source(), state -> ResumePlan.of(state, t.originOf(t.topic.id()), List.of(log), offsets, 1));
+        return t.committer.resume(
+                TableSettings.of("t", t.settings),
+                t.version().state().source(),
+                state -> ResumePlan.of(state, t.originOf(t.topic.id()), List.of(log), offsets, 1));
     }
 
     @Test

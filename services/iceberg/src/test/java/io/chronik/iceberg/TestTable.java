@@ -54,7 +54,7 @@ final class TestTable implements CommitContext, AutoCloseable {
     String clusterId = "first";
     Optional<LogOrigin.Restore> restore = Optional.empty();
     long retentionAheadMs;
- boolean allowsFormat2 = true;
+    boolean allowsFormat2 = true;
 
     /// How many offsets of a partition one file takes.
     long maxOffsets = 1_000_000;
@@ -84,7 +84,8 @@ final class TestTable implements CommitContext, AutoCloseable {
 
     /// Also completes a conversion, and commits the records that have waited for it.
     void round(Committer by) {
-        for (int steps = 0; step(by) instanceof RoundOutcome.Converting; steps++) assertThat(steps).isLessThan(500);
+        for (int steps = 0; step(by) instanceof RoundOutcome.Converting; steps++)
+            assertThat(steps).isLessThan(500);
     }
 
     RoundOutcome step(Committer by) {
@@ -175,9 +176,11 @@ final class TestTable implements CommitContext, AutoCloseable {
     }
 
     @Override
- public boolean allowsFormat2() { return allowsFormat2; }
+    public boolean allowsFormat2() {
+        return allowsFormat2;
+    }
 
- @Override
+    @Override
     public WallClock clock() {
         return new WallClock() {
             @Override

@@ -35,7 +35,8 @@ final class SkippedSequences {
     }
 
     /// The form in a [ProducerSnapshot]: a producer with a negative id, which an older release lets expire. Its
-    /// coordinator epoch is the number of offsets. A gap beyond `endOffset` may hide an earlier one, so it moves there.
+    /// coordinator epoch is the number of offsets. A gap beyond `endOffset` may hide an earlier one, so it moves
+    /// there.
     Optional<ProducerEntry> toEntry(long endOffset) {
         long gapOffset = Math.min(lastGapOffset, endOffset - 1);
         if (gapOffset < 0) return Optional.empty();

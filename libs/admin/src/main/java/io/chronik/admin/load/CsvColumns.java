@@ -74,7 +74,9 @@ final class CsvColumns {
     }
 
     private List<CsvColumn> decide(Map<String, DataType> fields) {
-        List<String> names = table.names().stream().map(name -> isLeftOut(name, fields) ? "" : name).toList();
+        List<String> names = table.names().stream()
+                .map(name -> isLeftOut(name, fields) ? "" : name)
+                .toList();
         List<CellType> types = new ArrayList<>();
         List<Proof> inFile = new ArrayList<>();
         for (int i = 0; i < names.size(); i++) {
@@ -82,7 +84,10 @@ final class CsvColumns {
             ColumnSurvey survey = surveys.get(i);
             types.add(type(name, survey, CellType.of(fields.getOrDefault(name, Scalar.ANY))));
             // A stray "n/a" does not keep the numbers around it from showing their mark.
-            boolean isMostlyNumbers = !isText(name) && !fields.containsKey(name) && survey.outlier(null).isPresent() && survey.proofs().size() == 1;
+            boolean isMostlyNumbers = !isText(name)
+                    && !fields.containsKey(name)
+                    && survey.outlier(null).isPresent()
+                    && survey.proofs().size() == 1;
             if (types.get(i).isNumeric() || isMostlyNumbers)
                 survey.proofs().forEach((mark, cell) -> inFile.add(new Proof(mark, name, cell)));
         }
@@ -96,8 +101,10 @@ final class CsvColumns {
     }
 
     private boolean isLeftOut(String name, Map<String, DataType> fields) {
-        boolean isRowNumber = table.frame().filter(frame -> frame.rowNumbers().contains(name)).isPresent();
-        if (!isRowNumber || fields.isEmpty() || fields.containsKey(name) || name.equals(settings.keyColumn())) return false;
+        boolean isRowNumber =
+                table.frame().filter(frame -> frame.rowNumbers().contains(name)).isPresent();
+        if (!isRowNumber || fields.isEmpty() || fields.containsKey(name) || name.equals(settings.keyColumn()))
+            return false;
         notices.accept("the column " + CsvTable.quoted(name) + " is left out, because the schema has no such field");
         return true;
     }
@@ -125,23 +132,31 @@ final class CsvColumns {
     private DecimalMark mark(String name, CellType type, ColumnSurvey survey, List<Proof> inFile) {
         DecimalMark given = settings.decimalMark();
         if (given != null) return given;
-        Optional<Proof> own = inFile.stream().filter(proof -> proof.column.equals(name)).findFirst();
+        Optional<Proof> own =
+                inFile.stream().filter(proof -> proof.column.equals(name)).findFirst();
         if (own.isPresent()) return confirmed(own.get(), survey, inFile);
         ColumnSurvey.Example cell = survey.separated().orElse(null);
         if (cell == null) return DecimalMark.POINT;
-        boolean isPointUsual = inFile.stream().noneMatch(proof -> proof.mark == DecimalMark.COMMA) && (table.delimiter() == ',' || !inFile.isEmpty());
+        boolean isPointUsual = inFile.stream().noneMatch(proof -> proof.mark == DecimalMark.COMMA)
+                && (table.delimiter() == ',' || !inFile.isEmpty());
         if (type == CellType.NUMBER && isPointUsual && survey.hasOnlyPoints()) return DecimalMark.POINT;
         throw ambiguous(name, cell, "");
     }
 
     /// A file has one decimal mark. `1,2` can also be a list, and `1.2` a version.
     private DecimalMark confirmed(Proof own, ColumnSurvey survey, List<Proof> inFile) {
-        List<Proof> others = inFile.stream().filter(proof -> !proof.column.equals(own.column)).toList();
+        List<Proof> others = inFile.stream()
+                .filter(proof -> !proof.column.equals(own.column))
+                .toList();
         for (Proof other : others) {
             if (other.mark == own.mark) continue;
             Proof odd = (own.mark == DecimalMark.COMMA) == (table.delimiter() != ';') ? own : other;
             Proof usual = odd.equals(own) ? other : own;
-            throw ambiguous(odd.column, odd.cell, ", because " + CsvColumn.place(usual.cell.line(), usual.column) + " has " + CsvTable.quoted(usual.cell.text()));
+            throw ambiguous(
+                    odd.column,
+                    odd.cell,
+                    ", because " + CsvColumn.place(usual.cell.line(), usual.column) + " has "
+                            + CsvTable.quoted(usual.cell.text()));
         }
         if (own.mark == DecimalMark.COMMA && table.delimiter() == ',') {
             if (others.isEmpty() && survey.hasMostlyThousands())
@@ -154,7 +169,8 @@ final class CsvColumns {
 
     private static Failure ambiguous(String name, ColumnSurvey.Example cell, String reason) {
         return new Failure(CsvColumn.place(cell.line(), name) + ": " + CsvTable.quoted(cell.text())
-                + " is ambiguous" + reason + "; name the file's decimal mark with --decimal point or --decimal comma, or keep the"
+                + " is ambiguous" + reason
+                + "; name the file's decimal mark with --decimal point or --decimal comma, or keep the"
                 + " column as it is with --text");
     }
 }

@@ -24,7 +24,9 @@ record FrameHeader(List<String> names, int indexColumns, int rows, Set<String> r
     /// Empty if the first rows could also be something else.
     static Optional<FrameHeader> find(List<CsvRows.Row> sample) {
         List<List<String>> rows = sample.stream()
-                .map(row -> row.cells().stream().map(cell -> CsvTable.stripped(cell.text())).toList())
+                .map(row -> row.cells().stream()
+                        .map(cell -> CsvTable.stripped(cell.text()))
+                        .toList())
                 .toList();
         if (rows.size() < 2) return Optional.empty();
         int width = rows.getFirst().size();
@@ -42,16 +44,22 @@ record FrameHeader(List<String> names, int indexColumns, int rows, Set<String> r
         List<String> top = values(rows.getFirst(), index);
         if (rows.size() < 2 || top.contains("")) return Optional.empty();
         boolean repeatsNames = Set.copyOf(top).size() < top.size();
-        int levels = (int) rows.stream().takeWhile(row -> row.getFirst().isEmpty()).count();
+        int levels =
+                (int) rows.stream().takeWhile(row -> row.getFirst().isEmpty()).count();
         for (int i = 2; (repeatsNames || levels > 1) && i < Math.min(rows.size(), MAX_LEVELS + 1); i++) {
             List<String> row = rows.get(i);
             if (areEmpty(values(row, index)) && !row.subList(0, index).contains("") && !hasValue(row))
-                return Optional.of(new FrameHeader(join(row.subList(0, index), rows.subList(0, i)), index, i + 1, Set.of()));
+                return Optional.of(
+                        new FrameHeader(join(row.subList(0, index), rows.subList(0, i)), index, i + 1, Set.of()));
         }
         if (levels == rows.size() || levels > (repeatsNames ? MAX_LEVELS : 1)) return Optional.empty();
         // A title at the right, above the true header.
-        if (levels == 1 && top.size() <= index && rows.size() > 2 && !rows.get(1).contains("") && !hasValue(rows.get(1)) && hasValue(rows.get(2)))
-            return Optional.empty();
+        if (levels == 1
+                && top.size() <= index
+                && rows.size() > 2
+                && !rows.get(1).contains("")
+                && !hasValue(rows.get(1))
+                && hasValue(rows.get(2))) return Optional.empty();
         return Optional.of(withUnnamedIndex(rows, index, levels));
     }
 
@@ -64,27 +72,37 @@ record FrameHeader(List<String> names, int indexColumns, int rows, Set<String> r
             String name = index == 1 && !names.contains("index") ? "index" : "level_" + i;
             while (names.contains(name)) name += "_";
             names.set(i, name);
-            if (rows.stream().skip(levels).allMatch(row -> DecimalMark.isPlainInteger(row.get(column)))) rowNumbers.add(name);
+            if (rows.stream().skip(levels).allMatch(row -> DecimalMark.isPlainInteger(row.get(column))))
+                rowNumbers.add(name);
         }
         return new FrameHeader(names, index, levels, rowNumbers);
     }
 
     /// Whether the names need no check for values. pandas numbers the columns that have no name.
     boolean isCertain() {
-        return rows > 1 || IntStream.range(indexColumns, names.size()).allMatch(i -> names.get(i).equals(Integer.toString(i - indexColumns)));
+        return rows > 1
+                || IntStream.range(indexColumns, names.size())
+                        .allMatch(i -> names.get(i).equals(Integer.toString(i - indexColumns)));
     }
 
     String describe() {
         return rows > 1
-                ? "the first " + rows + " rows are taken as the header, and joined to names such as " + CsvTable.quoted(names.getLast())
+                ? "the first " + rows + " rows are taken as the header, and joined to names such as "
+                        + CsvTable.quoted(names.getLast())
                 : "the index has no name in the header, and is named "
-                        + names.stream().limit(indexColumns).map(CsvTable::quoted).collect(Collectors.joining(", "));
+                        + names.stream()
+                                .limit(indexColumns)
+                                .map(CsvTable::quoted)
+                                .collect(Collectors.joining(", "));
     }
 
     private static List<String> join(List<String> indexNames, List<List<String>> levels) {
         List<String> names = new ArrayList<>(indexNames);
         while (names.size() < levels.getFirst().size())
-            names.add(levels.stream().map(row -> row.get(names.size())).filter(part -> !part.isEmpty()).collect(Collectors.joining("_")));
+            names.add(levels.stream()
+                    .map(row -> row.get(names.size()))
+                    .filter(part -> !part.isEmpty())
+                    .collect(Collectors.joining("_")));
         return names;
     }
 

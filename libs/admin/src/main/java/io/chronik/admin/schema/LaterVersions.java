@@ -42,7 +42,8 @@ public final class LaterVersions {
     }
 
     /// @param pinned if present, the view is that of these bases, and other subjects have no later versions
-    public LaterVersions(RegistryClient client, Function<SchemaSource, ParsedSchema> parser, Optional<Set<Basis>> pinned) {
+    public LaterVersions(
+            RegistryClient client, Function<SchemaSource, ParsedSchema> parser, Optional<Set<Basis>> pinned) {
         this.pinned = pinned;
         this.client = client;
         this.parser = parser;
@@ -74,8 +75,15 @@ public final class LaterVersions {
     }
 
     private List<Integer> numbers(String subject) {
-        return numbers.computeIfAbsent(subject, _ -> pinned.isEmpty() ? listed(subject, false)
-                : pinned.get().stream().filter(basis -> basis.subject.equals(subject)).findFirst().map(this::numbersAt).orElse(List.of()));
+        return numbers.computeIfAbsent(
+                subject,
+                _ -> pinned.isEmpty()
+                        ? listed(subject, false)
+                        : pinned.get().stream()
+                                .filter(basis -> basis.subject.equals(subject))
+                                .findFirst()
+                                .map(this::numbersAt)
+                                .orElse(List.of()));
     }
 
     /// The basis may have been deleted since. If that was permanent, the order of the ids decides.
@@ -83,13 +91,17 @@ public final class LaterVersions {
         Stream<Integer> live = listed(basis.subject, false).stream();
         for (int last : listed(basis.subject, true).reversed()) {
             if (version(basis.subject, last).id == basis.latestId)
-                return Stream.concat(live.filter(number -> number < last), Stream.of(last)).toList();
+                return Stream.concat(live.filter(number -> number < last), Stream.of(last))
+                        .toList();
         }
-        return live.filter(number -> version(basis.subject, number).id < basis.latestId).toList();
+        return live.filter(number -> version(basis.subject, number).id < basis.latestId)
+                .toList();
     }
 
     private List<Integer> listed(String subject, boolean includeDeleted) {
-        return RegistryCalls.ifFound(() -> client.versions(subject, includeDeleted)).orElse(List.of()).stream().sorted().toList();
+        return RegistryCalls.ifFound(() -> client.versions(subject, includeDeleted)).orElse(List.of()).stream()
+                .sorted()
+                .toList();
     }
 
     /// The last version with this schema in the subject that a serializer would use for the topic.

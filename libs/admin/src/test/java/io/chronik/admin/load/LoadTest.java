@@ -129,7 +129,8 @@ class LoadTest {
     @Test
     void rowNumbersAreLeftOutIfTheSchemaLacksThem() throws IOException {
         try (InputFile input = InputFile.read(new ByteArrayInputStream(text(",id/0,7")), null)) {
-            assertThat(CsvColumns.of(new CsvTable(input, DETECT), DETECT, Map.of("id", DataType.Scalar.LONG), notices::add))
+            assertThat(CsvColumns.of(
+                            new CsvTable(input, DETECT), DETECT, Map.of("id", DataType.Scalar.LONG), notices::add))
                     .extracting(CsvColumn::name)
                     .containsExactly("", "id");
         }

@@ -51,7 +51,8 @@ final class AvroCodec implements PayloadCodec {
         return new Typed(this, typed, AvroDataTypes.of(typed), new Lazy<>(() -> new LossCheck(typed)));
     }
 
-    private record Typed(AvroCodec codec, AvroType type, DataType dataType, Lazy<LossCheck> losses) implements TypedReader {
+    private record Typed(AvroCodec codec, AvroType type, DataType dataType, Lazy<LossCheck> losses)
+            implements TypedReader {
         @Override
         public boolean showsAll(ByteBuffer payload) {
             return losses.get().showsAll(payload);

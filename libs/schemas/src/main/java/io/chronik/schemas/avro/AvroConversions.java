@@ -18,8 +18,11 @@ final class AvroConversions {
     Conversion of(AvroType former, AvroType current) {
         if (former.connectType() != null || current.connectType() != null) return new ScalarConversion(former, current);
         return switch (former.kind()) {
-            case RECORD -> records.computeIfAbsent(List.of(former, current), _ -> new Conversion.Struct(() -> fields(former, current)));
-            case ARRAY, MAP -> new Conversion.Elements(former.kind() == Schema.Type.MAP, of(former.element(), current.element()));
+            case RECORD ->
+                records.computeIfAbsent(
+                        List.of(former, current), _ -> new Conversion.Struct(() -> fields(former, current)));
+            case ARRAY, MAP ->
+                new Conversion.Elements(former.kind() == Schema.Type.MAP, of(former.element(), current.element()));
             case UNION ->
                 new Conversion.Union(IntStream.range(0, former.branches().size())
                         .filter(index -> former.branches().get(index).kind() != Schema.Type.NULL)
@@ -38,7 +41,8 @@ final class AvroConversions {
         if (!formerUnion.needsBranchName(index))
             return union.needsBranchName(index) ? new Conversion.Wrap(name, content) : content;
         if (!union.needsBranchName(index)) return new Conversion.Unwrap(formerName, content);
-        return new Conversion.Struct(() -> new Conversion.Fields(List.of(member(formerName, name, former, current)), List.of(), List.of()));
+        return new Conversion.Struct(
+                () -> new Conversion.Fields(List.of(member(formerName, name, former, current)), List.of(), List.of()));
     }
 
     private Conversion.Fields fields(AvroType former, AvroType current) {
@@ -52,7 +56,8 @@ final class AvroConversions {
 
     private Conversion.Member member(String formerName, String name, AvroType former, AvroType current) {
         boolean isRequired = !former.schema().isNullable();
-        return new Conversion.Member(formerName, name, of(former, current), isRequired, _ -> false, isRequired ? null : "null", false);
+        return new Conversion.Member(
+                formerName, name, of(former, current), isRequired, _ -> false, isRequired ? null : "null", false);
     }
 
     private static List<Conversion.Default> defaults(AvroType record) {

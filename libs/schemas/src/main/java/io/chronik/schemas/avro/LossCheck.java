@@ -55,7 +55,8 @@ final class LossCheck {
             case UNION -> type.branches().size() > (type.schema().isNullable() ? 2 : 1);
             case ENUM -> type.shownAs().getEnumDefault() != null;
             case INT, LONG -> type.shownAs().getType() != type.kind();
-            case STRING, BYTES, FIXED -> type.logicalForm() != null || type.shownAs().getType() != type.kind();
+            case STRING, BYTES, FIXED ->
+                type.logicalForm() != null || type.shownAs().getType() != type.kind();
             case NULL, BOOLEAN, FLOAT, DOUBLE, ARRAY, RECORD -> false;
         };
     }
@@ -149,11 +150,13 @@ final class LossCheck {
     private static boolean areAlike(Conversion one, Conversion other) {
         if (one instanceof Conversion.Struct first && other instanceof Conversion.Struct second)
             return !first.differsFrom(second);
-        return (isObject(one) && isObject(other)) || (one instanceof Conversion.Leaf && other instanceof Conversion.Leaf);
+        return (isObject(one) && isObject(other))
+                || (one instanceof Conversion.Leaf && other instanceof Conversion.Leaf);
     }
 
     private static boolean isObject(Conversion conversion) {
-        return conversion instanceof Conversion.Struct || (conversion instanceof Conversion.Elements all && all.isMap());
+        return conversion instanceof Conversion.Struct
+                || (conversion instanceof Conversion.Elements all && all.isMap());
     }
 
     private boolean showsFields(AvroType record, BinaryInput in, int depth) throws Mismatch, IOException {

@@ -92,8 +92,10 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
             case BOOLEAN -> out.writeByte(ColumnValues.bool(value) ? 1 : 0);
             case INT -> out.writeLong(Math.toIntExact(integer(type, value)));
             case LONG -> out.writeLong(integer(type, value));
-            case FLOAT -> out.writeLittleEndian(Float.floatToIntBits((float) ColumnValues.real(value, true)), Float.BYTES);
-            case DOUBLE -> out.writeLittleEndian(Double.doubleToLongBits(ColumnValues.real(value, false)), Double.BYTES);
+            case FLOAT ->
+                out.writeLittleEndian(Float.floatToIntBits((float) ColumnValues.real(value, true)), Float.BYTES);
+            case DOUBLE ->
+                out.writeLittleEndian(Double.doubleToLongBits(ColumnValues.real(value, false)), Double.BYTES);
             case STRING, BYTES -> out.writeWithLength(bytes(type, value));
             case FIXED -> {
                 byte[] bytes = bytes(type, value);
@@ -120,7 +122,9 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
     private static long integer(AvroType type, JsonNode value) throws Mismatch {
         if (type.connectType() instanceof ConnectType.Count count && !isNumber(value)) {
             Long special = count.special(value.asText());
-            return special != null ? special : time(new TimeForm(ConnectValues.kind(count.dataType()), count.fractionDigits()), value);
+            return special != null
+                    ? special
+                    : time(new TimeForm(ConnectValues.kind(count.dataType()), count.fractionDigits()), value);
         }
         if (type.logicalForm() instanceof TimeForm time) {
             if (!isNumber(value)) return time(time, value);
@@ -146,7 +150,10 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
         Integer scale = scale(type);
         if (scale != null) {
             JsonScalars.expect(Math.abs((long) scale) <= DecimalForm.MAX_DIGITS, type, value);
-            return ColumnValues.number(value).movePointRight(scale).toBigIntegerExact().toByteArray();
+            return ColumnValues.number(value)
+                    .movePointRight(scale)
+                    .toBigIntegerExact()
+                    .toByteArray();
         }
         String text = ColumnValues.text(value);
         if (type.logicalForm() instanceof UuidForm uuid) return uuid.encode(text);

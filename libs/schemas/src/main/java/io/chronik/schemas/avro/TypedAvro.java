@@ -182,7 +182,9 @@ final class TypedAvro {
         for (int i = 0; i < written.size(); i++)
             fields.add(new AvroType.Field(names.get(i), of(written.get(i).type(), readers.get(i)), null));
         type.completeWithFields(fields);
-        type.completeWithDefaults(added.stream().flatMap(field -> defaultOf(field, allNames.getOrDefault(field.name(), Set.of()))).toList());
+        type.completeWithDefaults(added.stream()
+                .flatMap(field -> defaultOf(field, allNames.getOrDefault(field.name(), Set.of())))
+                .toList());
     }
 
     private static void addNames(Schema.Field field, Map<String, Set<String>> allNames) {

@@ -71,14 +71,22 @@ public final class ColumnValues {
         return LocalDate.ofInstant(instant, ZoneOffset.UTC);
     }
 
-/// Whether `typed` has each of these values that is not null, in any notation.
+    /// Whether `typed` has each of these values that is not null, in any notation.
     public static boolean areIn(JsonNode values, JsonNode typed) {
         if (values.isNull() || values.equals(typed)) return true;
-        if (values.isObject()) return typed.isObject() && values.propertyStream().allMatch(field -> areIn(field.getValue(), typed.path(field.getKey())));
-        if (values.isArray()) return typed.isArray() && values.size() == typed.size() && IntStream.range(0, values.size()).allMatch(i -> areIn(values.get(i), typed.get(i)));
+        if (values.isObject())
+            return typed.isObject()
+                    && values.propertyStream().allMatch(field -> areIn(field.getValue(), typed.path(field.getKey())));
+        if (values.isArray())
+            return typed.isArray()
+                    && values.size() == typed.size()
+                    && IntStream.range(0, values.size()).allMatch(i -> areIn(values.get(i), typed.get(i)));
         if (!typed.isValueNode() || typed.isNull()) return false;
         try {
-            return values.asText().equals(typed.asText()) || (typed.isNumber() ? number(values).compareTo(number(typed)) == 0 : instant(text(values)).equals(instant(text(typed))));
+            return values.asText().equals(typed.asText())
+                    || (typed.isNumber()
+                            ? number(values).compareTo(number(typed)) == 0
+                            : instant(text(values)).equals(instant(text(typed))));
         } catch (IllegalArgumentException | DateTimeException otherValue) {
             return false;
         }

@@ -36,7 +36,9 @@ public sealed interface Conversion {
     non-sealed interface Leaf extends Conversion {
         boolean changesValues();
 
- default boolean namesUnknownValues() { return false; }
+        default boolean namesUnknownValues() {
+            return false;
+        }
 
         @Override
         default List<Conversion> parts() {
@@ -63,7 +65,8 @@ public sealed interface Conversion {
     ///
     /// @param identities the number, or the names and aliases, by which it is found in another version
     /// @param json null if it is left out
-    record Default(String name, Set<String> identities, @Nullable String json) {}
+    record Default(
+            String name, Set<String> identities, @Nullable String json) {}
 
     record Fields(List<Member> members, List<Default> formerDefaults, List<Default> defaults) {}
 
@@ -97,7 +100,8 @@ public sealed interface Conversion {
         public boolean fits(JsonNode value, boolean exactly) {
             return value.isObject()
                     && isSatisfied(value::has)
-                    && (!exactly || value.propertyStream().map(Map.Entry::getKey).allMatch(formerNames.get()::contains));
+                    && (!exactly
+                            || value.propertyStream().map(Map.Entry::getKey).allMatch(formerNames.get()::contains));
         }
 
         @Override
@@ -115,7 +119,8 @@ public sealed interface Conversion {
             }
             for (Default field : fields().defaults) writeField(field.name, field.json, out);
             for (Map.Entry<String, JsonNode> field : value.properties()) {
-                if (isUnknown(field.getKey())) writeField(field.getKey(), field.getValue().toString(), out);
+                if (isUnknown(field.getKey()))
+                    writeField(field.getKey(), field.getValue().toString(), out);
             }
             out.writeEndObject();
             return true;
@@ -197,7 +202,9 @@ public sealed interface Conversion {
         public boolean tryWrite(JsonNode value, JsonGenerator out) throws IOException {
             boolean isMap = !step.equals(FormChange.ELEMENTS);
             JsonNodeFactory nodes = JsonNodeFactory.instance;
-            JsonNode wrapped = isMap ? nodes.objectNode().set(step, value) : nodes.arrayNode().add(value);
+            JsonNode wrapped = isMap
+                    ? nodes.objectNode().set(step, value)
+                    : nodes.arrayNode().add(value);
             return new Elements(isMap, content).tryWrite(wrapped, out);
         }
 

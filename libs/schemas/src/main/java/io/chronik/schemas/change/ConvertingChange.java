@@ -21,7 +21,8 @@ import java.util.List;
 import java.util.Map;
 
 /// The change that a [Conversion] makes.
-public record ConvertingChange(Conversion root, Map<List<String>, String> renames, FormChange.Extent extent) implements FormChange {
+public record ConvertingChange(Conversion root, Map<List<String>, String> renames, FormChange.Extent extent)
+        implements FormChange {
     private static final ObjectMapper MAPPER = new ObjectMapper(JsonFactories.create()
                     .rebuild()
                     .streamReadConstraints(StreamReadConstraints.builder()

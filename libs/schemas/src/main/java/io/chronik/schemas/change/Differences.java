@@ -17,7 +17,6 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -72,13 +71,15 @@ final class Differences {
                     renames.put(append(path, name.getKey()), name.getValue());
             }
         }
-        typesByStep.forEach((step, inner) -> findRenames(byStep.getOrDefault(step, List.of()), inner, append(path, step)));
+        typesByStep.forEach(
+                (step, inner) -> findRenames(byStep.getOrDefault(step, List.of()), inner, append(path, step)));
     }
 
     private static void addSteps(DataType type, Map<String, List<DataType>> byStep, Set<Object> kinds) {
         switch (type) {
             case DataType.Union union -> union.branches().forEach(branch -> addSteps(branch, byStep, kinds));
-            case DataType.Struct struct -> struct.members().forEach(member -> add(byStep, member.name(), member.type()));
+            case DataType.Struct struct ->
+                struct.members().forEach(member -> add(byStep, member.name(), member.type()));
             case DataType.ListOf list -> add(byStep, FormChange.ELEMENTS, list.element());
             case DataType.MapOf map -> add(byStep, FormChange.ELEMENTS, map.value());
             case DataType.Scalar _, DataType.Decimal _ -> {}
@@ -87,7 +88,8 @@ final class Differences {
             kinds.add(type instanceof DataType.Scalar ? type : type.getClass());
     }
 
-    private static void addParts(Conversion conversion, Map<String, List<Conversion>> byStep, List<Map.Entry<String, String>> names) {
+    private static void addParts(
+            Conversion conversion, Map<String, List<Conversion>> byStep, List<Map.Entry<String, String>> names) {
         switch (conversion) {
             case Conversion.Union union -> union.parts().forEach(branch -> addParts(branch, byStep, names));
             case Conversion.Elements elements -> add(byStep, FormChange.ELEMENTS, elements.element());
@@ -103,7 +105,8 @@ final class Differences {
     private static Stream<Map.Entry<String, String>> names(Fields fields) {
         return Stream.concat(
                 fields.members().stream().map(member -> Map.entry(member.formerName(), member.name())),
-                successors(fields).entrySet().stream().map(each -> Map.entry(each.getKey(), each.getValue().name())));
+                successors(fields).entrySet().stream()
+                        .map(each -> Map.entry(each.getKey(), each.getValue().name())));
     }
 
     /// What has become of each former default, by its name. One that has kept its name is matched first.
@@ -146,7 +149,8 @@ final class Differences {
     private static boolean changesValues(Conversion conversion) {
         return switch (conversion) {
             case Conversion.Leaf leaf -> leaf.changesValues();
-            case Conversion.Struct struct -> struct.fields().members().stream().anyMatch(Member::changesAbsent) || replacesDefault(struct.fields());
+            case Conversion.Struct struct ->
+                struct.fields().members().stream().anyMatch(Member::changesAbsent) || replacesDefault(struct.fields());
             case Conversion.Wrap _, Conversion.Unwrap _ -> true;
             case Conversion.Elements _, Conversion.Union _ -> false;
         };
@@ -154,18 +158,21 @@ final class Differences {
 
     private static boolean replacesDefault(Conversion.Fields fields) {
         Map<String, Default> successors = successors(fields);
- return fields.formerDefaults().stream().anyMatch(former -> !valueOf(former).isNull() && !areEqual(valueOf(former), valueOf(successors.get(former.name()))));
+        return fields.formerDefaults().stream()
+                .anyMatch(former -> !valueOf(former).isNull()
+                        && !areEqual(valueOf(former), valueOf(successors.get(former.name()))));
     }
 
     private static boolean changesDefaults(Conversion conversion) {
- if (conversion instanceof Conversion.Leaf leaf) return leaf.namesUnknownValues();
+        if (conversion instanceof Conversion.Leaf leaf) return leaf.namesUnknownValues();
         if (!(conversion instanceof Conversion.Struct struct)) return false;
         Map<String, Default> successors = successors(struct.fields());
         Set<Default> matched = new HashSet<>(successors.values());
         return struct.fields().formerDefaults().stream()
                         .anyMatch(former -> !areEqual(valueOf(former), valueOf(successors.get(former.name()))))
                 || struct.fields().defaults().stream()
-                        .anyMatch(field -> !matched.contains(field) && !valueOf(field).isNull());
+                        .anyMatch(field ->
+                                !matched.contains(field) && !valueOf(field).isNull());
     }
 
     private static JsonNode valueOf(@Nullable Default field) {
@@ -174,7 +181,9 @@ final class Differences {
 
     private static boolean areEqual(JsonNode one, JsonNode other) {
         return one.equals(
-                (a, b) -> a.isNumber() && b.isNumber() ? a.decimalValue().compareTo(b.decimalValue()) : a.equals(b) ? 0 : 1,
+                (a, b) -> a.isNumber() && b.isNumber()
+                        ? a.decimalValue().compareTo(b.decimalValue())
+                        : a.equals(b) ? 0 : 1,
                 other);
     }
 

@@ -133,7 +133,9 @@ final class ConnectSchema {
                 : null;
         if (number != null) out.writeNumber(number);
         else ConnectEnvelope.JSON.writeTree(out, value);
-        return number != null && value.path("value").isTextual() && value.path("scale").intValue() >= 0;
+        return number != null
+                && value.path("value").isTextual()
+                && value.path("scale").intValue() >= 0;
     }
 
     private boolean copyScalar(JsonParser in, JsonGenerator out) throws IOException {

@@ -20,18 +20,33 @@ class AvroChangesTest {
 
     /// Types that a later version can put in each other's place.
     private static final List<List<String>> FAMILIES = List.of(
-            List.of("'int'", "'long'", "'float'", "'double'", logical("int", "date"), logical("int", "time-millis"),
-                    logical("long", "timestamp-millis"), logical("long", "local-timestamp-nanos"),
+            List.of(
+                    "'int'",
+                    "'long'",
+                    "'float'",
+                    "'double'",
+                    logical("int", "date"),
+                    logical("int", "time-millis"),
+                    logical("long", "timestamp-millis"),
+                    logical("long", "local-timestamp-nanos"),
                     "{'type':'int','connect.name':'io.debezium.time.Date'}",
                     "{'type':'long','connect.name':'io.debezium.time.MicroTimestamp'}",
-                    "['int','double']", "['float','long','string']", "['null'," + logical("int", "date") + ",'long']"),
-            List.of("'string'", "'bytes'", "['string','bytes']", "{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}",
+                    "['int','double']",
+                    "['float','long','string']",
+                    "['null'," + logical("int", "date") + ",'long']"),
+            List.of(
+                    "'string'",
+                    "'bytes'",
+                    "['string','bytes']",
+                    "{'type':'bytes','logicalType':'decimal','precision':4,'scale':2}",
                     "{'type':'bytes','connect.name':'org.apache.kafka.connect.data.Decimal','connect.parameters':{'scale':'1'}}",
                     "{'type':'string','connect.name':'io.debezium.time.IsoDate'}"),
             Stream.of("", ",'logicalType':'uuid'", ",'logicalType':'decimal','precision':30,'scale':3")
                     .map(more -> "{'type':'fixed','name':'F','size':16" + more + "}")
                     .toList(),
-            List.of(A, "[" + A + "," + A.replace("'A'", "'B'") + "]",
+            List.of(
+                    A,
+                    "[" + A + "," + A.replace("'A'", "'B'") + "]",
                     "[" + A + "," + A.replace("'A'", "'C','aliases':['B']") + "]",
                     "['null'," + A + "," + record("B", field("f0", "'int'")) + "]",
                     "[" + A + "," + record("B", field("f0", "'long'"), field("f2", "'int'", "3")) + "]",
@@ -52,7 +67,8 @@ class AvroChangesTest {
             }
             Schema writer = new Schema.Parser().parse(versions.getFirst().canonicalText());
             List<byte[]> payloads = new ArrayList<>();
-            while (payloads.size() < 5) payloads.add(AvroPropertiesTest.binary(writer, RandomAvro.value(writer, random, 3)));
+            while (payloads.size() < 5)
+                payloads.add(AvroPropertiesTest.binary(writer, RandomAvro.value(writer, random, 3)));
             changes.checkHistory(versions, payloads);
         }
         changes.assertVariety();

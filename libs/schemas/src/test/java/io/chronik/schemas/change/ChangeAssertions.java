@@ -40,15 +40,24 @@ public final class ChangeAssertions {
     /// Goes between random selections of the later versions, so that versions are also deleted.
     public void checkHistory(List<ParsedSchema> versions, List<byte[]> payloads) throws InvalidPayloadException {
         for (int i = 0; i < 4; i++) {
-            List<ParsedSchema> before = versions.stream().skip(1).filter(_ -> random.nextBoolean()).toList();
-            List<ParsedSchema> after = versions.stream().skip(1).filter(_ -> random.nextBoolean()).toList();
+            List<ParsedSchema> before =
+                    versions.stream().skip(1).filter(_ -> random.nextBoolean()).toList();
+            List<ParsedSchema> after =
+                    versions.stream().skip(1).filter(_ -> random.nextBoolean()).toList();
             TypedReader former = versions.getFirst().typedReader(List.of(), before);
             TypedReader current = versions.getFirst().typedReader(List.of(), after);
             try {
                 for (byte[] payload : payloads) check(former, current, ByteBuffer.wrap(payload));
             } catch (AssertionError e) {
-                throw new AssertionError(e.getMessage() + Stream.of(versions.subList(0, 1), before, after)
-                        .map(each -> "\n" + each.stream().map(ParsedSchema::canonicalText).toList()).toList(), e);
+                throw new AssertionError(
+                        e.getMessage()
+                                + Stream.of(versions.subList(0, 1), before, after)
+                                        .map(each -> "\n"
+                                                + each.stream()
+                                                        .map(ParsedSchema::canonicalText)
+                                                        .toList())
+                                        .toList(),
+                        e);
             }
         }
     }
@@ -71,14 +80,17 @@ public final class ChangeAssertions {
                 was = leaves(withoutDefaults(before, former.changeSince(former)), change.renames());
                 is.keySet().retainAll(was.keySet());
             }
-            assertThat(is).as("%s %s of %s", change.extent(), change.renames(), before).isEqualTo(was);
+            assertThat(is)
+                    .as("%s %s of %s", change.extent(), change.renames(), before)
+                    .isEqualTo(was);
         }
         if (!former.showsAll(payload)) {
             hidden++;
             return;
         }
         shown++;
-        String stored = asColumns(ConvertingChange.parse(before), former.dataType(), true).toString();
+        String stored = asColumns(ConvertingChange.parse(before), former.dataType(), true)
+                .toString();
         assertThat(change.apply(before)).as(before).isEqualTo(after);
         assertThat(change.apply(stored)).as(stored).isEqualTo(after);
         assertThat(former.changeSince(former).apply(stored)).as(stored).isEqualTo(before);
@@ -108,18 +120,25 @@ public final class ChangeAssertions {
         return leaves;
     }
 
-    private static void addLeaves(JsonNode value, Map<List<String>, String> renames, String place, Map<String, String> leaves) {
+    private static void addLeaves(
+            JsonNode value, Map<List<String>, String> renames, String place, Map<String, String> leaves) {
         if (value.isNull()) return;
-        leaves.put(place, value.isNumber() ? value.decimalValue().stripTrailingZeros().toString() : value.getNodeType() + value.asText());
+        leaves.put(
+                place,
+                value.isNumber()
+                        ? value.decimalValue().stripTrailingZeros().toString()
+                        : value.getNodeType() + value.asText());
         for (int i = 0; value.isArray() && i < value.size(); i++)
             addLeaves(value.get(i), below(renames, FormChange.ELEMENTS), place + "/" + i, leaves);
-        value.forEachEntry((name, member) -> addLeaves(member, below(renames, name), place + "/" + renames.getOrDefault(List.of(name), name), leaves));
+        value.forEachEntry((name, member) -> addLeaves(
+                member, below(renames, name), place + "/" + renames.getOrDefault(List.of(name), name), leaves));
     }
 
     private static Map<List<String>, String> below(Map<List<String>, String> renames, String step) {
         Map<List<String>, String> below = new HashMap<>();
         renames.forEach((path, name) -> {
-            if (path.size() > 1 && List.of(step, FormChange.ELEMENTS).contains(path.getFirst())) below.put(path.subList(1, path.size()), name);
+            if (path.size() > 1 && List.of(step, FormChange.ELEMENTS).contains(path.getFirst()))
+                below.put(path.subList(1, path.size()), name);
         });
         return below;
     }
@@ -129,21 +148,31 @@ public final class ChangeAssertions {
         if (value.isNull()) return value;
         switch (type) {
             case DataType.Union union -> {
-                List<DataType> branches = union.branches().stream().filter(each -> !each.equals(DataType.Scalar.UNKNOWN)).toList();
+                List<DataType> branches = union.branches().stream()
+                        .filter(each -> !each.equals(DataType.Scalar.UNKNOWN))
+                        .toList();
                 if (branches.size() == 1) return asColumns(value, branches.getFirst(), mayQuote);
                 boolean areStructs = branches.stream().allMatch(DataType.Struct.class::isInstance);
                 return asColumns(value, areStructs ? new DataType.Struct(List.of()) : DataType.Scalar.ANY, false);
             }
             case DataType.Struct struct -> {
                 ObjectNode object = JsonNodeFactory.instance.objectNode();
-                value.propertyStream().toList().reversed().forEach(field -> object.set(field.getKey(), field.getValue()));
+                value.propertyStream()
+                        .toList()
+                        .reversed()
+                        .forEach(field -> object.set(field.getKey(), field.getValue()));
                 for (DataType.Member member : struct.members()) {
-                    if (value.has(member.name())) object.set(member.name(), asColumns(value.get(member.name()), member.type(), true));
+                    if (value.has(member.name()))
+                        object.set(member.name(), asColumns(value.get(member.name()), member.type(), true));
                 }
                 return object.removeNulls();
             }
             case DataType.ListOf list -> {
-                return JsonNodeFactory.instance.arrayNode().addAll(value.valueStream().map(each -> asColumns(each, list.element(), true)).toList());
+                return JsonNodeFactory.instance
+                        .arrayNode()
+                        .addAll(value.valueStream()
+                                .map(each -> asColumns(each, list.element(), true))
+                                .toList());
             }
             case DataType.MapOf map -> {
                 value.properties().forEach(entry -> entry.setValue(asColumns(entry.getValue(), map.value(), true)));
@@ -157,7 +186,8 @@ public final class ChangeAssertions {
 
     private JsonNode widened(JsonNode value, DataType type, boolean mayQuote) {
         if (value.isContainerNode() || random.nextBoolean()) return value;
-        if (type.equals(DataType.Scalar.DATE) && value.asText().matches(".+-\\d\\d")) return TextNode.valueOf(value.asText() + "T00:00:00");
+        if (type.equals(DataType.Scalar.DATE) && value.asText().matches(".+-\\d\\d"))
+            return TextNode.valueOf(value.asText() + "T00:00:00");
         if (mayQuote && random.nextBoolean()) return TextNode.valueOf(value.asText());
         if (!value.isNumber() || value.isDouble() || type.equals(DataType.Scalar.NUMBER)) return value;
         return DecimalNode.valueOf(value.decimalValue().multiply(new BigDecimal("1.00")));

@@ -48,7 +48,8 @@ class FormChangeTest {
         List<ParsedSchema> versions = parse(history);
         TypedReader former = reader(versions.subList(0, versions.size() - 1));
         TypedReader current = reader(versions);
-        ByteBuffer payload = ByteBuffer.wrap(versions.getFirst().codec(List.of()).fromJson(json.replace('\'', '"')));
+        ByteBuffer payload =
+                ByteBuffer.wrap(versions.getFirst().codec(List.of()).fromJson(json.replace('\'', '"')));
 
         FormChange change = current.changeSince(former);
 
@@ -78,22 +79,27 @@ class FormChangeTest {
     void aPayloadThatSaysMoreThanItsTypedFormIsFound(String history, String shown, String lost) throws Exception {
         TypedReader reader = reader(parse(history));
 
-        assertThat(reader.showsAll(ByteBuffer.wrap(HexFormat.of().parseHex("ff" + shown)).position(1))).isTrue();
-        assertThat(reader.showsAll(ByteBuffer.wrap(HexFormat.of().parseHex(lost)))).isFalse();
+        assertThat(reader.showsAll(
+                        ByteBuffer.wrap(HexFormat.of().parseHex("ff" + shown)).position(1)))
+                .isTrue();
+        assertThat(reader.showsAll(ByteBuffer.wrap(HexFormat.of().parseHex(lost))))
+                .isFalse();
     }
 
     @Test
     void whatIsNotUnderstoodStays() throws Exception {
         for (String fields : List.of("{name:a,type:int}", "int32 a = 1;")) {
             TypedReader reader = reader(parse(fields));
-            for (String json : List.of("", "{", "[1]", "{\"a\":1.50,\"z\":[null]}", "{\"a\":1E+999999999}", "{\"a\":{}}"))
+            for (String json :
+                    List.of("", "{", "[1]", "{\"a\":1.50,\"z\":[null]}", "{\"a\":1E+999999999}", "{\"a\":{}}"))
                 assertThat(reader.changeSince(reader).apply(json)).isEqualTo(json);
         }
     }
 
     @Test
     void jsonStaysAsItIsAndLosesOnlyRepeatedNames() throws Exception {
-        TypedReader reader = reader(List.of(SchemaParser.parse(SchemaSource.of(SchemaType.JSON, "{}"), Strictness.STRICT)));
+        TypedReader reader =
+                reader(List.of(SchemaParser.parse(SchemaSource.of(SchemaType.JSON, "{}"), Strictness.STRICT)));
 
         assertThat(reader.changeSince(reader).apply("{\"a\":1.0}")).isEqualTo("{\"a\":1.0}");
         assertThat(reader.showsAll(UTF_8.encode("{\"a\": {\"a\":1e2}}"))).isTrue();
@@ -107,10 +113,17 @@ class FormChangeTest {
     private static List<ParsedSchema> parse(String history) throws Exception {
         List<ParsedSchema> versions = new ArrayList<>();
         for (String fields : history.split(" > ", -1)) {
-            String avro = ("{type:record,name:R,fields:[" + fields + "]}").replaceAll("\\b(?!null)[A-Za-z.]+", "\"$0\"").replace("Null", "null");
-            String proto = "syntax = \"proto3\"; import \"google/protobuf/any.proto\"; import \"google/protobuf/wrappers.proto\";"
-                    + " import \"google/protobuf/timestamp.proto\"; message R { " + fields + " }";
-            versions.add(SchemaParser.parse(fields.startsWith("{") ? SchemaSource.of(SchemaType.AVRO, avro) : SchemaSource.of(SchemaType.PROTOBUF, proto), Strictness.STRICT));
+            String avro = ("{type:record,name:R,fields:[" + fields + "]}")
+                    .replaceAll("\\b(?!null)[A-Za-z.]+", "\"$0\"")
+                    .replace("Null", "null");
+            String proto =
+                    "syntax = \"proto3\"; import \"google/protobuf/any.proto\"; import \"google/protobuf/wrappers.proto\";"
+                            + " import \"google/protobuf/timestamp.proto\"; message R { " + fields + " }";
+            versions.add(SchemaParser.parse(
+                    fields.startsWith("{")
+                            ? SchemaSource.of(SchemaType.AVRO, avro)
+                            : SchemaSource.of(SchemaType.PROTOBUF, proto),
+                    Strictness.STRICT));
         }
         return versions;
     }

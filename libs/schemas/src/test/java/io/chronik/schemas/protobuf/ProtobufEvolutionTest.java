@@ -104,7 +104,13 @@ class ProtobufEvolutionTest {
                 versions.add(Protos.parse(renamed(text(proto3, fields))));
             }
             Descriptor writer = Protos.firstMessage(first);
-            changes.checkHistory(versions, Stream.generate(() -> new RandomMessages(random, random.nextBoolean()).next(writer).toByteArray()).limit(8).toList());
+            changes.checkHistory(
+                    versions,
+                    Stream.generate(() -> new RandomMessages(random, random.nextBoolean())
+                                    .next(writer)
+                                    .toByteArray())
+                            .limit(8)
+                            .toList());
         }
         changes.assertVariety();
     }

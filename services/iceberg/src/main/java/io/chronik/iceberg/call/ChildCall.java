@@ -2,7 +2,6 @@ package io.chronik.iceberg.call;
 
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
-import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.ObjectStore;

@@ -27,7 +27,9 @@ public sealed interface Job {
             TableSettings settings,
             Optional<ExternalCatalog> catalog,
             Optional<TableVersion> base,
-            long nowMs, boolean allowsFormat2, Action action)
+            long nowMs,
+            boolean allowsFormat2,
+            Action action)
             implements Job {}
 
     /// @param properties of Iceberg's REST client
@@ -45,7 +47,8 @@ public sealed interface Job {
     record Open() implements Action {}
 
     /// @param mayConvert whether the first step of a new conversion is part of the same commit
-    record Append(List<PartitionFile> files, Progress progress, Decoding decoding, boolean mayConvert) implements Action {}
+    record Append(List<PartitionFile> files, Progress progress, Decoding decoding, boolean mayConvert)
+            implements Action {}
 
     /// Does one step of a conversion, and completes it after the last.
     record Convert() implements Action {}

@@ -12,8 +12,8 @@ import java.util.Optional;
 public record NewFile(String key, long sizeBytes, long records, Map<Integer, ColumnStats> columns) {
     /// A bound is text, a number, a boolean, bytes in base64, or ISO 8601 in UTC without an offset.
     ///
-    /// @param nans 0 for other types than doubles. Empty from a node of an older release, whose bounds are in DuckDB's
-    ///     notation.
+    /// @param nans 0 for other types than doubles. Empty from a node of an older release, whose bounds are in
+    ///     DuckDB's notation.
     public record ColumnStats(long nulls, Optional<String> min, Optional<String> max, Optional<Long> nans) {}
 
     public long errorRecords() {

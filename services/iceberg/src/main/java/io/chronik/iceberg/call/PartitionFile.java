@@ -11,6 +11,7 @@ public record PartitionFile(NewFile file, List<Value> values) {
     /// @param text empty for NULL. A date or a time is a count of its units since 1970.
     public record Value(PartitionTerm term, Optional<String> text) {}
 
-public List<PartitionTerm> terms() {
- return values.stream().map(Value::term).toList(); }
+    public List<PartitionTerm> terms() {
+        return values.stream().map(Value::term).toList();
+    }
 }

@@ -13,13 +13,19 @@ import java.util.Optional;
 ///
 /// @param needsKeys whether records without a key are left out
 /// @param options empty before metadata version 9, because an earlier release would reject them
-public record Write(TableKeys keys, SourceTopic topic, List<Part> parts, Columns columns, boolean needsKeys, Optional<Options> options) {
+public record Write(
+        TableKeys keys,
+        SourceTopic topic,
+        List<Part> parts,
+        Columns columns,
+        boolean needsKeys,
+        Optional<Options> options) {
     public record Options(boolean keepsRaw, List<PartitionTerm> partitioning) {}
 
     /// @param last a record that the log must still have, unless it `isCompacted`
     public record Part(OffsetRange range, Optional<Position.Fingerprint> last, boolean isCompacted) {}
 
-public Write with(List<Part> others) {
+    public Write with(List<Part> others) {
         return new Write(keys, topic, others, columns, needsKeys, options);
     }
 }

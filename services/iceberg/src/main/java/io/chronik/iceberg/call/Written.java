@@ -18,12 +18,15 @@ public record Written(
         boolean needsColumns,
         List<LaterVersions.Basis> bases,
         Optional<String> problem,
-        List<Integer> truncated, Optional<List<PartitionFile>> partitioned) {
+        List<Integer> truncated,
+        Optional<List<PartitionFile>> partitioned) {
     public static Written failed(String problem) {
-        return new Written(Optional.empty(), List.of(), false, List.of(), Optional.of(problem), List.of(), Optional.empty());
+        return new Written(
+                Optional.empty(), List.of(), false, List.of(), Optional.of(problem), List.of(), Optional.empty());
     }
 
-public Stream<PartitionFile> files() {
-        return Stream.concat(file.stream().map(rest -> new PartitionFile(rest, List.of())), partitioned.orElse(List.of()).stream());
+    public Stream<PartitionFile> files() {
+        return Stream.concat(
+                file.stream().map(rest -> new PartitionFile(rest, List.of())), partitioned.orElse(List.of()).stream());
     }
 }

@@ -66,8 +66,10 @@ public record RestRoutes(
 
     /// For a request that no route takes.
     public static Response reject(Request request) {
-        return error(request.isRead() ? new HttpError(404, "the catalog has no such endpoint; /iceberg/v1/config lists them")
-                : new HttpError(406, "the catalog is read-only; a table is written through its topic"));
+        return error(
+                request.isRead()
+                        ? new HttpError(404, "the catalog has no such endpoint; /iceberg/v1/config lists them")
+                        : new HttpError(406, "the catalog is read-only; a table is written through its topic"));
     }
 
     private static Route.Builder get(String path, String description) {
@@ -138,7 +140,9 @@ public record RestRoutes(
         String name = qualified.substring(NAME.length() + 1);
         Optional<Head> head = catalog.get().flatMap(all -> all.head(name));
         // Others ask in that way for a metadata table, such as orders.snapshots, and go on only after status 404.
-        if (!namespace.equals(NAME) && head.filter(found -> permissions.apply(call).isAllowed(DESCRIBE.on(found.topic()))).isEmpty()) throw noTable(name);
+        if (!namespace.equals(NAME)
+                && head.filter(found -> permissions.apply(call).isAllowed(DESCRIBE.on(found.topic())))
+                        .isEmpty()) throw noTable(name);
         if (!permissions.apply(call).authorize(READ.on(head.map(Head::topic).orElse(name))))
             throw new HttpError(
                     403, call.principal() + " is not authorized: the table " + name + " needs READ on its topic");

@@ -42,12 +42,15 @@ public final class TableStores {
 
     /// @throws IllegalArgumentException if it is invalid
     public static Optional<String> urlIn(NodeSettings settings) {
-        return settings.text(URL).filter(text -> !text.isBlank()).map(text -> StoreUrl.parse(text).toString());
+        return settings.text(URL)
+                .filter(text -> !text.isBlank())
+                .map(text -> StoreUrl.parse(text).toString());
     }
 
     public static void check(NodeSettings settings, List<String> problems) {
         try {
-            if (urlIn(settings).isPresent() && settings.text("chronik.storage.url").orElse("").isBlank())
+            if (urlIn(settings).isPresent()
+                    && settings.text("chronik.storage.url").orElse("").isBlank())
                 problems.add(URL + " needs chronik.storage.url, whose owner also owns the tables");
         } catch (IllegalArgumentException e) {
             problems.add(URL + " is invalid. " + e.getMessage());
@@ -56,7 +59,11 @@ public final class TableStores {
 
     /// Does not block.
     public StoreCatalog catalog() {
-        return new StoreCatalog(new NodeStore(() -> home.claimed().get().map(own -> url.filter(other -> !other.equals(own.url())).map(this::owned).orElse(own))));
+        return new StoreCatalog(new NodeStore(() -> home.claimed()
+                .get()
+                .map(own -> url.filter(other -> !other.equals(own.url()))
+                        .map(this::owned)
+                        .orElse(own))));
     }
 
     /// @throws TableStopped if a store that the cluster has used before has a table of this name
@@ -66,7 +73,8 @@ public final class TableStores {
         others.remove(url.orElseGet(home::url));
         for (String other : others) {
             if (new StoreCatalog(open(other)).head(table).flatMap(Head::version).isPresent())
-                throw new TableStopped("the table is in " + other + ", and cannot move; set " + URL + " to that again, or set " + TableSettings.NAME + " to start another table");
+                throw new TableStopped("the table is in " + other + ", and cannot move; set " + URL
+                        + " to that again, or set " + TableSettings.NAME + " to start another table");
         }
     }
 
@@ -88,9 +96,11 @@ public final class TableStores {
         if (!isKnown && store.list(OWNERS).isEmpty()) mark(store, OWNERS, home.url());
         List<String> owners = urls(store, OWNERS);
         if (owners.isEmpty())
-            throw new TableStopped(store.url() + " has lost its owner marker; mount or restore that store, or delete " + home.url() + "/" + key(STORES, store.url()) + " to claim it again");
+            throw new TableStopped(store.url() + " has lost its owner marker; mount or restore that store, or delete "
+                    + home.url() + "/" + key(STORES, store.url()) + " to claim it again");
         if (!owners.equals(List.of(home.url())))
-            throw new TableStopped(store.url() + " belongs to the cluster that owns " + String.join(" or ", owners) + "; set another " + URL + ", or delete " + OWNERS + " there if that cluster is gone");
+            throw new TableStopped(store.url() + " belongs to the cluster that owns " + String.join(" or ", owners)
+                    + "; set another " + URL + ", or delete " + OWNERS + " there if that cluster is gone");
         if (!isKnown) mark(home, STORES, store.url());
     }
 
@@ -99,7 +109,10 @@ public final class TableStores {
     }
 
     private static List<String> urls(NodeStore store, String prefix) {
-        return store.list(prefix).stream().flatMap(key -> store.find(key).stream()).map(bytes -> new String(bytes, UTF_8)).toList();
+        return store.list(prefix).stream()
+                .flatMap(key -> store.find(key).stream())
+                .map(bytes -> new String(bytes, UTF_8))
+                .toList();
     }
 
     private static void mark(NodeStore store, String prefix, String named) {

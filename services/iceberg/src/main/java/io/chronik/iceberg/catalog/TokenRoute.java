@@ -21,8 +21,13 @@ public record TokenRoute(Supplier<Authenticator> authenticator) {
     private static final int REFRESH_SECONDS = 60;
 
     public Route route() {
-        return Route.post("/iceberg/v1/oauth/tokens", AccessLevel.SAME_ORIGIN, "Logs in to the Iceberg catalog with OAuth2, or refreshes a token. Also takes a form.")
-                .with(Parameter.text("grant_type", "`client_credentials`, or `" + EXCHANGE + "` to refresh.").required(),
+        return Route.post(
+                        "/iceberg/v1/oauth/tokens",
+                        AccessLevel.SAME_ORIGIN,
+                        "Logs in to the Iceberg catalog with OAuth2, or refreshes a token. Also takes a form.")
+                .with(
+                        Parameter.text("grant_type", "`client_credentials`, or `" + EXCHANGE + "` to refresh.")
+                                .required(),
                         Parameter.text("client_id", "The user name, unless it is sent with basic authentication."),
                         Parameter.text("client_secret", "The password."),
                         Parameter.text("subject_token", "The token to refresh."))
@@ -34,23 +39,51 @@ public record TokenRoute(Supplier<Authenticator> authenticator) {
     private Response respond(Call call) {
         String token = switch (call.parameters().text("grant_type")) {
             case "client_credentials" -> logIn(call);
-            case EXCHANGE -> call.parameters().find("subject_token").filter(authenticator.get()::renew).orElseGet(() -> logIn(call));
-            default -> throw new HttpError(400, "use the grant type client_credentials").withDetail("type", "unsupported_grant_type");
+            case EXCHANGE ->
+                call.parameters()
+                        .find("subject_token")
+                        .filter(authenticator.get()::renew)
+                        .orElseGet(() -> logIn(call));
+            default ->
+                throw new HttpError(400, "use the grant type client_credentials")
+                        .withDetail("type", "unsupported_grant_type");
         };
-        return new Response(200, Response.JSON, false, Map.of(), Response.jsonBody(Map.of("access_token", token, "token_type", "bearer", "expires_in", REFRESH_SECONDS, "issued_token_type", "urn:ietf:params:oauth:token-type:access_token")));
+        return new Response(
+                200,
+                Response.JSON,
+                false,
+                Map.of(),
+                Response.jsonBody(Map.of(
+                        "access_token",
+                        token,
+                        "token_type",
+                        "bearer",
+                        "expires_in",
+                        REFRESH_SECONDS,
+                        "issued_token_type",
+                        "urn:ietf:params:oauth:token-type:access_token")));
     }
 
     private String logIn(Call call) {
-        HttpCredentials.Login login = call.parameters().find("client_id")
-                .flatMap(user -> call.parameters().find("client_secret").map(password -> new HttpCredentials.Login(user, password)))
+        HttpCredentials.Login login = call.parameters()
+                .find("client_id")
+                .flatMap(user -> call.parameters()
+                        .find("client_secret")
+                        .map(password -> new HttpCredentials.Login(user, password)))
                 .or(() -> Optional.ofNullable(HttpCredentials.of(call.request()).login()))
-                .orElseThrow(() -> new HttpError(400, "log in with the credential USER:PASSWORD").withDetail("type", "invalid_client"));
+                .orElseThrow(() -> new HttpError(400, "log in with the credential USER:PASSWORD")
+                        .withDetail("type", "invalid_client"));
         return authenticator.get().logIn(call.request(), login);
     }
 
     /// RFC 6749, section 5.2.
     private static Response error(HttpError error) {
         Object type = error.detail("type").orElse(error.status() == 401 ? "invalid_client" : "invalid_request");
-        return new Response(error.status(), Response.JSON, false, error.toJson().headers(), Response.jsonBody(Map.of("error", type, "error_description", String.valueOf(error.getMessage()))));
+        return new Response(
+                error.status(),
+                Response.JSON,
+                false,
+                error.toJson().headers(),
+                Response.jsonBody(Map.of("error", type, "error_description", String.valueOf(error.getMessage()))));
     }
 }

@@ -30,7 +30,8 @@ public record JobRunner(Path directory, TopicSource source, QueryLimits limits, 
             case Job.Survey(Write write, Decoding decoding, boolean isSample) ->
                 in(
                         write.keys(),
-                        workspace -> new ChildCall.Surveyed(new ColumnSurvey(workspace, write, decoding, isSample).run()));
+                        workspace ->
+                                new ChildCall.Surveyed(new ColumnSurvey(workspace, write, decoding, isSample).run()));
             case Job.OnTable table ->
                 in(
                         table.keys(),

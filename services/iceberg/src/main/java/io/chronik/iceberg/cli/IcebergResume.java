@@ -15,9 +15,17 @@ import picocli.CommandLine.Option;
             "Use it after the topic was truncated or created again, or a table in the mode latest has missed records."
                     + " It first shows where each partition continues. Needs DELETE on the topic."
         },
-        footer = {"", "Examples:", "  chronik iceberg resume orders --dry-run", "  chronik iceberg resume orders --offset 0=1500 --yes"})
+        footer = {
+            "",
+            "Examples:",
+            "  chronik iceberg resume orders --dry-run",
+            "  chronik iceberg resume orders --offset 0=1500 --yes"
+        })
 final class IcebergResume extends TableChangeCommand {
-    @Option(names = "--offset", paramLabel = "PARTITION=OFFSET", description = "Continue this partition at this offset. Repeatable.")
+    @Option(
+            names = "--offset",
+            paramLabel = "PARTITION=OFFSET",
+            description = "Continue this partition at this offset. Repeatable.")
     private Map<Integer, Long> offsets = new TreeMap<>();
 
     @Option(names = "--dry-run", description = "Only show what would happen.")
@@ -34,7 +42,9 @@ final class IcebergResume extends TableChangeCommand {
             plan.warnings().forEach(output::warn);
             confirm("Resume the table " + table + "? It keeps its rows.", "nothing was changed");
             IcebergTables done = send(new IcebergRequest.ResumeTable(table, offsets, false));
-            done.warnings().stream().filter(effect -> !plan.warnings().contains(effect)).forEach(output::warn);
+            done.warnings().stream()
+                    .filter(effect -> !plan.warnings().contains(effect))
+                    .forEach(output::warn);
             output.show(done, out -> out.println("Resumed the table " + table + "."));
         }
         return 0;

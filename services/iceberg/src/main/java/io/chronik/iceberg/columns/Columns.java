@@ -1,18 +1,22 @@
 package io.chronik.iceberg.columns;
 
 import io.chronik.schemas.DataType;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// The typed columns of a table. Fields are only appended, so a field keeps its position through all changes.
 ///
 /// @param wanted with `frozen` and `isStale`, what an earlier release has left undone; see [#needsRepair]
 /// @param origins empty for a table that keeps the raw value of every row
-public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> frozen, int lastId, boolean isStale, Optional<Origins> origins) {
+public record Columns(
+        List<Field> stored,
+        List<Field> wanted,
+        Set<Integer> frozen,
+        int lastId,
+        boolean isStale,
+        Optional<Origins> origins) {
     /// The columns before the typed ones, with the ids that a catalog gives them in a new table.
     public static final List<Field> FIXED = List.of(
             new Field(1, Optional.of("_kafka_partition"), "_kafka_partition", "INTEGER", List.of()),
@@ -40,7 +44,8 @@ public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> froze
     public static final int VALUE_ID = 5;
     public static final int ERROR_ID = 7;
     public static final Columns NONE = new Columns(List.of(), List.of(), Set.of(), 11, false, Optional.empty());
-    public static final Columns NONE_WITHOUT_RAW = new Columns(List.of(), List.of(), Set.of(), 14, false, Optional.of(Origins.NONE));
+    public static final Columns NONE_WITHOUT_RAW =
+            new Columns(List.of(), List.of(), Set.of(), 14, false, Optional.of(Origins.NONE));
 
     private static Field fixed(int id, String name, DataType type) {
         return Field.of(Optional.of(name), type).labelled(name).withId(id);
@@ -51,7 +56,9 @@ public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> froze
     }
 
     public List<Field> fixed() {
-        return origins.isEmpty() ? FIXED : Stream.concat(FIXED.stream(), FIXED_WITHOUT_RAW.stream()).toList();
+        return origins.isEmpty()
+                ? FIXED
+                : Stream.concat(FIXED.stream(), FIXED_WITHOUT_RAW.stream()).toList();
     }
 
     /// The fixed columns, then the stored ones.
@@ -61,8 +68,12 @@ public record Columns(List<Field> stored, List<Field> wanted, Set<Integer> froze
 
     /// Whether an earlier release has left values out of the columns, because the table was too large to rewrite.
     public boolean needsRepair() {
-        return isStale || !frozen.isEmpty()
-                || !stored.stream().map(Field::sqlType).toList().equals(wanted.stream().map(Field::sqlType).toList());
+        return isStale
+                || !frozen.isEmpty()
+                || !stored.stream()
+                        .map(Field::sqlType)
+                        .toList()
+                        .equals(wanted.stream().map(Field::sqlType).toList());
     }
 
     public Columns repaired() {

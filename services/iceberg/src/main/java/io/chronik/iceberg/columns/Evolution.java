@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /// Collects the records that do not fit a table, and finds the columns that they need. A new field gets the type that
 /// SQL would give it. Thread-safe.
@@ -76,19 +75,25 @@ public final class Evolution {
     ///
     /// @param isStored whether a column has held its part of the value before
     public synchronized void add(ValueSchema schema, Predicate<Field> isStored, byte[] in, int start, int end) {
-        Function<Field, Widening.Demand> demand = field -> isStored.test(field) ? Widening.Demand.STORED
+        Function<Field, Widening.Demand> demand = field -> isStored.test(field)
+                ? Widening.Demand.STORED
                 : schema.equals(ValueSchema.NONE) ? Widening.Demand.INFERRED : Widening.Demand.DECLARED;
-        if (in[start] != '{' || schema.type() instanceof DataType.MapOf) widen(Optional.empty(), demand, in, start, end);
+        if (in[start] != '{' || schema.type() instanceof DataType.MapOf)
+            widen(Optional.empty(), demand, in, start, end);
         List<String> names = new ArrayList<>();
         List<Integer> memberEnds = new ArrayList<>();
         if (in[start] == '{')
             JsonScanner.forEachMember(in, start, end, (name, from, to) -> {
                 memberEnds.add(to);
                 names.add(name);
- widen(Optional.of(name), demand, in, from, to);
+                widen(Optional.of(name), demand, in, from, to);
             });
         if (memberEnds.size() <= TopicShape.MAX_COLUMNS || schema.id().isPresent()) {
-            names.stream().filter(name -> !needsColumn(name) && name.length() <= MAX_NAME_CHARS).limit(Math.max(0, MAX_COLUMNS - newColumns.size())).toList().forEach(newColumns::add);
+            names.stream()
+                    .filter(name -> !needsColumn(name) && name.length() <= MAX_NAME_CHARS)
+                    .limit(Math.max(0, MAX_COLUMNS - newColumns.size()))
+                    .toList()
+                    .forEach(newColumns::add);
             shape.addInOrder(schema, in, start, end);
         } else if (takesWideRecord) {
             takesWideRecord = false;
@@ -98,7 +103,8 @@ public final class Evolution {
         }
     }
 
-    private void widen(Optional<String> member, Function<Field, Widening.Demand> demand, byte[] in, int start, int end) {
+    private void widen(
+            Optional<String> member, Function<Field, Widening.Demand> demand, byte[] in, int start, int end) {
         Integer index = indexes.get(member);
         if (index == null) return;
         Field field = widened.get(index);
@@ -117,17 +123,23 @@ public final class Evolution {
         TopicShape schemas = new TopicShape(_ -> false);
         shape.schemas().forEach(schemas::declare);
         List<Field> declared = fieldsOf(schemas);
-        return result(extended().stream().map(field -> Redeclaration.apply(field, declared, isComplete)).toList());
+        return result(extended().stream()
+                .map(field -> Redeclaration.apply(field, declared, isComplete))
+                .toList());
     }
 
     private Columns result(List<Field> fields) {
         Map<String, String> usual = new HashMap<>();
-        notations.forEach((key, counts) -> usual.put(key, Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey()));
+        notations.forEach((key, counts) -> usual.put(
+                key,
+                Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey()));
         return columns.evolved(fields).with(columns.origins().map(origins -> origins.plus(formats, usual)));
     }
 
     private List<Field> extended() {
-        room = MAX_NESTED_FIELDS + widened.size() - widened.stream().flatMap(Field::all).count();
+        room = MAX_NESTED_FIELDS
+                + widened.size()
+                - widened.stream().flatMap(Field::all).count();
         List<Field> all = extend(widened, fieldsOf(shape));
         return all.subList(0, Math.min(all.size(), MAX_COLUMNS));
     }
@@ -151,7 +163,7 @@ public final class Evolution {
         for (Field field : observed) {
             int index = members.indexOf(field.member());
             if (index >= 0) all.set(index, extend(known.get(index), field));
- else all.add(admit(field));
+            else all.add(admit(field));
         }
         return all;
     }
@@ -163,8 +175,8 @@ public final class Evolution {
         List<Field> children = extend(known.children(), observed.children());
         int added = children.size() - known.children().size();
         if (added == 0) return known.with(children);
-        if (added > room + SPARE_NESTED_FIELDS || !Field.areUsable(children.stream().map(Field::name).toList()))
-            return known.as(DataType.Scalar.ANY);
+        if (added > room + SPARE_NESTED_FIELDS
+                || !Field.areUsable(children.stream().map(Field::name).toList())) return known.as(DataType.Scalar.ANY);
         room -= added;
         return known.with(children);
     }

@@ -127,7 +127,10 @@ public record Field(int id, Optional<String> member, String label, String type, 
         return switch (type) {
             case LIST -> element().sqlType(ofLeaf) + "[]";
             case MAP -> "MAP(VARCHAR, " + element().sqlType(ofLeaf) + ")";
-            default -> children.stream().map(child -> SqlNames.quoted(child.label()) + " " + child.sqlType(ofLeaf)).collect(Collectors.joining(", ", "STRUCT(", ")"));
+            default ->
+                children.stream()
+                        .map(child -> SqlNames.quoted(child.label()) + " " + child.sqlType(ofLeaf))
+                        .collect(Collectors.joining(", ", "STRUCT(", ")"));
         };
     }
 

@@ -25,20 +25,26 @@ public record PartitionTerm(String transform, int sourceId) {
 
     /// The fields from a column down to the source. Empty if there is none of a type that the transform takes.
     public Optional<List<Field>> pathIn(Columns columns) {
-        return paths(columns.all()).filter(path -> path.getLast().id() == sourceId && takes(path.getLast())).findFirst();
+        return paths(columns.all())
+                .filter(path -> path.getLast().id() == sourceId && takes(path.getLast()))
+                .findFirst();
     }
 
     private boolean takes(Field field) {
         return switch (transform) {
-            case IDENTITY -> Set.of("STRING", "MIXED", "INTEGER", "LONG", "BOOLEAN", "DATE").contains(field.type());
+            case IDENTITY ->
+                Set.of("STRING", "MIXED", "INTEGER", "LONG", "BOOLEAN", "DATE").contains(field.type());
             case "hour" -> field.isTime() && !field.type().equals("DATE");
             default -> field.isTime();
         };
     }
 
     static Stream<List<Field>> paths(List<Field> fields) {
-        return fields.stream().flatMap(field -> field.type().equals(Field.STRUCT)
-                ? paths(field.children()).map(path -> Stream.concat(Stream.of(field), path.stream()).toList())
-                : Stream.of(List.of(field)));
+        return fields.stream()
+                .flatMap(field -> field.type().equals(Field.STRUCT)
+                        ? paths(field.children())
+                                .map(path -> Stream.concat(Stream.of(field), path.stream())
+                                        .toList())
+                        : Stream.of(List.of(field)));
     }
 }

@@ -24,15 +24,25 @@ public record Partitioning(List<PartitionTerm> terms, List<String> problems) {
             String transform = byTime.matches() ? byTime.group(1).toLowerCase(Locale.ROOT) : PartitionTerm.IDENTITY;
             String name = byTime.matches() ? byTime.group(2) : part;
             Optional<PartitionTerm> term = PartitionTerm.paths(columns.all())
-                    .filter(path -> path.stream().map(Field::label).collect(Collectors.joining(".")).equalsIgnoreCase(name))
+                    .filter(path -> path.stream()
+                            .map(Field::label)
+                            .collect(Collectors.joining("."))
+                            .equalsIgnoreCase(name))
                     .map(path -> new PartitionTerm(transform, path.getLast().id()))
                     .findFirst();
             String start = "The table is not partitioned by " + part + ", because ";
             if (term.isEmpty())
-                problems.add(start + (name.contains("(") ? "the functions are year, month, day and hour." : "it has no such column."));
+                problems.add(start
+                        + (name.contains("(")
+                                ? "the functions are year, month, day and hour."
+                                : "it has no such column."));
             else if (term.get().pathIn(columns).isEmpty())
-                problems.add(start + (byTime.matches() ? "that column has no such unit of time." : "that is not text, an integer, a boolean or a date."));
-            else if (terms.stream().anyMatch(other -> other.sourceId() == term.get().sourceId()))
+                problems.add(start
+                        + (byTime.matches()
+                                ? "that column has no such unit of time."
+                                : "that is not text, an integer, a boolean or a date."));
+            else if (terms.stream()
+                    .anyMatch(other -> other.sourceId() == term.get().sourceId()))
                 problems.add(start + "it is already partitioned by that column.");
             else terms.add(term.get());
         }

@@ -20,8 +20,8 @@ final class Redeclaration {
                     .map(child -> apply(child, other.children(), isComplete))
                     .toList());
         // Formats write bytes differently, so they have only their text in common.
- if (known.sqlType().equals("BLOB") && other.sqlType().equals("BLOB")) return known.as(DataType.Scalar.STRING);
- boolean holdsOther = switch (known.dataType()) {
+        if (known.sqlType().equals("BLOB") && other.sqlType().equals("BLOB")) return known.as(DataType.Scalar.STRING);
+        boolean holdsOther = switch (known.dataType()) {
             case DataType.Scalar.ANY -> true;
             case DataType.Scalar.MIXED -> !other.isNested() && other.dataType() != DataType.Scalar.ANY;
             case DataType.Scalar.STRING -> other.isTime() || (!isComplete && !other.isNested());

@@ -36,7 +36,10 @@ public final class Renaming {
             Field next = field.with(renamed(field.children(), path, false));
             String name = names.get(path);
             kept.add(next);
-            renamed.add(name == null ? next : unlabelled(new Field(next.id(), Optional.of(name), "", next.type(), next.children())));
+            renamed.add(
+                    name == null
+                            ? next
+                            : unlabelled(new Field(next.id(), Optional.of(name), "", next.type(), next.children())));
         }
         if (renamed.stream().map(Field::member).distinct().count() == fields.size()) return renamed;
         movesValues = true;
@@ -44,12 +47,14 @@ public final class Renaming {
     }
 
     private static boolean isHiddenIn(Field field, List<String> path, List<String> renamed) {
-        return renamed.size() > path.size() && renamed.subList(0, path.size()).equals(path)
+        return renamed.size() > path.size()
+                && renamed.subList(0, path.size()).equals(path)
                 && (field.children().isEmpty() || !renamed.get(path.size()).equals(FormChange.ELEMENTS));
     }
 
     /// The names within it can clash with others now.
     private static Field unlabelled(Field field) {
-        return (field.member().isPresent() ? field.labelled("") : field).with(field.children().stream().map(Renaming::unlabelled).toList());
+        return (field.member().isPresent() ? field.labelled("") : field)
+                .with(field.children().stream().map(Renaming::unlabelled).toList());
     }
 }

@@ -21,8 +21,14 @@ public record TypeChanges(Columns from, Columns to) {
 
     /// Whether the only changes that need new files are from integers to doubles.
     public boolean onlyMakeDoubles() {
-        return allPairs(from.stored(), to.stored(), (old, next) -> allLeaves(old, next,
-                (narrow, wide) -> narrow.dataType() == DataType.Scalar.LONG && wide.dataType() == DataType.Scalar.DOUBLE));
+        return allPairs(
+                from.stored(),
+                to.stored(),
+                (old, next) -> allLeaves(
+                        old,
+                        next,
+                        (narrow, wide) -> narrow.dataType() == DataType.Scalar.LONG
+                                && wide.dataType() == DataType.Scalar.DOUBLE));
     }
 
     /// The former columns that need new files.
@@ -41,11 +47,14 @@ public record TypeChanges(Columns from, Columns to) {
             return narrow.scale() == wide.scale() && narrow.precision() <= wide.precision();
         // As JSON, a string has quotes.
         return old.sqlType().equals(next.sqlType())
-                && (old.isBlank() || (old.dataType() == DataType.Scalar.ANY) == (next.dataType() == DataType.Scalar.ANY));
+                && (old.isBlank()
+                        || (old.dataType() == DataType.Scalar.ANY) == (next.dataType() == DataType.Scalar.ANY));
     }
 
     static boolean haveSameShape(Field old, Field next) {
-        return old.type().equals(next.type()) && !old.children().isEmpty() && old.children().size() <= next.children().size();
+        return old.type().equals(next.type())
+                && !old.children().isEmpty()
+                && old.children().size() <= next.children().size();
     }
 
     /// Parquet tells an empty list or struct from NULL only by the columns within it. Every file has the first.
@@ -59,7 +68,8 @@ public record TypeChanges(Columns from, Columns to) {
         if (old.isBlank()) return true;
         if (old.dataType() instanceof DataType.Decimal) return false;
         if (next.dataType() instanceof DataType.Decimal decimal)
-            return decimal.precision() > MAX_LONG_DECIMAL_DIGITS && (wasLong || old.dataType() == DataType.Scalar.DOUBLE);
+            return decimal.precision() > MAX_LONG_DECIMAL_DIGITS
+                    && (wasLong || old.dataType() == DataType.Scalar.DOUBLE);
         return !(wasLong && next.isTime()) && !(old.isTime() && next.dataType() == DataType.Scalar.LONG);
     }
 
@@ -68,7 +78,8 @@ public record TypeChanges(Columns from, Columns to) {
         if (isReadable(old, next)) return true;
         if (old.id() != next.id()) return false;
         if (!haveSameShape(old, next)) return test.test(old, next);
- return (keepsALeaf(old, next) || test.test(old, next)) && allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
+        return (keepsALeaf(old, next) || test.test(old, next))
+                && allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
     }
 
     private static boolean allPairs(List<Field> old, List<Field> next, BiPredicate<Field, Field> test) {

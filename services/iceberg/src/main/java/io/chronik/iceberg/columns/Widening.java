@@ -46,14 +46,16 @@ final class Widening {
         if (!field.isNested()) {
             DataType type = field.dataType();
             if (scalars.convert(type, in, start, end)) return field;
-            Stream<DataType> texts = demand == Demand.STORED ? Stream.of(DataType.Scalar.MIXED, DataType.Scalar.ANY) : Stream.of();
+            Stream<DataType> texts =
+                    demand == Demand.STORED ? Stream.of(DataType.Scalar.MIXED, DataType.Scalar.ANY) : Stream.of();
             return Stream.concat(candidates(type, demand, in, start, end), texts)
                     .filter(wider -> scalars.convert(wider, in, start, end))
                     .findFirst()
                     .map(field::as)
                     .orElse(field);
         }
-        if (in[start] != (field.type().equals(Field.LIST) ? '[' : '{')) return demand == Demand.STORED ? field.as(DataType.Scalar.ANY) : field;
+        if (in[start] != (field.type().equals(Field.LIST) ? '[' : '{'))
+            return demand == Demand.STORED ? field.as(DataType.Scalar.ANY) : field;
         List<Field> children = new ArrayList<>(field.children());
         if (field.type().equals(Field.LIST)) {
             JsonScanner.forEachElement(
@@ -71,25 +73,32 @@ final class Widening {
             else children.set(index, widen(children.get(index), path + "." + index, demand, in, from, to));
         });
         Set<String> all = members.computeIfAbsent(path, _ -> new HashSet<>(known));
-        boolean isJson = all.addAll(added) && ((demand == Demand.INFERRED && all.size() > MAX_STRUCT_FIELDS) || !Field.areUsable(all));
+        boolean isJson = all.addAll(added)
+                && ((demand == Demand.INFERRED && all.size() > MAX_STRUCT_FIELDS) || !Field.areUsable(all));
         return isJson ? field.as(DataType.Scalar.ANY) : field.with(children);
     }
 
     private static Stream<DataType> candidates(DataType type, Demand demand, byte[] in, int start, int end) {
         return switch (type) {
             case DataType.Decimal decimal -> numbers(decimal, decimal.scale(), demand, in, start, end);
-            case DataType.Scalar.LONG -> Stream.concat(Stream.of(DataType.Scalar.DOUBLE), numbers(LONGS, 0, demand, in, start, end));
+            case DataType.Scalar.LONG ->
+                Stream.concat(Stream.of(DataType.Scalar.DOUBLE), numbers(LONGS, 0, demand, in, start, end));
             // The conversion finds the scale that the older values need.
             case DataType.Scalar.DOUBLE -> numbers(LONGS, 1, demand, in, start, end);
             case DataType.Scalar.DATE, DataType.Scalar.LOCAL_TIMESTAMP, DataType.Scalar.TIMESTAMP ->
-                Stream.of(DataType.Scalar.LOCAL_TIMESTAMP, DataType.Scalar.TIMESTAMP, DataType.Scalar.STRING, DataType.Scalar.MIXED);
+                Stream.of(
+                        DataType.Scalar.LOCAL_TIMESTAMP,
+                        DataType.Scalar.TIMESTAMP,
+                        DataType.Scalar.STRING,
+                        DataType.Scalar.MIXED);
             case DataType.Scalar.STRING -> Stream.of(DataType.Scalar.MIXED);
             default -> Stream.of();
         };
     }
 
     /// Numbers that no decimal holds together are text, as in SQL.
-    private static Stream<DataType> numbers(DataType.Decimal known, int minScale, Demand demand, byte[] in, int start, int end) {
+    private static Stream<DataType> numbers(
+            DataType.Decimal known, int minScale, Demand demand, byte[] in, int start, int end) {
         if (!JsonNumbers.isNumber(in, start, end)) return Stream.of();
         int quote = in[start] == '"' ? 1 : 0;
         BigDecimal number = JsonNumbers.toDecimal(in, start + quote, end - quote);

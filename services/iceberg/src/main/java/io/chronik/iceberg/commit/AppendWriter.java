@@ -31,15 +31,21 @@ import java.util.stream.Collectors;
 /// Has the leaders write the records that a table lacks, all with the same columns.
 ///
 /// @param logs by partition, without those whose leader is unknown
-record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, TableSettings settings, TableState state, Map<Integer, LeaderLog> logs) {
+record AppendWriter(
+        CommitContext node,
+        TableKeys keys,
+        SourceTopic topic,
+        TableSettings settings,
+        TableState state,
+        Map<Integer, LeaderLog> logs) {
     /// @param problem why some partitions were left out
     record Result(List<PartitionFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
 
     Result run() {
-        Progress stored = node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
-        Progress start = stored
-                .following(
-                        logs.values(), state.source().isLatest(), node.clock().nowMs());
+        Progress stored =
+                node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
+        Progress start = stored.following(
+                logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);
         if (parts.isEmpty() || known().holdsCommits()) return nothing(start, known());
 
@@ -53,7 +59,8 @@ record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, Table
                         partition -> start.of(log(partition)).diverged()));
         if (!diverged.isEmpty()) return nothing(start.with(diverged), known());
         Optional<String> problem = problemIn(written);
-        if (written.stream().noneMatch(Written::needsColumns) && follow(written, assumed)) return taking(written, start, assumed, problem);
+        if (written.stream().noneMatch(Written::needsColumns) && follow(written, assumed))
+            return taking(written, start, assumed, problem);
 
         List<Write.Part> read = written.stream()
                 .flatMap(each -> each.parts().stream())
@@ -61,7 +68,8 @@ record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, Table
                 .toList();
         Decoding needed = survey(read, false);
         if (needed.holdsCommits()) return nothing(start, needed);
-        if (!needed.columns().equals(assumed.columns()) || !follow(written, needed)) written = node.write(write(read, needed.columns()));
+        if (!needed.columns().equals(assumed.columns()) || !follow(written, needed))
+            written = node.write(write(read, needed.columns()));
         if (!follow(written, needed)) throw new Failure("a schema has changed during the commit");
         return taking(written, start, needed, problem);
     }
@@ -70,7 +78,9 @@ record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, Table
         Decoding stored = state.decoding();
         if (!node.allowsFormat2()) return stored;
         if (!state.progress().hasBegun() && stored.equals(Decoding.NONE)) return stored.with(Columns.NONE_WITHOUT_RAW);
-        return stored.columns().needsRepair() && stored.conversion().isEmpty() ? stored.refilling(state.source().isLatest()) : stored;
+        return stored.columns().needsRepair() && stored.conversion().isEmpty()
+                ? stored.refilling(state.source().isLatest())
+                : stored;
     }
 
     /// Whether the leaders have read the records by the same schema versions as the table's other rows.
@@ -90,8 +100,13 @@ record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, Table
                     log.partition(), start.of(log).advanced(log, part.range().end(), part.last()));
         });
         List<PartitionFile> files = written.stream().flatMap(Written::files).toList();
-        long errors = files.stream().mapToLong(each -> each.file().errorRecords()).sum();
-        return new Result(files, start.with(advanced), decoding.withErrorRecords(decoding.errorRecords() + errors), problem.or(() -> problemIn(written)));
+        long errors =
+                files.stream().mapToLong(each -> each.file().errorRecords()).sum();
+        return new Result(
+                files,
+                start.with(advanced),
+                decoding.withErrorRecords(decoding.errorRecords() + errors),
+                problem.or(() -> problemIn(written)));
     }
 
     private List<Write.Part> unread(Progress progress) {
@@ -116,9 +131,18 @@ record AppendWriter(CommitContext node, TableKeys keys, SourceTopic topic, Table
 
     private Write write(List<Write.Part> parts, Columns columns) {
         if (!settings.partitionBy().isEmpty() && !node.allowsFormat2())
-            throw new TableStopped(TableSettings.PARTITION_BY + " needs metadata version 9; finalize the upgrade, or remove the setting");
-        var options = new Write.Options(settings.keepsRaw().orElse(false), Partitioning.of(settings.partitionBy(), columns).terms());
-        return new Write(keys, topic, parts, columns, state.source().isLatest(), Optional.of(options).filter(_ -> node.allowsFormat2()));
+            throw new TableStopped(TableSettings.PARTITION_BY
+                    + " needs metadata version 9; finalize the upgrade, or remove the setting");
+        var options = new Write.Options(
+                settings.keepsRaw().orElse(false),
+                Partitioning.of(settings.partitionBy(), columns).terms());
+        return new Write(
+                keys,
+                topic,
+                parts,
+                columns,
+                state.source().isLatest(),
+                Optional.of(options).filter(_ -> node.allowsFormat2()));
     }
 
     private LeaderLog log(int partition) {

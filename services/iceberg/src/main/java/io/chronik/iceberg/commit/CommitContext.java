@@ -24,8 +24,8 @@ public interface CommitContext {
 
     LogOrigin originOf(Uuid topicId);
 
- /// Whether all nodes understand format 2 of a table's state, and always will.
- boolean allowsFormat2();
+    /// Whether all nodes understand format 2 of a table's state, and always will.
+    boolean allowsFormat2();
 
     /// Runs a job on this node.
     ChildCall.Reply run(Job job);

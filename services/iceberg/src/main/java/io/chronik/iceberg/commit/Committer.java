@@ -71,12 +71,13 @@ public final class Committer {
                 topic.id(),
                 settings.mode(),
                 TableKeys.location(node.catalog().store().url(), settings.table()));
-        
     }
 
     private void requireSameLog(TableState state, SourceTopic topic) {
         if (!state.topicId().equals(topic.id()))
-            throw TableStopped.resumable("the topic was created again or restored, and the table has the records of the earlier one (topic id " + state.topicId() + ")");
+            throw TableStopped.resumable(
+                    "the topic was created again or restored, and the table has the records of the earlier one (topic id "
+                            + state.topicId() + ")");
         if (!node.allowsFormat2() && !state.reads(node.originOf(topic.id())))
             throw new TableStopped("it needs metadata version 9 to continue after a restore; finalize the upgrade");
     }
@@ -89,12 +90,14 @@ public final class Committer {
     }
 
     /// Returns the plan's effects.
-    public List<String> resume(TableSettings settings, TableState.Source source, Function<TableState, ResumePlan> planner) {
+    public List<String> resume(
+            TableSettings settings, TableState.Source source, Function<TableState, ResumePlan> planner) {
         return inSession(settings.table(), source, table -> {
             if (table.version().isEmpty()) throw new Failure("the table has been dropped");
             TableState state = table.open(settings).state();
             ResumePlan plan = planner.apply(state);
-            if (!plan.effects().isEmpty()) version = table.apply(settings, new Job.Append(List.of(), plan.progress(), state.decoding(), false));
+            if (!plan.effects().isEmpty())
+                version = table.apply(settings, new Job.Append(List.of(), plan.progress(), state.decoding(), false));
             return plan.effects();
         });
     }
@@ -135,12 +138,15 @@ public final class Committer {
         try {
             TableSession table = session;
             session = null;
-            if (table == null || table.version().isEmpty() || !table.source().withTopicId(source.topicId()).equals(source)) {
+            if (table == null
+                    || table.version().isEmpty()
+                    || !table.source().withTopicId(source.topicId()).equals(source)) {
                 // A table of another topic is not taken from its committer.
                 Optional<TableVersion> found = node.catalog().head(name).flatMap(Head::version);
                 version = found.filter(known -> known.state().source().topic().equals(source.topic()))
                         .orElse(null);
-                TableState.Source stored = found.map(known -> known.state().source()).orElse(source);
+                TableState.Source stored =
+                        found.map(known -> known.state().source()).orElse(source);
                 stored.withTopicId(source.topicId()).require(source);
                 table = new TableSession(node, name, stored);
             }
@@ -168,9 +174,11 @@ public final class Committer {
 
         RoundOutcome run(SourceTopic topic) {
             Optional<String> missingLeader = findMissingLeader(topic);
-            if (missingLeader.isPresent() && !before.state().progress().hasBegun()) return new RoundOutcome.Incomplete(missingLeader.get());
+            if (missingLeader.isPresent() && !before.state().progress().hasBegun())
+                return new RoundOutcome.Incomplete(missingLeader.get());
 
-            AppendWriter.Result written = new AppendWriter(node, table.keys(), topic, settings, before.state(), logs).run();
+            AppendWriter.Result written =
+                    new AppendWriter(node, table.keys(), topic, settings, before.state(), logs).run();
             Optional<String> problem = written.problem().or(() -> missingLeader);
             boolean hasAppended = append(written);
             written.progress().requireContinuedBy(logs.values());
@@ -194,7 +202,8 @@ public final class Committer {
 
         /// Returns whether there was anything to commit.
         private boolean append(AppendWriter.Result written) {
-            if (written.progress().equals(before.state().progress()) && written.decoding().equals(before.state().decoding())) return false;
+            if (written.progress().equals(before.state().progress())
+                    && written.decoding().equals(before.state().decoding())) return false;
             var append = new Job.Append(written.files(), written.progress(), written.decoding(), !hasAppendFailed);
             hasAppendFailed = true;
             version = table.apply(settings, append);

@@ -70,7 +70,14 @@ final class TableSession {
         if (Math.abs(System.currentTimeMillis() - node.clock().nowMs()) > MAX_SKEW_MS)
             throw new Failure("the clock of the node that commits it is wrong");
         Job job = new Job.OnTable(
-                keys, source, settings, external, version(), node.clock().retentionNowMs(), node.allowsFormat2(), action);
+                keys,
+                source,
+                settings,
+                external,
+                version(),
+                node.clock().retentionNowMs(),
+                node.allowsFormat2(),
+                action);
         TableVersion next = ((ChildCall.AtVersion) node.run(job)).version();
         if (!version().equals(Optional.of(next))) term.commit(new Head(source, Optional.of(next)));
         return next;

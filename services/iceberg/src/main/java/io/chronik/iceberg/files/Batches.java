@@ -50,7 +50,8 @@ interface Batches {
         boolean hasFormerColumns();
 
         /// What its typed columns have, as later schema versions read it. Null if no value was decoded.
-        @Nullable Restored restore();
+        @Nullable
+        Restored restore();
     }
 
     /// @param former the columns' JSON, if the later versions lose a part of it

@@ -41,7 +41,8 @@ final class ColumnJson {
     static String select(Columns table) {
         if (table.stored().isEmpty()) return "'{}'";
         return table.stored().stream()
-                .map(field -> SqlNames.literal(field.label()) + ": " + SqlNames.quoted(field.label()) + "::" + field.sqlType(_ -> "VARCHAR"))
+                .map(field -> SqlNames.literal(field.label()) + ": " + SqlNames.quoted(field.label()) + "::"
+                        + field.sqlType(_ -> "VARCHAR"))
                 .collect(Collectors.joining(", ", "to_json({", "})::VARCHAR"));
     }
 
@@ -51,7 +52,8 @@ final class ColumnJson {
         out = new TextBuffer(in.length);
         nulls.clear();
         if (nullPaths != null)
-            JsonScanner.forEachElement(nullPaths, 0, nullPaths.length, (from, to) -> nulls.add(text(nullPaths, from, to)));
+            JsonScanner.forEachElement(
+                    nullPaths, 0, nullPaths.length, (from, to) -> nulls.add(text(nullPaths, from, to)));
         MemberPositions columns = row.scan(in, 0, in.length);
         hasFields = true;
         for (int i = 0; i < row.children().size(); i++) {
@@ -104,22 +106,30 @@ final class ColumnJson {
             out.close(']');
         } else {
             out.append('{');
-            JsonScanner.forEachMember(in, start, end, (key, from, to) -> writeMember(key, node.children().getFirst(), path + FieldNode.step(key), in, from, to));
+            JsonScanner.forEachMember(
+                    in,
+                    start,
+                    end,
+                    (key, from, to) ->
+                            writeMember(key, node.children().getFirst(), path + FieldNode.step(key), in, from, to));
             out.close('}');
         }
     }
 
     private void writeScalar(FieldNode node, String text) {
         switch (node.type()) {
-            case DataType.Decimal _ -> out.append(new BigDecimal(text).stripTrailingZeros().toPlainString());
+            case DataType.Decimal _ ->
+                out.append(new BigDecimal(text).stripTrailingZeros().toPlainString());
             case DataType.Scalar.DOUBLE -> {
                 if (text.endsWith("nan")) quote("NaN");
                 else if (text.endsWith("inf")) quote(text.replace("inf", "Infinity"));
                 else out.append(text);
             }
             case DataType.Scalar.LATIN1_BYTES -> quote(unescape(text));
-            case DataType.Scalar.BASE64_BYTES -> quote(Base64.getEncoder().encodeToString(unescape(text).getBytes(ISO_8859_1)));
-            case DataType.Scalar.DATE, DataType.Scalar.LOCAL_TIMESTAMP, DataType.Scalar.TIMESTAMP -> quote(time(node, text));
+            case DataType.Scalar.BASE64_BYTES ->
+                quote(Base64.getEncoder().encodeToString(unescape(text).getBytes(ISO_8859_1)));
+            case DataType.Scalar.DATE, DataType.Scalar.LOCAL_TIMESTAMP, DataType.Scalar.TIMESTAMP ->
+                quote(time(node, text));
             default -> out.append(text);
         }
     }
@@ -127,15 +137,22 @@ final class ColumnJson {
     /// @param text such as `2026-01-31 13:45:00.5+00`, or `0001-12-31 (BC)` for the year 0
     private String time(FieldNode node, String text) {
         if (text.endsWith("infinity")) return text;
-        String year = text.contains("(BC)") ? (text.startsWith("0001") ? "0000" : "-0001") : (text.charAt(4) == '-' ? "" : "+") + text.substring(0, 4);
-        String local = year + text.substring(4).replace(" (BC)", "").replace("+00", "").replace(' ', 'T');
+        String year = text.contains("(BC)")
+                ? (text.startsWith("0001") ? "0000" : "-0001")
+                : (text.charAt(4) == '-' ? "" : "+") + text.substring(0, 4);
+        String local =
+                year + text.substring(4).replace(" (BC)", "").replace("+00", "").replace(' ', 'T');
         String notation = node.notation();
         if (usesNotations && notation != null) return TimeNotation.write(notation, local);
-        return node.type() == DataType.Scalar.TIMESTAMP ? Instant.parse(local + "Z").toString() : local;
+        return node.type() == DataType.Scalar.TIMESTAMP
+                ? Instant.parse(local + "Z").toString()
+                : local;
     }
 
     private static String unescape(String blob) {
-        return ESCAPED_BYTE.matcher(blob).replaceAll(hex -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(hex.group(1)))));
+        return ESCAPED_BYTE
+                .matcher(blob)
+                .replaceAll(hex -> Matcher.quoteReplacement(Character.toString(HexFormat.fromHexDigits(hex.group(1)))));
     }
 
     private static String text(byte[] in, int start, int end) {

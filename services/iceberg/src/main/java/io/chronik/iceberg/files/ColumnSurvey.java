@@ -36,7 +36,7 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         Renaming renaming = new Renaming(changes.renames(formats));
         Columns renamed = renaming.apply(known.columns());
         boolean movesValues = renaming.movesValues() || changes.movesValues(formats);
- FormChange.Extent extent = movesValues ? FormChange.Extent.VALUES : changes.extent(formats);
+        FormChange.Extent extent = movesValues ? FormChange.Extent.VALUES : changes.extent(formats);
         boolean changesValues = extent == FormChange.Extent.VALUES;
 
         List<ValueSchema> declared = formats.stream()
@@ -47,11 +47,13 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         Columns columns = fit(renamed, current, declared, changesValues && declared.size() == formats.size());
 
         Map<String, LaterVersions.Basis> bySubject = new TreeMap<>();
-        Stream.concat(known.bases().stream(), current.bases().stream()).forEach(basis -> bySubject.put(basis.subject(), basis));
+        Stream.concat(known.bases().stream(), current.bases().stream())
+                .forEach(basis -> bySubject.put(basis.subject(), basis));
         Set<LaterVersions.Basis> bases = new LinkedHashSet<>(bySubject.values());
         boolean refills = extent != FormChange.Extent.NONE || mayReadDifferently(formats, bases);
         if (changesValues || !new TypeChanges(known.columns(), columns).keepFiles()) {
-            var target = new Conversion.Target(columns, bases, refills || known.conversion().isPresent() || columns.needsRepair(), movesValues);
+            var target = new Conversion.Target(
+                    columns, bases, refills || known.conversion().isPresent() || columns.needsRepair(), movesValues);
             return known.with(Optional.of(Conversion.to(Optional.of(target))));
         }
         return refills ? known.with(columns, bases).refilling(write.needsKeys()) : known.with(columns, bases);
@@ -59,7 +61,8 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
 
     /// Those of the table's rows. If it has not recorded them, they can be any version of its subjects.
     private List<ValueFormat> formats(TopicSchemas former) {
-        return known.columns().origins()
+        return known.columns()
+                .origins()
                 .map(origins -> origins.formats().stream().sorted().map(ValueFormat::new))
                 .orElseGet(() -> known.bases().stream()
                         .flatMap(basis -> former.schemasOf(basis.subject()).entrySet().stream())
@@ -71,7 +74,8 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
     /// a Protobuf schema's messages.
     private boolean mayReadDifferently(List<ValueFormat> formats, Set<LaterVersions.Basis> bases) {
         if (bases.equals(known.bases())) return false;
-        return (known.errorRecords() > 0 && bases.size() > known.bases().size()) || (known.columns().origins().isEmpty() && formats.stream().anyMatch(ValueFormat::isProtobuf));
+        return (known.errorRecords() > 0 && bases.size() > known.bases().size())
+                || (known.columns().origins().isEmpty() && formats.stream().anyMatch(ValueFormat::isProtobuf));
     }
 
     private Columns fit(Columns first, TopicSchemas schemas, List<ValueSchema> declared, boolean isComplete) {
@@ -79,8 +83,10 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         for (int pass = 0; pass < MAX_PASSES; pass++) {
             Evolution evolution = new Evolution(columns);
             declared.forEach(evolution::declare);
-            LogBatches batches = new LogBatches(workspace.source(), write, isSample ? SAMPLE_BYTES : Long.MAX_VALUE, () -> false);
-            new RowDecoder(batches, new RowRules(columns, write.needsKeys(), false), new Findings(schemas, evolution)).survey();
+            LogBatches batches =
+                    new LogBatches(workspace.source(), write, isSample ? SAMPLE_BYTES : Long.MAX_VALUE, () -> false);
+            new RowDecoder(batches, new RowRules(columns, write.needsKeys(), false), new Findings(schemas, evolution))
+                    .survey();
             if (!isSample) batches.requireNoProblem();
             Columns needed = evolution.redeclared(isComplete && pass == 0);
             if (needed.stored().equals(columns.stored())) return needed;

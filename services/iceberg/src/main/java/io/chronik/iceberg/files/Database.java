@@ -112,7 +112,8 @@ final class Database implements AutoCloseable {
     ///
     /// @param positions selects `pos`
     LocalFile writeDeletes(String dataUrl, String positions, Path path) {
-        execute("SET preserve_insertion_order = true; COPY (SELECT " + SqlNames.literal(dataUrl) + " AS file_path, pos FROM (" + positions + ") ORDER BY pos) TO "
+        execute("SET preserve_insertion_order = true; COPY (SELECT " + SqlNames.literal(dataUrl)
+                + " AS file_path, pos FROM (" + positions + ") ORDER BY pos) TO "
                 + SqlNames.literal(path.toString())
                 + " (FORMAT parquet, COMPRESSION zstd, PARQUET_VERSION 'V1',"
                 + " FIELD_IDS {file_path: 2147483546, pos: 2147483545})");

@@ -15,7 +15,8 @@ import java.util.stream.Stream;
 /// Until its file is merged, it still beats an older record of its key that arrives from another partition.
 public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns columns) {
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions. Offsets
-    /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has survived.
+    /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has
+    /// survived.
     private static final String FIND_LOSERS = """
             CREATE TABLE rivals AS
                 WITH touched AS (FROM keys SEMI JOIN new_keys USING ($KEY))
@@ -49,16 +50,19 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
                     "CREATE VIEW keys AS SELECT file_index::INTEGER AS file, * FROM " + ParquetText.files(keys, ""));
             database.execute("CREATE VIEW new_keys AS FROM " + ParquetText.files(keys.subList(0, added.size()), ""));
             database.execute("CREATE VIEW deleted AS " + deleted);
-            database.execute("CREATE TABLE losers AS SELECT file, pos FROM keys ANTI JOIN deleted USING (file, pos) WHERE is_tombstone");
+            database.execute(
+                    "CREATE TABLE losers AS SELECT file, pos FROM keys ANTI JOIN deleted USING (file, pos) WHERE is_tombstone");
             // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
             for (String key : List.of("_key", "_raw_key")) {
                 if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))
-                    database.execute(FIND_LOSERS.replace("$KEY", key).replace("$ADDED", Integer.toString(added.size())));
+                    database.execute(
+                            FIND_LOSERS.replace("$KEY", key).replace("$ADDED", Integer.toString(added.size())));
             }
             database.execute(COLLECT_POSITIONS);
             for (int index : losingFiles(database)) {
                 String url = files.get(index).url();
-                written.put(url, database.writeDeletes(url, "FROM positions WHERE file = " + index, workspace.newPath()));
+                written.put(
+                        url, database.writeDeletes(url, "FROM positions WHERE file = " + index, workspace.newPath()));
             }
         }
         Map<String, NewFile> uploaded = new TreeMap<>();

@@ -16,7 +16,13 @@ import org.jspecify.annotations.Nullable;
 /// @param step its part of a JSON Pointer
 /// @param notation of its times, if the table has one
 /// @param members where its children are in the object that was scanned last; null unless it is a struct
-record FieldNode(Field field, DataType type, String step, @Nullable String notation, List<FieldNode> children, @Nullable MemberPositions members) {
+record FieldNode(
+        Field field,
+        DataType type,
+        String step,
+        @Nullable String notation,
+        List<FieldNode> children,
+        @Nullable MemberPositions members) {
     static FieldNode of(Field field, Columns table, Function<Field, String> naming) {
         return new FieldNode(
                 field,
@@ -24,7 +30,10 @@ record FieldNode(Field field, DataType type, String step, @Nullable String notat
                 field.member().map(FieldNode::step).orElse(""),
                 table.origins().flatMap(origins -> origins.notationOf(field)).orElse(null),
                 field.children().stream().map(child -> of(child, table, naming)).toList(),
-                field.type().equals(Field.STRUCT) ? new MemberPositions(field.children().stream().map(naming).toList()) : null);
+                field.type().equals(Field.STRUCT)
+                        ? new MemberPositions(
+                                field.children().stream().map(naming).toList())
+                        : null);
     }
 
     static String step(String name) {

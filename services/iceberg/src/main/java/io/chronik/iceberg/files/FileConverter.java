@@ -10,10 +10,8 @@ import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.scan.TopicSchemas;
-import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
@@ -40,7 +38,8 @@ public final class FileConverter {
         changesValues = target.changesValues();
         String topic = table.source().topic();
         schemas = workspace.schemas(topic, Optional.of(target.bases()));
-        changes = new SchemaChanges(workspace.schemas(topic, Optional.of(table.decoding().bases())), schemas);
+        changes = new SchemaChanges(
+                workspace.schemas(topic, Optional.of(table.decoding().bases())), schemas);
     }
 
     /// @param terms the file's partitioning, which the copy has too if its rows are still in one partition
@@ -48,10 +47,17 @@ public final class FileConverter {
         Evolution evolution = new Evolution(to);
         Database.LocalFile copy;
         List<PartitionFile.Value> partition;
-        try (LocalCopies local = new LocalCopies(workspace, List.of(file)); Database database = workspace.openDatabase()) {
-            copy = canCast(local, database, to) ? database.write(rows(local, to), to.all(), workspace.newPath()) : decode(local, database, to, evolution);
-            boolean applies = terms.stream().allMatch(term -> typeOf(term, to).isPresent() && typeOf(term, to).equals(typeOf(term, from)));
-            partition = new Partitioner(workspace, database, to, applies ? terms : List.of()).partitionOf(copy).orElse(List.of());
+        try (LocalCopies local = new LocalCopies(workspace, List.of(file));
+                Database database = workspace.openDatabase()) {
+            copy = canCast(local, database, to)
+                    ? database.write(rows(local, to), to.all(), workspace.newPath())
+                    : decode(local, database, to, evolution);
+            boolean applies = terms.stream()
+                    .allMatch(term ->
+                            typeOf(term, to).isPresent() && typeOf(term, to).equals(typeOf(term, from)));
+            partition = new Partitioner(workspace, database, to, applies ? terms : List.of())
+                    .partitionOf(copy)
+                    .orElse(List.of());
         }
         Columns needed = evolution.widened();
         if (needed.stored().equals(to.stored())) return new Result(Optional.of(upload(copy, partition, to)), needed);
@@ -72,13 +78,20 @@ public final class FileConverter {
     private boolean canCast(LocalCopies local, Database database, Columns to) {
         TypeChanges types = new TypeChanges(from, to);
         if (changesValues || !types.onlyMakeDoubles()) return false;
-        String isLong = types.retyped().stream().map(field -> " OR regexp_matches(" + SqlNames.quoted(field.label()) + "::VARCHAR, '[0-9]{16}')").collect(Collectors.joining());
-        return !database.query("SELECT 1 FROM (" + rows(local, from) + ") WHERE _error IS NOT NULL" + isLong + " LIMIT 1", ResultSet::next);
+        String isLong = types.retyped().stream()
+                .map(field -> " OR regexp_matches(" + SqlNames.quoted(field.label()) + "::VARCHAR, '[0-9]{16}')")
+                .collect(Collectors.joining());
+        return !database.query(
+                "SELECT 1 FROM (" + rows(local, from) + ") WHERE _error IS NOT NULL" + isLong + " LIMIT 1",
+                ResultSet::next);
     }
 
     private Database.LocalFile decode(LocalCopies local, Database reader, Columns to, Evolution evolution) {
         return reader.query(StoredBatches.select(rows(local, from), from), result -> {
-            var rows = new RowFunction(new StoredBatches(result, from, changes), new RowRules(to, isLatest, false), new Findings(schemas, evolution));
+            var rows = new RowFunction(
+                    new StoredBatches(result, from, changes),
+                    new RowRules(to, isLatest, false),
+                    new Findings(schemas, evolution));
             try (Database writer = workspace.openDatabase()) {
                 return writer.write(rows, to.all(), workspace.newPath());
             }
@@ -89,10 +102,13 @@ public final class FileConverter {
         if (!isLatest || file.records() == 0)
             return new Copy(workspace.upload(file).map(data -> new PartitionFile(data, partition)), Optional.empty());
         try (Database database = workspace.openDatabase()) {
-            database.execute("CREATE TABLE positions AS SELECT file_row_number AS pos FROM " + ParquetText.files(List.of(file.path()), columns.fixed()) + " WHERE " + ParquetText.isTombstone(columns));
-            
+            database.execute("CREATE TABLE positions AS SELECT file_row_number AS pos FROM "
+                    + ParquetText.files(List.of(file.path()), columns.fixed()) + " WHERE "
+                    + ParquetText.isTombstone(columns));
+
             NewFile data = workspace.upload(file).orElseThrow();
-            var deletes = database.writeDeletes(workspace.keys().urlOf(data.key()), "FROM positions", workspace.newPath());
+            var deletes =
+                    database.writeDeletes(workspace.keys().urlOf(data.key()), "FROM positions", workspace.newPath());
             return new Copy(Optional.of(new PartitionFile(data, partition)), workspace.upload(deletes));
         }
     }

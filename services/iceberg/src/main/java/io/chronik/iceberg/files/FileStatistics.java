@@ -64,10 +64,15 @@ final class FileStatistics {
         Map<Integer, ColumnStats> columns = new TreeMap<>();
         Stream.concat(
                         leaves.stream().filter(leaf -> leaf.rank == 0).limit(MAX_FIELDS),
-                        leaves.stream().filter(leaf -> leaf.rank > 0).sorted(Comparator.comparingInt(Leaf::rank)).limit(MAX_FIELDS))
+                        leaves.stream()
+                                .filter(leaf -> leaf.rank > 0)
+                                .sorted(Comparator.comparingInt(Leaf::rank))
+                                .limit(MAX_FIELDS))
                 .forEach(leaf -> {
                     List<ColumnMetaData> own = chunks.getOrDefault(leaf.field.id(), List.of());
-                    if (own.stream().allMatch(chunk -> chunk.isSetStatistics() && chunk.getStatistics().isSetNull_count()))
+                    if (own.stream()
+                            .allMatch(chunk -> chunk.isSetStatistics()
+                                    && chunk.getStatistics().isSetNull_count()))
                         columns.put(leaf.field.id(), describe(leaf, own));
                 });
         return columns;
@@ -77,30 +82,46 @@ final class FileStatistics {
         String name = prefix + SqlNames.quoted(field.label());
         if (field.children().isEmpty()) leaves.add(new Leaf(field, name, rank));
         if (!field.type().equals(Field.STRUCT)) return;
-        for (int i = 0; i < field.children().size(); i++) addLeaves(field.children().get(i), name + ".", rank + 1 + i, leaves);
+        for (int i = 0; i < field.children().size(); i++)
+            addLeaves(field.children().get(i), name + ".", rank + 1 + i, leaves);
     }
 
     private ColumnStats describe(Leaf leaf, List<ColumnMetaData> chunks) {
-        long nulls = chunks.stream().mapToLong(chunk -> chunk.getStatistics().getNull_count()).sum();
+        long nulls = chunks.stream()
+                .mapToLong(chunk -> chunk.getStatistics().getNull_count())
+                .sum();
         List<byte[]> ends = new ArrayList<>();
         boolean isComplete = true;
         for (ColumnMetaData chunk : chunks) {
             Statistics stats = chunk.getStatistics();
             if (stats.getNull_count() == chunk.getNum_values()) continue;
-            if (stats.isSetMin_value() && stats.isSetMax_value()) Collections.addAll(ends, stats.getMin_value(), stats.getMax_value());
+            if (stats.isSetMin_value() && stats.isSetMax_value())
+                Collections.addAll(ends, stats.getMin_value(), stats.getMax_value());
             else isComplete = false;
         }
         ColumnStats counts = new ColumnStats(nulls, Optional.empty(), Optional.empty(), Optional.of(0L));
         if ((isComplete && ends.isEmpty()) || WITHOUT_BOUNDS.contains(leaf.name)) return counts;
         return switch (chunks.getFirst().getType()) {
-            case DOUBLE -> isComplete && chunks.stream().allMatch(FileStatistics::hasNoNan)
-                    ? ofDoubles(nulls, 0, ends.stream().map(end -> littleEndian(end).getDouble()).toList())
-                    : scanDoubles(leaf, nulls);
+            case DOUBLE ->
+                isComplete && chunks.stream().allMatch(FileStatistics::hasNoNan)
+                        ? ofDoubles(
+                                nulls,
+                                0,
+                                ends.stream()
+                                        .map(end -> littleEndian(end).getDouble())
+                                        .toList())
+                        : scanDoubles(leaf, nulls);
             case BYTE_ARRAY -> ofBytes(leaf, nulls, isComplete ? ends : scanBytes(leaf));
             case BOOLEAN, INT32, INT64, FIXED_LEN_BYTE_ARRAY -> {
                 if (!isComplete) yield counts;
-                List<BigInteger> numbers = ends.stream().map(end -> integer(chunks.getFirst(), end)).toList();
-                yield bounded(nulls, 0, text(leaf.field, Collections.min(numbers)), text(leaf.field, Collections.max(numbers)));
+                List<BigInteger> numbers = ends.stream()
+                        .map(end -> integer(chunks.getFirst(), end))
+                        .toList();
+                yield bounded(
+                        nulls,
+                        0,
+                        text(leaf.field, Collections.min(numbers)),
+                        text(leaf.field, Collections.max(numbers)));
             }
             case FLOAT, INT96 -> throw new IllegalStateException("a table has no " + leaf.field.sqlType());
         };
@@ -111,8 +132,13 @@ final class FileStatistics {
     }
 
     private ColumnStats scanDoubles(Leaf leaf, long nulls) {
-        return scan("count(*) FILTER (isnan(v)), min(v) FILTER (NOT isnan(v)), max(v) FILTER (NOT isnan(v))", leaf,
-                row -> ofDoubles(nulls, row.getLong(1), row.getObject(2) == null ? List.of() : List.of(row.getDouble(2), row.getDouble(3))));
+        return scan(
+                "count(*) FILTER (isnan(v)), min(v) FILTER (NOT isnan(v)), max(v) FILTER (NOT isnan(v))",
+                leaf,
+                row -> ofDoubles(
+                        nulls,
+                        row.getLong(1),
+                        row.getObject(2) == null ? List.of() : List.of(row.getDouble(2), row.getDouble(3))));
     }
 
     /// DuckDB takes the two zeros for equal, and Iceberg orders them, so bounds at zero include both.
@@ -126,8 +152,12 @@ final class FileStatistics {
     /// One character more than a bound has shows that the value goes on.
     private List<byte[]> scanBytes(Leaf leaf) {
         String prefix = "v[1:" + (MAX_BOUND_LENGTH + 1) + "]";
-        return scan("hex(min(" + prefix + ")), hex(max(" + prefix + "))", leaf,
-                row -> List.of(HexFormat.of().parseHex(row.getString(1)), HexFormat.of().parseHex(row.getString(2))));
+        return scan(
+                "hex(min(" + prefix + ")), hex(max(" + prefix + "))",
+                leaf,
+                row -> List.of(
+                        HexFormat.of().parseHex(row.getString(1)),
+                        HexFormat.of().parseHex(row.getString(2))));
     }
 
     /// A value that starts with nothing but the highest character has no shorter upper bound.
@@ -135,16 +165,21 @@ final class FileStatistics {
         byte[] min = Collections.min(ends, Arrays::compareUnsigned);
         byte[] max = Collections.max(ends, Arrays::compareUnsigned);
         if (leaf.field.sqlType().equals("BLOB"))
-            return bounded(nulls, 0,
+            return bounded(
+                    nulls,
+                    0,
                     base64(BinaryUtil.truncateBinaryMin(ByteBuffer.wrap(min), MAX_BOUND_LENGTH)),
                     base64(BinaryUtil.truncateBinaryMax(ByteBuffer.wrap(max), MAX_BOUND_LENGTH)));
-        return bounded(nulls, 0,
+        return bounded(
+                nulls,
+                0,
                 UnicodeUtil.truncateStringMin(new String(min, UTF_8), MAX_BOUND_LENGTH),
                 UnicodeUtil.truncateStringMax(new String(max, UTF_8), MAX_BOUND_LENGTH));
     }
 
     private <T> T scan(String aggregates, Leaf leaf, Database.ResultReader<T> reader) {
-        String values = "SELECT file." + leaf.name + " AS v FROM read_parquet(" + SqlNames.literal(file.toString()) + ", hive_partitioning = false) file";
+        String values = "SELECT file." + leaf.name + " AS v FROM read_parquet(" + SqlNames.literal(file.toString())
+                + ", hive_partitioning = false) file";
         return database.query("SELECT " + aggregates + " FROM (" + values + ")", result -> {
             result.next();
             return reader.read(result);
@@ -164,7 +199,11 @@ final class FileStatistics {
             case "INTEGER", "BIGINT" -> stored.toString();
             case "BOOLEAN" -> Boolean.toString(stored.signum() != 0);
             case "DATE" -> LocalDate.ofEpochDay(stored.longValue()).toString();
-            case "TIMESTAMP", "TIMESTAMPTZ" -> LocalDate.EPOCH.atStartOfDay().plus(stored.longValue(), ChronoUnit.MICROS).toString();
+            case "TIMESTAMP", "TIMESTAMPTZ" ->
+                LocalDate.EPOCH
+                        .atStartOfDay()
+                        .plus(stored.longValue(), ChronoUnit.MICROS)
+                        .toString();
             default -> new BigDecimal(stored, ((DataType.Decimal) field.dataType()).scale()).toPlainString();
         };
     }
@@ -174,7 +213,9 @@ final class FileStatistics {
     }
 
     private static @Nullable String base64(@Nullable ByteBuffer bytes) {
-        return bytes == null ? null : UTF_8.decode(Base64.getEncoder().encode(bytes)).toString();
+        return bytes == null
+                ? null
+                : UTF_8.decode(Base64.getEncoder().encode(bytes)).toString();
     }
 
     private static ByteBuffer littleEndian(byte[] bytes) {

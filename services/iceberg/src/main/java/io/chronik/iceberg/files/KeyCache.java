@@ -21,9 +21,9 @@ import java.util.stream.Stream;
 /// table. A name has the hash of the URL and a checksum, which is verified at each use. Not thread-safe.
 final class KeyCache {
     /// Changes with the meaning of a cached file.
- private static final int VERSION = 2;
+    private static final int VERSION = 2;
 
- private final Workspace workspace;
+    private final Workspace workspace;
     private final Path directory;
     private final Map<String, Path> unused = new HashMap<>();
 
@@ -43,7 +43,8 @@ final class KeyCache {
             Path whole = workspace.download(data);
             Path keys = workspace.newPath();
             try (Database database = workspace.openDatabase()) {
-                database.execute("COPY (SELECT file_row_number AS pos, " + ParquetText.isTombstone(table) + " AS is_tombstone, _key,"
+                database.execute("COPY (SELECT file_row_number AS pos, " + ParquetText.isTombstone(table)
+                        + " AS is_tombstone, _key,"
                         + " _raw_key, _kafka_partition, _offset, _timestamp FROM "
                         + ParquetText.files(List.of(whole), table.fixed()) + ") TO " + SqlNames.literal(keys.toString())
                         + " (FORMAT parquet, PARQUET_VERSION 'V2', ROW_GROUP_SIZE_BYTES '16MB')");
@@ -62,7 +63,8 @@ final class KeyCache {
     }
 
     private Path get(StoredFile file, Supplier<Path> make) {
-        String hash = UUID.nameUUIDFromBytes((VERSION + file.url()).getBytes(UTF_8)).toString();
+        String hash =
+                UUID.nameUUIDFromBytes((VERSION + file.url()).getBytes(UTF_8)).toString();
         Path known = unused.remove(hash);
         try {
             if (known != null && known.equals(pathOf(hash, known))) return known;

@@ -28,11 +28,12 @@ final class LocalCopies implements AutoCloseable {
     /// @param isKept a condition for rows that are selected although they are deleted
     String select(List<Field> fields, String condition, String isKept) {
         // DuckDB matches the fields of a struct by name, and those may have changed.
-        Map<Integer, String> labels = fields.stream().flatMap(Field::all).collect(Collectors.toMap(Field::id, Field::label));
+        Map<Integer, String> labels =
+                fields.stream().flatMap(Field::all).collect(Collectors.toMap(Field::id, Field::label));
         data.forEach(path -> ParquetFooter.relabel(path, labels));
         // A join needs memory for each field.
- if (downloads.size() == data.size()) return ParquetText.select(data, fields) + " WHERE " + condition;
- return ParquetText.select(data, fields) + " ANTI JOIN (" + deleted + ") d ON d.file = r.file_index"
+        if (downloads.size() == data.size()) return ParquetText.select(data, fields) + " WHERE " + condition;
+        return ParquetText.select(data, fields) + " ANTI JOIN (" + deleted + ") d ON d.file = r.file_index"
                 + " AND d.pos = CASE WHEN " + isKept + " THEN -1 ELSE r.file_row_number END WHERE " + condition;
     }
 

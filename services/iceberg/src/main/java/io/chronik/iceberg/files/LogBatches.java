@@ -102,8 +102,13 @@ final class LogBatches implements Batches {
                 parts.add(new Write.Part(
                         part.range().before(end), Optional.ofNullable(lasts.get(partition)), part.isCompacted()));
         }
-        Optional<NewFile> rest = files.stream().filter(each -> each.values().isEmpty()).map(PartitionFile::file).findFirst();
-        var partitioned = Optional.of(files.stream().filter(each -> !each.values().isEmpty()).toList()).filter(some -> !some.isEmpty());
+        Optional<NewFile> rest = files.stream()
+                .filter(each -> each.values().isEmpty())
+                .map(PartitionFile::file)
+                .findFirst();
+        var partitioned = Optional.of(
+                        files.stream().filter(each -> !each.values().isEmpty()).toList())
+                .filter(some -> !some.isEmpty());
         return new Written(rest, parts, needsColumns, bases, Optional.ofNullable(problem), truncated, partitioned);
     }
 
@@ -168,7 +173,5 @@ final class LogBatches implements Batches {
         public byte @Nullable [] headers() {
             return cursor.hasHeaders() ? RecordTexts.headers(cursor) : null;
         }
-
-        
     }
 }

@@ -69,7 +69,8 @@ final class ParquetFooter {
     /// readers recognize lists and maps only by the former.
     void complete() {
         for (SchemaElement element : metadata.getSchema()) {
-            if (element.isSetConverted_type() && !element.isSetLogicalType()) element.setLogicalType(logicalType(element));
+            if (element.isSetConverted_type() && !element.isSetLogicalType())
+                element.setLogicalType(logicalType(element));
         }
         write();
     }
@@ -128,7 +129,10 @@ final class ParquetFooter {
             for (int i = 0; i < parent.getNum_children(); i++) {
                 SchemaElement child = elements.next();
                 if (!isCollection && !isEntry) child.setName(nameOf(child));
-                visitChildren(child, Stream.concat(path.stream(), Stream.of(child.getName())).toList(), isCollection);
+                visitChildren(
+                        child,
+                        Stream.concat(path.stream(), Stream.of(child.getName())).toList(),
+                        isCollection);
             }
         }
 
@@ -147,11 +151,14 @@ final class ParquetFooter {
 
     /// The chunks of each primitive column, by its field id.
     Map<Integer, List<ColumnMetaData>> chunks() {
-        List<SchemaElement> leaves = metadata.getSchema().stream().filter(element -> element.getNum_children() == 0).toList();
+        List<SchemaElement> leaves = metadata.getSchema().stream()
+                .filter(element -> element.getNum_children() == 0)
+                .toList();
         Map<Integer, List<ColumnMetaData>> chunks = new HashMap<>();
         for (RowGroup group : metadata.getRow_groups()) {
             for (int i = 0; i < leaves.size(); i++)
-                chunks.computeIfAbsent(leaves.get(i).getField_id(), _ -> new ArrayList<>()).add(group.getColumns().get(i).getMeta_data());
+                chunks.computeIfAbsent(leaves.get(i).getField_id(), _ -> new ArrayList<>())
+                        .add(group.getColumns().get(i).getMeta_data());
         }
         return chunks;
     }

@@ -36,15 +36,17 @@ final class ParquetText {
 
     /// Whether a row deletes its key. An earlier release has kept Connect's deletes as rows.
     static String isTombstone(Columns table) {
-        return table.origins().isPresent() ? "_tombstone"
+        return table.origins().isPresent()
+                ? "_tombstone"
                 : "(_value IS NULL OR (starts_with(_value, '{\"schema\":') AND ends_with(_value, ',\"payload\":null}')))";
     }
 
-    
-
     /// Selects `fields` under their names in the table, from the files `r`.
     static String select(List<Path> paths, List<Field> fields) {
-        return fields.stream().map(field -> "r." + alias(field) + " AS " + SqlNames.quoted(field.label())).collect(Collectors.joining(", ", "SELECT ", " FROM ")) + files(paths, fields) + " r";
+        return fields.stream()
+                        .map(field -> "r." + alias(field) + " AS " + SqlNames.quoted(field.label()))
+                        .collect(Collectors.joining(", ", "SELECT ", " FROM "))
+                + files(paths, fields) + " r";
     }
 
     /// Selects `file` and `pos` of the deleted rows, where `file` is an index in `files`.

@@ -24,8 +24,8 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
     private static final Cap MAX_FILES = Cap.of("iceberg.partition.files", 400, 1);
     /// A partition's values are in the manifests.
     private static final int MAX_VALUE_BYTES = 256;
- /// A sort or a join needs memory for each field.
- private static final int MAX_SORTED_FIELDS = 300;
+    /// A sort or a join needs memory for each field.
+    private static final int MAX_SORTED_FIELDS = 300;
 
     /// By the values of the partitions, which are empty for the rows that have none.
     Map<List<PartitionFile.Value>, Database.LocalFile> split(Database.LocalFile file) {
@@ -35,10 +35,14 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
         IntFunction<String> rowsOf = rowsByNumber(file);
         Map<List<PartitionFile.Value>, Database.LocalFile> files = new LinkedHashMap<>();
         for (int number = 0; number <= partitions.size(); number++) {
-            
-            files.put(number == 0 ? List.of() : partitions.get(number - 1), database.write(rowsOf.apply(number), columns.all(), workspace.newPath()));
+
+            files.put(
+                    number == 0 ? List.of() : partitions.get(number - 1),
+                    database.write(rowsOf.apply(number), columns.all(), workspace.newPath()));
         }
-        Invariant.check(files.values().stream().mapToLong(Database.LocalFile::records).sum() == file.records(), "the partitions have other rows than their file");
+        Invariant.check(
+                files.values().stream().mapToLong(Database.LocalFile::records).sum() == file.records(),
+                "the partitions have other rows than their file");
         return files;
     }
 
@@ -47,22 +51,29 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
         String source = "(" + rows(file) + ") t";
         if (columns.all().stream().flatMap(Field::all).count() > MAX_SORTED_FIELDS) {
             database.execute("SET VARIABLE partitions = (SELECT list(value ORDER BY number) FROM partitions)");
-            return number -> "FROM " + source + " WHERE coalesce(list_position(getvariable('partitions'), " + key() + "), 0) = " + number;
+            return number -> "FROM " + source + " WHERE coalesce(list_position(getvariable('partitions'), " + key()
+                    + "), 0) = " + number;
         }
-        String rows = "SELECT coalesce(p.number, 0) AS _partition, t.* FROM " + source + " LEFT JOIN partitions p ON p.value = " + key();
+        String rows = "SELECT coalesce(p.number, 0) AS _partition, t.* FROM " + source
+                + " LEFT JOIN partitions p ON p.value = " + key();
         Path sorted = workspace.newPath();
-        database.execute("SET preserve_insertion_order = true; COPY (" + rows + " ORDER BY 1, t._timestamp) TO " + SqlNames.literal(sorted.toString())
+        database.execute("SET preserve_insertion_order = true; COPY (" + rows + " ORDER BY 1, t._timestamp) TO "
+                + SqlNames.literal(sorted.toString())
                 + " (FORMAT parquet, ROW_GROUP_SIZE 2048); SET preserve_insertion_order = false");
-        return number -> "SELECT * EXCLUDE (_partition) FROM " + ParquetText.files(List.of(sorted), "") + " WHERE _partition = " + number;
+        return number -> "SELECT * EXCLUDE (_partition) FROM " + ParquetText.files(List.of(sorted), "")
+                + " WHERE _partition = " + number;
     }
 
     /// Empty unless all rows are in one partition.
     Optional<List<PartitionFile.Value>> partitionOf(Database.LocalFile file) {
         if (terms.isEmpty() || file.records() == 0) return Optional.of(List.of());
         String isValid = terms.stream().map(this::isValid).collect(Collectors.joining(" AND "));
-        database.execute("CREATE OR REPLACE TABLE partitions AS SELECT *, row_number() OVER () AS number FROM (SELECT " + key()
-                + " AS value, count(*) AS size FROM (" + rows(file) + ") t WHERE " + isValid + " GROUP BY 1 ORDER BY 2 DESC LIMIT " + MAX_FILES.value() + ")");
-        return database.query("FROM partitions WHERE size = " + file.records(), ResultSet::next) ? Optional.of(partitions().getFirst()) : Optional.empty();
+        database.execute("CREATE OR REPLACE TABLE partitions AS SELECT *, row_number() OVER () AS number FROM (SELECT "
+                + key() + " AS value, count(*) AS size FROM (" + rows(file) + ") t WHERE " + isValid
+                + " GROUP BY 1 ORDER BY 2 DESC LIMIT " + MAX_FILES.value() + ")");
+        return database.query("FROM partitions WHERE size = " + file.records(), ResultSet::next)
+                ? Optional.of(partitions().getFirst())
+                : Optional.empty();
     }
 
     private List<List<PartitionFile.Value>> partitions() {
@@ -70,7 +81,9 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
             List<List<PartitionFile.Value>> found = new ArrayList<>();
             while (result.next()) {
                 Object[] texts = (Object[]) result.getArray(1).getArray();
-                found.add(IntStream.range(0, terms.size()).mapToObj(i -> new PartitionFile.Value(terms.get(i), Optional.ofNullable((String) texts[i]))).toList());
+                found.add(IntStream.range(0, terms.size())
+                        .mapToObj(i -> new PartitionFile.Value(terms.get(i), Optional.ofNullable((String) texts[i])))
+                        .toList());
             }
             return found;
         });
@@ -96,15 +109,21 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
             case "hour" -> "($T::DATE - DATE '1970-01-01') * 24 + hour($T)";
             default -> "$T::DATE - DATE '1970-01-01'";
         };
-        return "CASE WHEN NOT isfinite(" + source + ") THEN 'infinity' ELSE (" + count.replace("$T", time) + ")::VARCHAR END";
+        return "CASE WHEN NOT isfinite(" + source + ") THEN 'infinity' ELSE (" + count.replace("$T", time)
+                + ")::VARCHAR END";
     }
 
     private String isValid(PartitionTerm term) {
-        return (path(term).getLast().isTime() ? "isfinite(" + source(term) + ")" : "(strlen(" + value(term) + ") <= " + MAX_VALUE_BYTES + ")") + " IS NOT FALSE";
+        return (path(term).getLast().isTime()
+                        ? "isfinite(" + source(term) + ")"
+                        : "(strlen(" + value(term) + ") <= " + MAX_VALUE_BYTES + ")")
+                + " IS NOT FALSE";
     }
 
     private String source(PartitionTerm term) {
-        return path(term).stream().map(field -> SqlNames.quoted(field.label())).collect(Collectors.joining(".", "t.", ""));
+        return path(term).stream()
+                .map(field -> SqlNames.quoted(field.label()))
+                .collect(Collectors.joining(".", "t.", ""));
     }
 
     private List<Field> path(PartitionTerm term) {

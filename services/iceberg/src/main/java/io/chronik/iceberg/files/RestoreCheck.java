@@ -94,7 +94,11 @@ final class RestoreCheck {
             checkMembers(node.children(), node.scan(in, start, end), in);
         } else if (node.type() instanceof DataType.ListOf) {
             int[] index = {0};
-            JsonScanner.forEachElement(in, start, end, (from, to) -> check(first, first.children().isEmpty() ? "" : "/" + index[0]++, in, from, to));
+            JsonScanner.forEachElement(
+                    in,
+                    start,
+                    end,
+                    (from, to) -> check(first, first.children().isEmpty() ? "" : "/" + index[0]++, in, from, to));
         } else {
             Set<String> keys = new HashSet<>();
             JsonScanner.forEachMember(in, start, end, (key, from, to) -> {
@@ -112,7 +116,10 @@ final class RestoreCheck {
             case LONG -> !isQuoted;
             case DOUBLE -> isQuoted ? !JsonNumbers.isFinite(in, end - 1) : isShortestDouble(in, start, end);
             case MIXED -> isQuoted;
-            case LOCAL_TIMESTAMP, TIMESTAMP -> isJson ? hasNotation(node, in, start + 1, end - 1) : scalar == DataType.Scalar.LOCAL_TIMESTAMP || in[end - 2] == 'Z';
+            case LOCAL_TIMESTAMP, TIMESTAMP ->
+                isJson
+                        ? hasNotation(node, in, start + 1, end - 1)
+                        : scalar == DataType.Scalar.LOCAL_TIMESTAMP || in[end - 2] == 'Z';
             default -> true;
         };
     }
@@ -127,7 +134,8 @@ final class RestoreCheck {
     private boolean hasNotation(FieldNode node, byte[] in, int start, int end) {
         String notation = node.notation();
         if (notation != null) return TimeNotation.matches(notation, in, start, end);
-        TimeNotation.of(new String(in, start, end - start, UTF_8)).ifPresent(found -> evolution.addNotation(node.field(), found));
+        TimeNotation.of(new String(in, start, end - start, UTF_8))
+                .ifPresent(found -> evolution.addNotation(node.field(), found));
         return false;
     }
 }

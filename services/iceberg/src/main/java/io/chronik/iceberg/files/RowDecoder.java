@@ -42,11 +42,11 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final long CELL_BYTES = 16;
     private static final long MAX_VALUE_CELLS = 1_000_000;
     private static final String NO_COLUMNS = "The value has fields that are not columns.";
- private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
+    private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
     static final String UNDECODABLE = "The value cannot be decoded: ";
     private static final byte[] TRUE = "true".getBytes(UTF_8);
- private static final byte[] FALSE = "false".getBytes(UTF_8);
- private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
+    private static final byte[] FALSE = "false".getBytes(UTF_8);
+    private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
 
     // Indexes of the fixed columns.
     private static final int PARTITION = 0;
@@ -59,16 +59,16 @@ final class RowDecoder implements DuckDBTableFunctionState {
     static final int RAW_KEY = 7;
     static final int HEADERS = 8;
     private static final int TOMBSTONE = 9;
- private static final int FORMAT = 10;
- private static final int NULLS = 11;
+    private static final int FORMAT = 10;
+    private static final int NULLS = 11;
 
     private final Batches batches;
     private final RowRules rules;
- private final int firstTyped;
- private final @Nullable RestoreCheck restoreCheck;
- private final MemberPositions members;
- private final int[] memberIndexes;
- private final Findings findings;
+    private final int firstTyped;
+    private final @Nullable RestoreCheck restoreCheck;
+    private final MemberPositions members;
+    private final int[] memberIndexes;
+    private final Findings findings;
     private final List<ScanColumn> columns;
     private final ColumnWriter[] writers;
     private final long fieldCount;
@@ -78,9 +78,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private final Set<ValueSchema> schemas = new HashSet<>();
     private final StringBuilder error = new StringBuilder();
     private ValueSchema lastSchema = ValueSchema.NONE;
- private @Nullable ValueSchema formatSchema;
- private ValueFormat format = ValueFormat.JSON;
- private byte[] formatText = {};
+    private @Nullable ValueSchema formatSchema;
+    private ValueFormat format = ValueFormat.JSON;
+    private byte[] formatText = {};
     private Batches.@Nullable Batch batch;
 
     RowDecoder(Batches batches, RowRules rules, Findings findings) {
@@ -94,10 +94,13 @@ final class RowDecoder implements DuckDBTableFunctionState {
         this.findings = findings;
         List<String> names = ScanColumn.fieldNames(columns.subList(firstTyped, columns.size()));
         members = new MemberPositions(names, List.of(), _ -> true);
-        memberIndexes = columns.stream().mapToInt(column -> names.indexOf(column.member().name())).toArray();
+        memberIndexes = columns.stream()
+                .mapToInt(column -> names.indexOf(column.member().name()))
+                .toArray();
         json = new RecordJson(findings.schemas(), members);
         declared = new RecordJson(findings.schemas(), new MemberPositions(List.of()));
-        writers = IntStream.range(0, columns.size()).mapToObj(i -> new ColumnWriter(columns.get(i), memberIndexes[i], nested))
+        writers = IntStream.range(0, columns.size())
+                .mapToObj(i -> new ColumnWriter(columns.get(i), memberIndexes[i], nested))
                 .toArray(ColumnWriter[]::new);
     }
 
@@ -161,14 +164,18 @@ final class RowDecoder implements DuckDBTableFunctionState {
         byte[] key = from.key(findings.schemas());
         writeRaw(RAW_KEY, row, key, record.array(), record.keyStart(), record.keyLength());
         if (!error.isEmpty()) writers[ERROR].setText(row, error.toString().getBytes(UTF_8));
-        return CELL_BYTES * (fieldCount + nested.convertedCells() - cellsBefore) + valueBytes + setText(KEY, row, key) + setText(HEADERS, row, from.headers());
+        return CELL_BYTES * (fieldCount + nested.convertedCells() - cellsBefore)
+                + valueBytes
+                + setText(KEY, row, key)
+                + setText(HEADERS, row, from.headers());
     }
 
     private long writeValue(int row, Batches.Batch from) {
         RecordCursor record = from.record();
         Batches.StoredRow stored = from.stored();
         Batches.TypedValue value = stored != null && stored.hasFormerColumns() ? null : read(record);
-        boolean isTombstone = value != null ? json.isDelete() : stored != null ? stored.isTombstone() : record.valueLength() < 0;
+        boolean isTombstone =
+                value != null ? json.isDelete() : stored != null ? stored.isTombstone() : record.valueLength() < 0;
         if (restoreCheck != null) {
             byte[] flag = isTombstone ? TRUE : FALSE;
             writers[TOMBSTONE].set(row, record, flag, 0, flag.length);
@@ -212,7 +219,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
 
     /// For a row without a raw value, or whose schema has been deleted.
     private long writeRestored(int row, Batches.Batch from, Batches.StoredRow stored, Batches.Restored restored) {
- Batches.TypedValue value = restored.value();
+        Batches.TypedValue value = restored.value();
         if (value.hasFields()) JsonScanner.object(value.json(), value.start(), value.end(), members);
         boolean fits = writeTyped(row, from, value);
         boolean isWhole = fits && (isRestorable(value) || !value.format().isJson());
@@ -226,7 +233,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
     }
 
     private boolean isRestorable(Batches.TypedValue value) {
-        return restoreCheck != null && restoreCheck.isRestorable(value.format(), value.hasFields() ? members : null, value.json(), value.start(), value.end());
+        return restoreCheck != null
+                && restoreCheck.isRestorable(
+                        value.format(), value.hasFields() ? members : null, value.json(), value.start(), value.end());
     }
 
     private void writeOrigin(int row, byte[] formatName, boolean wasChecked) {
@@ -258,10 +267,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
         }
         writers[TIMESTAMP].setNull(row);
         Batches.StoredRow stored = from.stored();
- String former = stored == null ? "" : stored.error();
- if (timestampMs != -1) addError(BAD_TIMESTAMP + timestampMs + " ms.");
-        else if (former.startsWith(BAD_TIMESTAMP))
-            addError(former.substring(0, former.indexOf('.') + 1));
+        String former = stored == null ? "" : stored.error();
+        if (timestampMs != -1) addError(BAD_TIMESTAMP + timestampMs + " ms.");
+        else if (former.startsWith(BAD_TIMESTAMP)) addError(former.substring(0, former.indexOf('.') + 1));
     }
 
     /// Returns whether the columns have all of the value.
@@ -278,7 +286,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
                 continue;
             }
             hasColumns |= !hasFields;
-            if (hasFields ? writer.set(row, record, value.json(), members.start(member), members.end(member))
+            if (hasFields
+                    ? writer.set(row, record, value.json(), members.start(member), members.end(member))
                     : writer.set(row, record, value.json(), value.start(), value.end())) continue;
             fits = false;
             addError(misfit(columns.get(i).name()));
@@ -291,7 +300,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private void report(Batches.Batch from, Batches.TypedValue value) {
         RecordCursor record = from.record();
         Batches.StoredRow stored = from.stored();
-        Predicate<Field> isStored = column -> stored != null && Stream.of(UNDECODABLE, NO_COLUMNS, misfit(column.label())).noneMatch(stored.error()::contains);
+        Predicate<Field> isStored = column -> stored != null
+                && Stream.of(UNDECODABLE, NO_COLUMNS, misfit(column.label())).noneMatch(stored.error()::contains);
         if (record.valueLength() >= 0 && record.hasHeaders() && declared.readWithSchema(record))
             findings.evolution().add(declared.schema(), isStored, declared.array(), declared.start(), declared.end());
         else findings.evolution().add(value.schema(), isStored, value.json(), value.start(), value.end());

@@ -1,7 +1,6 @@
 package io.chronik.iceberg.files;
 
 import io.chronik.base.Cap;
-import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Field;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.syntax.SqlNames;

@@ -18,15 +18,16 @@ import java.util.concurrent.ConcurrentHashMap;
 final class SchemaChanges {
     /// @param schema in the later view
     record Change(FormChange form, FormChange back, FormChange same, ValueSchema schema) {
-        /// False if the row was read by other versions than the registry now shows, as after one was deleted. The change
-        /// would then take some of its values for defaults.
+        /// False if the row was read by other versions than the registry now shows, as after one was deleted. The
+        /// change would then take some of its values for defaults.
         boolean appliesTo(String row) {
             return ColumnValues.areIn(ConvertingChange.parse(row), ConvertingChange.parse(same.apply(row)));
         }
 
         /// Such as a symbol that a later enum replaces with its default.
         boolean losesValues(String former, String changed) {
-            return form.extent() == FormChange.Extent.VALUES && !back.apply(changed).equals(same.apply(former));
+            return form.extent() == FormChange.Extent.VALUES
+                    && !back.apply(changed).equals(same.apply(former));
         }
     }
 
@@ -42,32 +43,50 @@ final class SchemaChanges {
     /// Empty if rows of this format stay as they are, which those of a deleted schema do too.
     Optional<Change> of(ValueFormat format) {
         if (!format.isBinary()) return Optional.empty();
-        return changes.computeIfAbsent(format, _ -> format.readerIn(former)
-                .flatMap(was -> format.readerIn(current).map(is -> new Change(is.typed().changeSince(was.typed()), was.typed().changeSince(is.typed()), was.typed().changeSince(was.typed()), is.schema()))));
+        return changes.computeIfAbsent(
+                format,
+                _ -> format.readerIn(former)
+                        .flatMap(was -> format.readerIn(current)
+                                .map(is -> new Change(
+                                        is.typed().changeSince(was.typed()),
+                                        was.typed().changeSince(is.typed()),
+                                        was.typed().changeSince(was.typed()),
+                                        is.schema()))));
     }
 
     Map<List<String>, String> renames(List<ValueFormat> formats) {
         Map<List<String>, String> all = new HashMap<>();
-        formats.forEach(format -> of(format).ifPresent(change -> all.putAll(change.form().renames())));
+        formats.forEach(format ->
+                of(format).ifPresent(change -> all.putAll(change.form().renames())));
         return all;
     }
 
     /// Whether only some of a column's rows follow a rename, so that the others must move.
     boolean movesValues(List<ValueFormat> formats) {
         Map<List<String>, String> renames = renames(formats);
-        return renames.keySet().stream().anyMatch(path -> formats.stream().anyMatch(format -> !format.isBinary() || of(format).filter(change -> !follows(change, path, renames)).isPresent()));
+        return renames.keySet().stream()
+                .anyMatch(path -> formats.stream()
+                        .anyMatch(format -> !format.isBinary()
+                                || of(format)
+                                        .filter(change -> !follows(change, path, renames))
+                                        .isPresent()));
     }
 
     /// What changes besides the [#renames].
     FormChange.Extent extent(List<ValueFormat> formats) {
-        return formats.stream().flatMap(format -> of(format).stream()).map(change -> change.form().extent()).max(Comparator.naturalOrder()).orElse(FormChange.Extent.NONE);
+        return formats.stream()
+                .flatMap(format -> of(format).stream())
+                .map(change -> change.form().extent())
+                .max(Comparator.naturalOrder())
+                .orElse(FormChange.Extent.NONE);
     }
 
     private static boolean follows(Change change, List<String> path, Map<List<String>, String> renames) {
         String own = change.form().renames().get(path);
         if (own != null) return own.equals(renames.get(path));
         List<String> unchanged = new ArrayList<>(path);
-        for (int i = 0; i < path.size() - 1; i++) unchanged.set(i, renames.getOrDefault(path.subList(0, i + 1), path.get(i)));
+        for (int i = 0; i < path.size() - 1; i++)
+            unchanged.set(i, renames.getOrDefault(path.subList(0, i + 1), path.get(i)));
         return !has(change.schema().type(), unchanged);
     }
 
@@ -75,7 +94,9 @@ final class SchemaChanges {
         if (path.isEmpty()) return true;
         List<String> rest = path.subList(1, path.size());
         return switch (type) {
-            case DataType.Struct struct -> struct.members().stream().anyMatch(member -> member.name().equals(path.getFirst()) && has(member.type(), rest));
+            case DataType.Struct struct ->
+                struct.members().stream()
+                        .anyMatch(member -> member.name().equals(path.getFirst()) && has(member.type(), rest));
             case DataType.ListOf list -> has(list.element(), rest);
             case DataType.MapOf map -> has(map.value(), rest);
             case DataType.Union union -> union.branches().stream().anyMatch(branch -> has(branch, path));

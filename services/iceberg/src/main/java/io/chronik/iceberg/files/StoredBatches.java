@@ -34,22 +34,31 @@ final class StoredBatches implements Batches {
             long offset,
             @Nullable String key,
             @Nullable String headers,
-            String error, long timestampMs, @Nullable String shown, String typed, boolean isTombstone, @Nullable String format, @Nullable String nulls) {}
+            String error,
+            long timestampMs,
+            @Nullable String shown,
+            String typed,
+            boolean isTombstone,
+            @Nullable String format,
+            @Nullable String nulls) {}
 
     private final ResultSet result;
     private final Columns table;
- private final SchemaChanges changes;
- private boolean hasMore = true;
+    private final SchemaChanges changes;
+    private boolean hasMore = true;
 
     /// @param result of [#select]
     StoredBatches(ResultSet result, Columns table, SchemaChanges changes) {
- this.table = table; this.changes = changes;
+        this.table = table;
+        this.changes = changes;
         this.result = result;
     }
 
     static String select(String rows, Columns table) {
-        String origin = table.origins().isPresent() ? "_tombstone, _format, _nulls"
-                : "_value IS NULL, CASE WHEN _value IS NOT NULL AND contains(_error, '" + RowDecoder.UNDECODABLE + "') IS NOT TRUE THEN 'json' END, NULL::VARCHAR";
+        String origin = table.origins().isPresent()
+                ? "_tombstone, _format, _nulls"
+                : "_value IS NULL, CASE WHEN _value IS NOT NULL AND contains(_error, '" + RowDecoder.UNDECODABLE
+                        + "') IS NOT TRUE THEN 'json' END, NULL::VARCHAR";
         return """
                 SELECT _kafka_partition, _offset, _key, to_json(_headers)::VARCHAR, coalesce(_error, ''),
                     coalesce(epoch_ms(_timestamp), -1), coalesce(_raw, encode(_value)),
@@ -72,7 +81,12 @@ final class StoredBatches implements Batches {
                         result.getString(3),
                         result.getString(4),
                         result.getString(5),
-                        result.getLong(6), result.getString(10), result.getString(11), result.getBoolean(12), result.getString(13), result.getString(14)));
+                        result.getLong(6),
+                        result.getString(10),
+                        result.getString(11),
+                        result.getBoolean(12),
+                        result.getString(13),
+                        result.getString(14)));
                 byte[] value = result.getBytes(7);
                 byte[] schemaId = result.getBytes(8);
                 Header[] headers = schemaId == null
@@ -90,10 +104,14 @@ final class StoredBatches implements Batches {
                 new RecordCursor(
                         "the table",
                         new OffsetRange(0, 0, rows.size()),
-                        new PartitionSource.Chunk(batch, List.of(), 0)), rows, new ColumnJson(table), changes);
+                        new PartitionSource.Chunk(batch, List.of(), 0)),
+                rows,
+                new ColumnJson(table),
+                changes);
     }
 
-    private record Stored(RecordCursor record, List<Row> rows, ColumnJson columns, SchemaChanges changes) implements Batch, StoredRow {
+    private record Stored(RecordCursor record, List<Row> rows, ColumnJson columns, SchemaChanges changes)
+            implements Batch, StoredRow {
         private Row row() {
             return rows.get((int) record.offset());
         }
@@ -159,9 +177,10 @@ final class StoredBatches implements Batches {
             Row row = row();
             if (row.format() == null) return null;
             ValueFormat format = new ValueFormat(row.format());
-            byte[] json = columns.restore(row.typed().getBytes(UTF_8), utf8(row.nulls()), format.isJson() && record.valueLength() < 0);
+            byte[] json = columns.restore(
+                    row.typed().getBytes(UTF_8), utf8(row.nulls()), format.isJson() && record.valueLength() < 0);
             String former = new String(json, UTF_8);
- Optional<SchemaChanges.Change> change = changes.of(format).filter(found -> found.appliesTo(former));
+            Optional<SchemaChanges.Change> change = changes.of(format).filter(found -> found.appliesTo(former));
             Optional<String> lost = Optional.empty();
             if (change.isPresent()) {
                 String changed = change.get().form().apply(former);
@@ -170,7 +189,8 @@ final class StoredBatches implements Batches {
             }
             ValueSchema schema = change.map(SchemaChanges.Change::schema).orElse(ValueSchema.NONE);
             boolean hasFields = change.isPresent() ? !(schema.type() instanceof DataType.MapOf) : columns.hasFields();
-            return new Restored(new TypedValue(format, schema, hasFields && json[0] == '{', json, 0, json.length), lost);
+            return new Restored(
+                    new TypedValue(format, schema, hasFields && json[0] == '{', json, 0, json.length), lost);
         }
 
         private static byte @Nullable [] utf8(@Nullable String text) {

@@ -13,7 +13,9 @@ final class TimeNotation {
     /// Empty if the time is infinite, or has an offset.
     static Optional<String> of(String time) {
         Matcher parts = IN_UTC.matcher(time);
-        return parts.matches() ? Optional.of(parts.group(1).replaceAll("[0-9]", "d") + parts.group(2)) : Optional.empty();
+        return parts.matches()
+                ? Optional.of(parts.group(1).replaceAll("[0-9]", "d") + parts.group(2))
+                : Optional.empty();
     }
 
     static boolean matches(String notation, byte[] in, int start, int end) {

@@ -53,9 +53,12 @@ record ValueFormat(String text) {
     Optional<TopicSchemas.Reader> readerIn(TopicSchemas schemas) {
         String[] parts = text.split(":", -1);
         if (parts.length < 2) return Optional.empty();
-        SchemaId id = parts[1].lastIndexOf('-') > 0 ? new SchemaId.Guid(UUID.fromString(parts[1])) : new SchemaId.Id(Integer.parseInt(parts[1]));
+        SchemaId id = parts[1].lastIndexOf('-') > 0
+                ? new SchemaId.Guid(UUID.fromString(parts[1]))
+                : new SchemaId.Id(Integer.parseInt(parts[1]));
         try {
-            return Optional.of(schemas.reader(id, Stream.of(parts).skip(2).map(Integer::valueOf).toList()));
+            return Optional.of(schemas.reader(
+                    id, Stream.of(parts).skip(2).map(Integer::valueOf).toList()));
         } catch (InvalidPayloadException deleted) {
             return Optional.empty();
         }

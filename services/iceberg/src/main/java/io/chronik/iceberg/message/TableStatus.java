@@ -30,8 +30,8 @@ public record TableStatus(
         List<String> notes) {
     public static final String STARTING = "starting";
     public static final String ACTIVE = "active";
- /// Its files are being written again for other columns.
- public static final String CONVERTING = "converting";
+    /// Its files are being written again for other columns.
+    public static final String CONVERTING = "converting";
 
     /// The node keeps trying.
     public static final String FAILING = "failing";

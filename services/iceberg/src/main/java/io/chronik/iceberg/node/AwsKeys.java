@@ -11,7 +11,8 @@ import software.amazon.awssdk.core.exception.SdkException;
 
 /// Finds the keys for SigV4 in the node, because the child does not get its environment. Thread-safe; may block.
 final class AwsKeys {
-    private static final DefaultCredentialsProvider CHAIN = DefaultCredentialsProvider.builder().build();
+    private static final DefaultCredentialsProvider CHAIN =
+            DefaultCredentialsProvider.builder().build();
 
     private AwsKeys() {}
 
@@ -21,9 +22,13 @@ final class AwsKeys {
             AwsCredentials keys = CHAIN.resolveCredentials();
             properties.put(CatalogSettings.KEY_ID, keys.accessKeyId());
             properties.put(CatalogSettings.SECRET_KEY, keys.secretAccessKey());
-            if (keys instanceof AwsSessionCredentials session) properties.put("rest.session-token", session.sessionToken());
+            if (keys instanceof AwsSessionCredentials session)
+                properties.put("rest.session-token", session.sessionToken());
         } catch (SdkException e) {
-            throw new Failure("found no AWS credentials for the catalog; give the node a role, or set " + CatalogSettings.KEY_ID + " and " + CatalogSettings.SECRET_KEY + " in " + CatalogSettings.FILE, e);
+            throw new Failure(
+                    "found no AWS credentials for the catalog; give the node a role, or set " + CatalogSettings.KEY_ID
+                            + " and " + CatalogSettings.SECRET_KEY + " in " + CatalogSettings.FILE,
+                    e);
         }
         return new Job.ExternalCatalog(catalog.namespace(), properties);
     }

@@ -41,7 +41,11 @@ public final class CatalogSettings {
 
     /// With the node's AWS credentials, if it needs them.
     static Optional<Job.ExternalCatalog> resolve(NodeSettings settings) {
-        return read(settings).map(catalog -> SIGNER.equals(catalog.properties().get(AUTH_TYPE)) && !catalog.properties().containsKey(KEY_ID) ? AwsKeys.addTo(catalog) : catalog);
+        return read(settings)
+                .map(catalog -> SIGNER.equals(catalog.properties().get(AUTH_TYPE))
+                                && !catalog.properties().containsKey(KEY_ID)
+                        ? AwsKeys.addTo(catalog)
+                        : catalog);
     }
 
     /// Reads the file each time, so that a token can be replaced.
@@ -67,10 +71,16 @@ public final class CatalogSettings {
     static void useOwnSigner(Map<String, String> properties) {
         boolean isEnabled = Boolean.parseBoolean(properties.remove("rest.sigv4-enabled"));
         if (!isEnabled && !"sigv4".equalsIgnoreCase(properties.get(AUTH_TYPE))) return;
-        if (!properties.containsKey("rest.signing-region")) throw new Failure(FILE + ": SigV4 needs rest.signing-region");
+        if (!properties.containsKey("rest.signing-region"))
+            throw new Failure(FILE + ": SigV4 needs rest.signing-region");
         if (properties.containsKey(KEY_ID) != properties.containsKey(SECRET_KEY))
             throw new Failure(FILE + ": set both " + KEY_ID + " and " + SECRET_KEY + ", or neither");
-        for (String name : List.of("token", "credential", "rest.auth.basic.username", "client.credentials-provider", "client.assume-role.arn")) {
+        for (String name : List.of(
+                "token",
+                "credential",
+                "rest.auth.basic.username",
+                "client.credentials-provider",
+                "client.assume-role.arn")) {
             if (properties.containsKey(name)) throw new Failure(FILE + ": SigV4 cannot be combined with " + name);
         }
         properties.put(AUTH_TYPE, SIGNER);

@@ -79,7 +79,12 @@ final class NodeCommitContext implements CommitContext {
                 ? Optional.empty()
                 : cluster.replicas()
                         .remoteStorageAs(ClaimedStore.class)
-                        .map(store -> new TableStores(new NodeStore(() -> awaitClaim(store)), cluster.replicas().remoteStorageAs(StoreOpener.class).orElseThrow(), separateUrl()));
+                        .map(store -> new TableStores(
+                                new NodeStore(() -> awaitClaim(store)),
+                                cluster.replicas()
+                                        .remoteStorageAs(StoreOpener.class)
+                                        .orElseThrow(),
+                                separateUrl()));
     }
 
     private Optional<String> separateUrl() {
@@ -147,11 +152,7 @@ final class NodeCommitContext implements CommitContext {
                         leader,
                         leader < 0
                                 ? CompletableFuture.completedFuture(Written.failed("a partition has no leader"))
-                                : WRITE.send(
-                                        cluster,
-                                        leader,
-                                        write.with(parts),
-                                        this::writeHere)));
+                                : WRITE.send(cluster, leader, write.with(parts), this::writeHere)));
         return sent.entrySet().stream()
                 .map(entry -> await(entry.getKey(), entry.getValue()))
                 .toList();
@@ -177,7 +178,8 @@ final class NodeCommitContext implements CommitContext {
     private Written writeHere(Write write) {
         try {
             if (!write.keys().storeUrl().equals(catalog().store().url()))
-                throw new Failure("it has another store than the committer; set the same " + TableStores.URL + " on all nodes");
+                throw new Failure(
+                        "it has another store than the committer; set the same " + TableStores.URL + " on all nodes");
             return ((ChildCall.FileWritten) run(new Job.WriteFile(write))).written();
         } catch (Failure | TableStopped | ChildEnded e) {
             return Written.failed("node " + cluster.nodeId() + " cannot write its file: " + e.getMessage());

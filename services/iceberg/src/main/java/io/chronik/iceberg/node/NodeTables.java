@@ -93,8 +93,13 @@ public final class NodeTables implements AutoCloseable {
 
     /// Deletes the cached keys of the tables that this node does not commit.
     public void deleteUnusedKeys() {
-        Set<String> kept = Stream.concat(tasks.keySet().stream(), tasks().stream().flatMap(task -> task.committer().version().stream()).map(version -> version.state().source().topicId()))
-                .map(Uuid::toString).collect(Collectors.toSet());
+        Set<String> kept = Stream.concat(
+                        tasks.keySet().stream(),
+                        tasks().stream()
+                                .flatMap(task -> task.committer().version().stream())
+                                .map(version -> version.state().source().topicId()))
+                .map(Uuid::toString)
+                .collect(Collectors.toSet());
         for (String id : requireNonNullElse(
                 processes.directory().resolve("keys").toFile().list(), new String[0])) {
             if (kept.contains(id)) continue;
@@ -124,7 +129,7 @@ public final class NodeTables implements AutoCloseable {
                 .head(table)
                 .flatMap(Head::version)
                 .filter(version -> version.state().reads(node.originOf(topicId)))
-.map(version -> version.state().progress())
+                .map(version -> version.state().progress())
                 .orElse(Progress.NONE);
         return logs.isPresent()
                 && logs.get().stream().allMatch(log -> progress.of(log).endOffset() >= log.highWatermark());
@@ -137,9 +142,14 @@ public final class NodeTables implements AutoCloseable {
         Uuid topicId = topicIdOf(source);
         TableSettings settings = TableSettings.of(cluster.metadata().image(), source.topic())
                 .filter(own -> own.table().equals(request.table()) && own.mode().equals(source.mode()))
-                .orElseThrow(() -> new Failure("the topic " + source.topic() + " must first enable this table, in the mode " + source.mode()));
-        Function<TableState, ResumePlan> planner = state -> ResumePlan.of(state, node.originOf(topicId),
-                leaders.allLogs(topicId).orElseThrow(() -> new Failure("the leader of a partition does not respond")), request.offsets(), node.clock().nowMs());
+                .orElseThrow(() -> new Failure(
+                        "the topic " + source.topic() + " must first enable this table, in the mode " + source.mode()));
+        Function<TableState, ResumePlan> planner = state -> ResumePlan.of(
+                state,
+                node.originOf(topicId),
+                leaders.allLogs(topicId).orElseThrow(() -> new Failure("the leader of a partition does not respond")),
+                request.offsets(),
+                node.clock().nowMs());
         if (request.isDryRun()) return planner.apply(stored).effects();
         List<String> effects = committerOf(source).resume(settings, source, planner);
         taskOf(source).ifPresent(TableTask::onResumed);
@@ -147,12 +157,19 @@ public final class NodeTables implements AutoCloseable {
     }
 
     boolean canBeRebuilt(TableState state) {
-        return state.reads(node.originOf(state.topicId())) && leaders.allLogs(state.topicId()).filter(state.progress()::canBeReadAgainFrom).isPresent();
+        return state.reads(node.originOf(state.topicId()))
+                && leaders.allLogs(state.topicId())
+                        .filter(state.progress()::canBeReadAgainFrom)
+                        .isPresent();
     }
 
     /// Of the topic that has the name now, if any.
     Uuid topicIdOf(TableState.Source source) {
-        return cluster.metadata().image().topic(source.topic()).map(TopicImage::id).orElse(source.topicId());
+        return cluster.metadata()
+                .image()
+                .topic(source.topic())
+                .map(TopicImage::id)
+                .orElse(source.topicId());
     }
 
     private Optional<TableTask> taskOf(TableState.Source source) {

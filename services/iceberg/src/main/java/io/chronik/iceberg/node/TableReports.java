@@ -96,7 +96,11 @@ final class TableReports {
         return new TableStatus(
                 settings.table(),
                 topic,
-                known.source().mode(), state.equals(TableStatus.ACTIVE) && known.decoding().conversion().isPresent() ? TableStatus.CONVERTING : state,
+                known.source().mode(),
+                state.equals(TableStatus.ACTIVE)
+                                && known.decoding().conversion().isPresent()
+                        ? TableStatus.CONVERTING
+                        : state,
                 Optional.of(known.source().location()),
                 table.rows(),
                 table.files(),
@@ -115,13 +119,23 @@ final class TableReports {
         Decoding decoding = table.state().decoding();
         if (table.state().progress().missedOffsets() > 0)
             notes.add(missed(table.state().progress()));
-        table.state().progress().rewoundMs().ifPresent(timeMs -> notes.add("Since " + Instant.ofEpochMilli(timeMs) + " it continues with a restored, truncated or new log. It has kept its rows, so an offset can occur twice."));
-        decoding.conversion().ifPresent(conversion -> notes.add(
-                "The table is being converted: " + 100 * conversion.doneBytes() / Math.max(1, conversion.totalBytes()) + " % done. "
-                + (decoding.holdsCommits() ? "New records wait in the topic until then." : "Until then, older rows may have NULL where SQL has a value.")));
+        table.state()
+                .progress()
+                .rewoundMs()
+                .ifPresent(
+                        timeMs -> notes.add(
+                                "Since " + Instant.ofEpochMilli(timeMs)
+                                        + " it continues with a restored, truncated or new log. It has kept its rows, so an offset can occur twice."));
+        decoding.conversion()
+                .ifPresent(conversion -> notes.add("The table is being converted: "
+                        + 100 * conversion.doneBytes() / Math.max(1, conversion.totalBytes()) + " % done. "
+                        + (decoding.holdsCommits()
+                                ? "New records wait in the topic until then."
+                                : "Until then, older rows may have NULL where SQL has a value.")));
         if (decoding.columns().needsRepair() && decoding.conversion().isEmpty())
             notes.add("Some rows have NULL where SQL has a value. They are converted from metadata version 9 on.");
-        if (settings.keepsRaw().equals(Optional.of(false)) && decoding.columns().origins().isEmpty())
+        if (settings.keepsRaw().equals(Optional.of(false))
+                && decoding.columns().origins().isEmpty())
             notes.add("Every row keeps its raw value, because the table was created before metadata version 9.");
         notes.addAll(Partitioning.of(settings.partitionBy(), decoding.columns()).problems());
         return notes;

@@ -70,8 +70,7 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
             case IcebergRequest.DescribeTables(Optional<String> name) -> describe(name, permissions);
             case IcebergRequest.PreviewDrop preview -> handleHere(preview);
             case IcebergRequest.Change change -> {
-                int nodeId = Assignment.of(
-                                cluster.metadata().image(), tables.topicIdOf(sourceOf(change)))
+                int nodeId = Assignment.of(cluster.metadata().image(), tables.topicIdOf(sourceOf(change)))
                         .map(Assignment::nodeId)
                         .filter(id -> id >= 0)
                         .orElse(cluster.nodeId());
@@ -106,7 +105,8 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
                     return new IcebergTables(List.of(), dropWarnings(change.table()));
                 }
                 case IcebergRequest.ResumeTable resume -> {
-                    TableVersion version = head(change.table()).flatMap(Head::version).orElseThrow(() -> noTable(change.table()));
+                    TableVersion version =
+                            head(change.table()).flatMap(Head::version).orElseThrow(() -> noTable(change.table()));
                     return new IcebergTables(List.of(), tables.resume(resume, version.state()));
                 }
                 case IcebergRequest.PurgeRows purge -> {
@@ -130,7 +130,9 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
     private List<String> dropWarnings(String table) {
         return head(table).flatMap(Head::version).stream()
                 .filter(version -> version.rows() > 0 && !tables.canBeRebuilt(version.state()))
-                .map(_ -> "The table " + table + " may be the only copy of some rows, because records of its topic were deleted, compacted or lost, or cannot be checked.")
+                .map(
+                        _ -> "The table " + table
+                                + " may be the only copy of some rows, because records of its topic were deleted, compacted or lost, or cannot be checked.")
                 .toList();
     }
 
@@ -193,8 +195,12 @@ public record TableService(ServiceCluster cluster, NodeTables tables)
     public List<AdminChange> changes(IcebergRequest request, short errorCode) {
         return switch (request) {
             case IcebergRequest.DescribeTables _, IcebergRequest.PreviewDrop _ -> List.of();
-            case IcebergRequest.ResumeTable resume -> resume.isDryRun() ? List.of()
-                    : List.of(AdminChange.of("Iceberg table resumed", errorCode).with("table", resume.table()).with("offsets", resume.offsets().toString()));
+            case IcebergRequest.ResumeTable resume ->
+                resume.isDryRun()
+                        ? List.of()
+                        : List.of(AdminChange.of("Iceberg table resumed", errorCode)
+                                .with("table", resume.table())
+                                .with("offsets", resume.offsets().toString()));
             case IcebergRequest.PurgeRows purge ->
                 List.of(AdminChange.of("Iceberg rows purged", errorCode)
                         .with("table", purge.table())

@@ -51,7 +51,9 @@ final class TableTask {
 
     /// Runs a round if one is due, and returns whether it did.
     boolean poll(Assignment now) {
-        if (isResumed.getAndSet(false) || !now.equals(assignment) || (committer.version().isEmpty() && problem == null)) schedule = new CommitSchedule();
+        if (isResumed.getAndSet(false)
+                || !now.equals(assignment)
+                || (committer.version().isEmpty() && problem == null)) schedule = new CommitSchedule();
         assignment = now;
         long startMs = steadyMs();
         polledMs = startMs;
@@ -142,8 +144,7 @@ final class TableTask {
                         .endsWith("/" + assignment.settings().table()));
         Optional<Problem> now = currentProblem();
         Progress progress = version.map(TableVersion::state)
-                .filter(state ->
-                        state.topicId().equals(assignment.topic().id()))
+                .filter(state -> state.topicId().equals(assignment.topic().id()))
                 .map(TableState::progress)
                 .orElse(Progress.NONE);
         return TableReports.status(

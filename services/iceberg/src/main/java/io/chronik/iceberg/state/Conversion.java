@@ -10,10 +10,11 @@ import java.util.Set;
 /// @param target empty if the table already has the columns, and only older rows lack values in them
 /// @param lastSequence without a target, later files need no copy
 /// @param index the key of the object that lists the copies so far
-public record Conversion(Optional<Target> target, long lastSequence, Optional<String> index, long doneBytes, long totalBytes) {
+public record Conversion(
+        Optional<Target> target, long lastSequence, Optional<String> index, long doneBytes, long totalBytes) {
     /// @param changesValues false if only their types change
     /// @param movesValues whether some go to another column
- public record Target(Columns columns, Set<LaterVersions.Basis> bases, boolean changesValues, boolean movesValues) {}
+    public record Target(Columns columns, Set<LaterVersions.Basis> bases, boolean changesValues, boolean movesValues) {}
 
     public static Conversion to(Optional<Target> target) {
         return new Conversion(target, Long.MAX_VALUE, Optional.empty(), 0, 0);

@@ -2,19 +2,20 @@ package io.chronik.iceberg.state;
 
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.iceberg.columns.Columns;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 
 /// How the rows of a table were made from their records.
 ///
 /// @param bases the versions of the subjects by which they were resolved
 /// @param errorRecords how many were written with an `_error`
 /// @param obstacle why an earlier release did not rewrite the table
-public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long errorRecords, Optional<String> obstacle, Optional<Conversion> conversion) {
+public record Decoding(
+        Columns columns,
+        Set<LaterVersions.Basis> bases,
+        long errorRecords,
+        Optional<String> obstacle,
+        Optional<Conversion> conversion) {
     public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty(), Optional.empty());
 
     public Decoding with(Columns next, Set<LaterVersions.Basis> nextBases) {
@@ -40,6 +41,7 @@ public record Decoding(Columns columns, Set<LaterVersions.Basis> bases, long err
 
     /// Has all rows decoded again for the same columns. Commits go on meanwhile, unless they could delete rows.
     public Decoding refilling(boolean isLatest) {
-        return with(Optional.of(Conversion.to(Optional.of(new Conversion.Target(columns, bases, true, false)).filter(_ -> isLatest))));
+        return with(Optional.of(Conversion.to(
+                Optional.of(new Conversion.Target(columns, bases, true, false)).filter(_ -> isLatest))));
     }
 }

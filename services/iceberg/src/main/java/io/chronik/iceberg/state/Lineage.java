@@ -9,7 +9,8 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param restoredMs the restore that the log began with
 /// @param earlier by cluster id and partition
-public record Lineage(Uuid topicId, String clusterId, Optional<Long> restoredMs, Map<String, Map<Integer, EarlierLog>> earlier) {
+public record Lineage(
+        Uuid topicId, String clusterId, Optional<Long> restoredMs, Map<String, Map<Integer, EarlierLog>> earlier) {
     /// @param readEnd the table has its records below this offset
     /// @param sharedEnd below this offset, the present log has the same records
     public record EarlierLog(long readEnd, long sharedEnd) {
@@ -36,10 +37,13 @@ public record Lineage(Uuid topicId, String clusterId, Optional<Long> restoredMs,
             long end = restore.endOffset(partition);
             Map<String, EarlierLog> logs = logsOf(partition, position);
             EarlierLog source = logs.getOrDefault(sourceId, EarlierLog.NONE);
-            if (sourceId.equals(clusterId)) moved.put(partition, position.isDiverged() ? position : position.cutAt(end));
-            else if (logs.containsKey(sourceId)) moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
+            if (sourceId.equals(clusterId))
+                moved.put(partition, position.isDiverged() ? position : position.cutAt(end));
+            else if (logs.containsKey(sourceId))
+                moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
             // The table has missed a restore, which may have ended anywhere.
-            else if (position.originOffset() >= end || position.endOffset() > end) moved.put(partition, position.diverged());
+            else if (position.originOffset() >= end || position.endOffset() > end)
+                moved.put(partition, position.diverged());
             logs.forEach((id, log) -> {
                 long shared = id.equals(sourceId) ? end : Math.min(end, Math.min(log.sharedEnd(), source.sharedEnd()));
                 next.computeIfAbsent(id, _ -> new TreeMap<>()).put(partition, new EarlierLog(log.readEnd(), shared));
@@ -53,7 +57,10 @@ public record Lineage(Uuid topicId, String clusterId, Optional<Long> restoredMs,
         Map<String, EarlierLog> logs = new TreeMap<>();
         earlier.forEach((id, partitions) -> {
             EarlierLog log = partitions.getOrDefault(partition, EarlierLog.NONE);
-            logs.put(id, new EarlierLog(Math.max(log.readEnd(), Math.min(log.sharedEnd(), position.endOffset())), log.sharedEnd()));
+            logs.put(
+                    id,
+                    new EarlierLog(
+                            Math.max(log.readEnd(), Math.min(log.sharedEnd(), position.endOffset())), log.sharedEnd()));
         });
         logs.put(clusterId, new EarlierLog(position.endOffset(), Long.MAX_VALUE));
         return logs;

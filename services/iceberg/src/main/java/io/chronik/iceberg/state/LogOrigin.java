@@ -24,8 +24,16 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
     public static LogOrigin of(ClusterImage image, String clusterId, Uuid topicId) {
         RestoresImage restores = image.tiers().restores();
         String source = restores.cluster().map(ClusterRestore::sourceClusterId).orElse("");
-        return new LogOrigin(topicId, clusterId, Optional.ofNullable(restores.topics().get(topicId))
-                .map(topic -> new Restore(topic.restoredMs(), source, topic.partitions().stream().map(TopicOrigin.Range::endOffset).toList())));
+        return new LogOrigin(
+                topicId,
+                clusterId,
+                Optional.ofNullable(restores.topics().get(topicId))
+                        .map(topic -> new Restore(
+                                topic.restoredMs(),
+                                source,
+                                topic.partitions().stream()
+                                        .map(TopicOrigin.Range::endOffset)
+                                        .toList())));
     }
 
     Optional<Long> restoredMs() {

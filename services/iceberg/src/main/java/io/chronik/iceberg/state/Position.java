@@ -49,10 +49,12 @@ public record Position(
         return new Position(offset, offset - 1, -1, Optional.empty(), Math.min(compactedEnd, offset));
     }
 
-    /// Whether exactly one restore lies between this position and the log, judging by the leader epochs that each skips.
+    /// Whether exactly one restore lies between this position and the log, judging by the leader epochs that each
+    /// skips.
     boolean isOneRestoreBefore(LeaderLog log, long restoredEnd) {
         int epoch = log.epochAt(restoredEnd) < 0 ? log.leaderEpoch() : log.epochAt(restoredEnd);
-        return restoredEnd >= log.startOffset() && Math.round((double) (epoch - originEpoch) / RecoveryPlanner.EPOCH_SKIP) == 1;
+        return restoredEnd >= log.startOffset()
+                && Math.round((double) (epoch - originEpoch) / RecoveryPlanner.EPOCH_SKIP) == 1;
     }
 
     /// How many offsets were deleted or compacted before the table had them.

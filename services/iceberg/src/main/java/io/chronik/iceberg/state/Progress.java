@@ -13,7 +13,12 @@ import java.util.stream.Collectors;
 /// @param missedMs when offsets were last found to be missed
 /// @param lineage empty in format 1
 /// @param rewoundMs when a position last moved back, so that the table has rows which the log lacks
-public record Progress(Map<Integer, Position> positions, long missedOffsets, long missedMs, Optional<Lineage> lineage, Optional<Long> rewoundMs) {
+public record Progress(
+        Map<Integer, Position> positions,
+        long missedOffsets,
+        long missedMs,
+        Optional<Lineage> lineage,
+        Optional<Long> rewoundMs) {
     public static final Progress NONE = new Progress(Map.of(), 0, 0, Optional.empty(), Optional.empty());
 
     /// A table begins with all partitions at once, so one that it does not know afterwards has been added.
@@ -36,7 +41,9 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
             Position position = of(log);
             long end = restore.endOffset(log.partition());
             if (position.isAheadOf(log))
-                moved.put(log.partition(), position.isOneRestoreBefore(log, end) ? position.cutAt(end) : position.diverged());
+                moved.put(
+                        log.partition(),
+                        position.isOneRestoreBefore(log, end) ? position.cutAt(end) : position.diverged());
         }
         Progress next = movedTo(moved, restore.timeMs());
         int restored = restore.endOffsets().size();
@@ -48,14 +55,20 @@ public record Progress(Map<Integer, Position> positions, long missedOffsets, lon
     }
 
     Progress movedTo(Map<Integer, Position> moved, long timeMs) {
-        boolean rewinds = moved.entrySet().stream().anyMatch(each -> each.getValue().endOffset() < positions.getOrDefault(each.getKey(), Position.ADDED).endOffset());
-        return new Progress(with(moved).positions, missedOffsets, missedMs, lineage, rewinds ? Optional.of(timeMs) : rewoundMs);
+        boolean rewinds = moved.entrySet().stream()
+                .anyMatch(each -> each.getValue().endOffset()
+                        < positions.getOrDefault(each.getKey(), Position.ADDED).endOffset());
+        return new Progress(
+                with(moved).positions, missedOffsets, missedMs, lineage, rewinds ? Optional.of(timeMs) : rewoundMs);
     }
 
     /// Whether a table that is built from these logs would get every record that this one has read.
     public boolean canBeReadAgainFrom(Collection<LeaderLog> logs) {
-        return rewoundMs.isEmpty() && logs.size() >= positions.size()
-                && logs.stream().allMatch(log -> log.startOffset() == 0 && log.cleanEndOffset() <= 0 && !of(log).isAheadOf(log));
+        return rewoundMs.isEmpty()
+                && logs.size() >= positions.size()
+                && logs.stream()
+                        .allMatch(
+                                log -> log.startOffset() == 0 && log.cleanEndOffset() <= 0 && !of(log).isAheadOf(log));
     }
 
     /// Where reading goes on in these logs.

@@ -16,9 +16,12 @@ public record ResumePlan(Progress progress, List<String> effects) {
 
     /// @param logs of all partitions
     /// @param chosen the operator's offsets, by partition
-    public static ResumePlan of(TableState state, LogOrigin origin, Collection<LeaderLog> logs, Map<Integer, Long> chosen, long nowMs) {
+    public static ResumePlan of(
+            TableState state, LogOrigin origin, Collection<LeaderLog> logs, Map<Integer, Long> chosen, long nowMs) {
         boolean isNewTopic = !state.topicId().equals(origin.topicId());
-        Progress before = isNewTopic ? state.progress().with(Lineage.of(origin, Map.of())) : state.progress().in(origin, logs);
+        Progress before = isNewTopic
+                ? state.progress().with(Lineage.of(origin, Map.of()))
+                : state.progress().in(origin, logs);
         Map<Integer, Position> moved = new TreeMap<>();
         if (isNewTopic) before.positions().keySet().forEach(partition -> moved.put(partition, Position.ADDED));
         Map<Integer, Long> unused = new TreeMap<>(chosen);
@@ -27,34 +30,51 @@ public record ResumePlan(Progress progress, List<String> effects) {
             Position position = before.of(log);
             if (isNewTopic || position.isAheadOf(log)) {
                 Long offset = unused.remove(log.partition());
-                Restart restart = offset != null ? at(offset, log) : isNewTopic ? inNewTopic(position, log, origin) : afterTruncation(position, log);
-                effects.add("Partition " + log.partition() + " was read up to offset " + position.endOffset() + ", and continues at " + restart.offset() + ", " + restart.reason() + ".");
+                Restart restart = offset != null
+                        ? at(offset, log)
+                        : isNewTopic ? inNewTopic(position, log, origin) : afterTruncation(position, log);
+                effects.add("Partition " + log.partition() + " was read up to offset " + position.endOffset()
+                        + ", and continues at " + restart.offset() + ", " + restart.reason() + ".");
                 position = position.movedTo(restart.offset());
                 moved.put(log.partition(), position);
             }
             if (state.source().isLatest() && position.missedIn(log) > 0)
-                effects.add("Partition " + log.partition() + " continues although " + position.missedIn(log) + " offsets were deleted or compacted. Rows that they updated or deleted may stay as they are.");
+                effects.add(
+                        "Partition " + log.partition() + " continues although " + position.missedIn(log)
+                                + " offsets were deleted or compacted. Rows that they updated or deleted may stay as they are.");
         }
-        if (!unused.isEmpty()) throw new Failure("the partitions " + unused.keySet() + " have not stopped the table, so their offsets cannot be set");
+        if (!unused.isEmpty())
+            throw new Failure("the partitions " + unused.keySet()
+                    + " have not stopped the table, so their offsets cannot be set");
         return new ResumePlan(before.movedTo(moved, nowMs).following(logs, false, nowMs), effects);
     }
 
     private static Restart at(long offset, LeaderLog log) {
         if (offset < log.startOffset() || offset > log.highWatermark())
-            throw new Failure("the offset of partition " + log.partition() + " must be from " + log.startOffset() + " to " + log.highWatermark());
+            throw new Failure("the offset of partition " + log.partition() + " must be from " + log.startOffset()
+                    + " to " + log.highWatermark());
         return new Restart(offset, "as requested");
     }
 
     private static Restart inNewTopic(Position position, LeaderLog log, LogOrigin origin) {
         return origin.restore()
-                .map(restore -> new Restart(Math.min(position.endOffset(), restore.endOffset(log.partition())), "assuming that the topic was restored from a backup of the table's topic"))
+                .map(restore -> new Restart(
+                        Math.min(position.endOffset(), restore.endOffset(log.partition())),
+                        "assuming that the topic was restored from a backup of the table's topic"))
                 .orElseGet(() -> new Restart(log.startOffset(), "the start of the new topic"));
     }
 
     private static Restart afterTruncation(Position position, LeaderLog log) {
         if (position.isDiverged() || position.originEpoch() < 0 || log.leaderEpoch() <= position.originEpoch())
-            return new Restart(log.startOffset(), "the start of the log, because it is unknown where the records begin to differ. Records that the table already has are written again, unless you set --offset");
-        long end = log.epochs().stream().filter(start -> start.epoch() > position.originEpoch()).mapToLong(LeaderLog.EpochStart::offset).findFirst().orElse(log.highWatermark());
-        return new Restart(Math.min(position.endOffset(), end), "because the leader epochs show a truncation at " + end);
+            return new Restart(
+                    log.startOffset(),
+                    "the start of the log, because it is unknown where the records begin to differ. Records that the table already has are written again, unless you set --offset");
+        long end = log.epochs().stream()
+                .filter(start -> start.epoch() > position.originEpoch())
+                .mapToLong(LeaderLog.EpochStart::offset)
+                .findFirst()
+                .orElse(log.highWatermark());
+        return new Restart(
+                Math.min(position.endOffset(), end), "because the leader epochs show a truncation at " + end);
     }
 }

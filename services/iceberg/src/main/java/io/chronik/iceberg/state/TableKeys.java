@@ -15,7 +15,8 @@ public record TableKeys(String storeUrl, String table, String term) {
     private static final Pattern OWN = Pattern.compile(".*/(" + TERM + ")-[^/]*?(?:-crc([0-9a-f]{8})\\.parquet)?");
 
     /// `VERSION-UUID.metadata.json`. The UUID has the term, and the version 8, which tells it from a random one.
-    private static final Pattern VERSIONED = Pattern.compile(".*/[0-9]{10}-([0-9]{8})-([0-9]{2})[0-9a-f]{2}-8[0-9a-f]{3}-([0-9a-f]{4})-([0-9a-f]{12})\\.metadata\\.json");
+    private static final Pattern VERSIONED = Pattern.compile(
+            ".*/[0-9]{10}-([0-9]{8})-([0-9]{2})[0-9a-f]{2}-8[0-9a-f]{3}-([0-9a-f]{4})-([0-9a-f]{12})\\.metadata\\.json");
 
     public static String location(String storeUrl, String table) {
         return storeUrl + "/iceberg/tables/" + table;
@@ -38,10 +39,18 @@ public record TableKeys(String storeUrl, String table, String term) {
     /// The metadata file after `previous`. Its version is the term's number plus a count of files, so it is above
     /// those that earlier terms have left uncommitted, and above all names that begin with a term.
     public String nextVersion(Optional<String> previous, UUID unique) {
-        long count = previous.flatMap(url -> termOf(url).map(its -> leadingNumber(url) - leadingNumber(its))).orElse(0L);
+        long count = previous.flatMap(url -> termOf(url).map(its -> leadingNumber(url) - leadingNumber(its)))
+                .orElse(0L);
         String random = unique.toString();
-        String uuid = String.join("-", term.substring(0, 8), term.substring(8, 10) + random.substring(0, 2), "8" + random.substring(2, 5), term.substring(11, 15), term.substring(15));
-        return String.format(Locale.ROOT, "%smetadata/%010d-%s.metadata.json", prefix(), leadingNumber(term) + count + 1, uuid);
+        String uuid = String.join(
+                "-",
+                term.substring(0, 8),
+                term.substring(8, 10) + random.substring(0, 2),
+                "8" + random.substring(2, 5),
+                term.substring(11, 15),
+                term.substring(15));
+        return String.format(
+                Locale.ROOT, "%smetadata/%010d-%s.metadata.json", prefix(), leadingNumber(term) + count + 1, uuid);
     }
 
     public static boolean isVersioned(String url) {

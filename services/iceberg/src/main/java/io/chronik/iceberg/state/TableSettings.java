@@ -16,13 +16,15 @@ public record TableSettings(
         long intervalMs,
         long retentionMs,
         Optional<Long> snapshotRetentionMs,
-        long stepBytes, Optional<Boolean> keepsRaw, String partitionBy) {
+        long stepBytes,
+        Optional<Boolean> keepsRaw,
+        String partitionBy) {
     public static final String ENABLE = "chronik.iceberg.enable";
     public static final String NAME = "chronik.iceberg.table.name";
     public static final String MAX_REWRITE = "chronik.iceberg.rewrite.max.bytes";
     public static final String RAW = "chronik.iceberg.raw.enable";
- public static final String PARTITION_BY = "chronik.iceberg.partition.by";
- public static final String LATEST = "latest";
+    public static final String PARTITION_BY = "chronik.iceberg.partition.by";
+    public static final String LATEST = "latest";
 
     private static final int IDLE_INTERVALS = 20;
 
@@ -43,7 +45,9 @@ public record TableSettings(
                 number.apply("chronik.iceberg.commit.interval.ms").orElse(60_000L),
                 number.apply("chronik.iceberg.retention.ms").orElse(-1L),
                 number.apply("chronik.iceberg.snapshot.retention.ms"),
-                number.apply(MAX_REWRITE).orElse(256L << 20), Optional.ofNullable(own.get(RAW)).map(text -> Boolean.valueOf(text.strip())), own.getOrDefault(PARTITION_BY, "").strip());
+                number.apply(MAX_REWRITE).orElse(256L << 20),
+                Optional.ofNullable(own.get(RAW)).map(text -> Boolean.valueOf(text.strip())),
+                own.getOrDefault(PARTITION_BY, "").strip());
     }
 
     /// How long an expired row may stay, so that its file is not written again at every commit.

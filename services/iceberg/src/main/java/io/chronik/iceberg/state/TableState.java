@@ -46,8 +46,11 @@ public record TableState(int format, Source source, long commit, long records, P
     }
 
     public TableState with(Progress newProgress, Decoding newDecoding) {
-        boolean isFormat2 = newProgress.lineage().isPresent() || newProgress.rewoundMs().isPresent() || newDecoding.columns().origins().isPresent() || newDecoding.conversion().isPresent();
- return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
+        boolean isFormat2 = newProgress.lineage().isPresent()
+                || newProgress.rewoundMs().isPresent()
+                || newDecoding.columns().origins().isPresent()
+                || newDecoding.conversion().isPresent();
+        return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
     }
 
     /// Of the topic that its positions refer to.
@@ -57,7 +60,8 @@ public record TableState(int format, Source source, long commit, long records, P
 
     /// Whether its positions refer to this log, and not to one before a restore or a deletion.
     public boolean reads(LogOrigin origin) {
-        return topicId().equals(origin.topicId()) && progress.lineage().filter(known -> known.precedes(origin)).isEmpty();
+        return topicId().equals(origin.topicId())
+                && progress.lineage().filter(known -> known.precedes(origin)).isEmpty();
     }
 
     public TableState afterSnapshot(long newRecords) {

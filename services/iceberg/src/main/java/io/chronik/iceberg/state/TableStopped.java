@@ -20,7 +20,8 @@ public final class TableStopped extends RuntimeException {
 
     /// For a table that no longer follows from its topic.
     public static TableStopped diverged(String cause) {
-        return new TableStopped(cause + "; set " + TableSettings.NAME + " to start another table, which keeps this one");
+        return new TableStopped(
+                cause + "; set " + TableSettings.NAME + " to start another table, which keeps this one");
     }
 
     /// For a table that can go on, if the operator accepts that it differs from its topic.

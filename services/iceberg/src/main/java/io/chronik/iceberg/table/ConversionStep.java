@@ -41,15 +41,21 @@ final class ConversionStep {
         before = draft.state().decoding();
         conversion = before.conversion().orElseThrow();
         staged = new StagedFiles(job.keys(), files, conversion.index());
-        convertsHistory = job.catalog().isEmpty() && !job.source().isLatest() && conversion.target().filter(Conversion.Target::movesValues).isEmpty();
+        convertsHistory = job.catalog().isEmpty()
+                && !job.source().isLatest()
+                && conversion.target().filter(Conversion.Target::movesValues).isEmpty();
         holdsCommits = before.holdsCommits();
-        target = conversion.target().orElseGet(() -> new Conversion.Target(before.columns(), before.bases(), true, false));
+        target = conversion
+                .target()
+                .orElseGet(() -> new Conversion.Target(before.columns(), before.bases(), true, false));
         retarget(target.columns());
     }
 
     /// Whether the file needs a copy. Another engine may have put old rows into a new file.
     static boolean covers(Conversion conversion, LiveFile file) {
-        return conversion.target().isPresent() || file.isForeign() || file.data().dataSequenceNumber() <= conversion.lastSequence();
+        return conversion.target().isPresent()
+                || file.isForeign()
+                || file.data().dataSequenceNumber() <= conversion.lastSequence();
     }
 
     void run() {
@@ -57,7 +63,10 @@ final class ConversionStep {
         Collection<LiveFile> all = convertsHistory ? new SnapshotHistory(draft).files() : draft.liveFiles(_ -> true);
         long bytes = 0;
         for (int count = 0; ; count++) {
-            LiveFile next = sources(all).filter(file -> !staged.has(file.data())).findFirst().orElse(null);
+            LiveFile next = sources(all)
+                    .filter(file -> !staged.has(file.data()))
+                    .findFirst()
+                    .orElse(null);
             if (next == null) break;
             // Format 1 cannot record a conversion, so it is done at once.
             if (job.allowsFormat2() && (bytes > job.settings().stepBytes() || MAX_FILES.isReachedBy(count))) {
@@ -67,7 +76,8 @@ final class ConversionStep {
             convert(converter, next);
             bytes += next.data().fileSizeInBytes();
         }
-        Decoding after = before.with(target.columns().repaired(), target.bases()).with(Optional.empty());
+        Decoding after =
+                before.with(target.columns().repaired(), target.bases()).with(Optional.empty());
         new Cutover(job, draft, files, sources(all).toList(), staged).run(after, convertsHistory, holdsCommits);
     }
 
@@ -76,7 +86,8 @@ final class ConversionStep {
     }
 
     private void convert(FileConverter converter, LiveFile file) {
-        List<PartitionTerm> terms = PartitionSpecs.termsOf(draft.current().spec(file.data().specId()));
+        List<PartitionTerm> terms =
+                PartitionSpecs.termsOf(draft.current().spec(file.data().specId()));
         FileConverter.Result result = converter.convert(file.stored(), terms, target.columns());
         if (!new TypeChanges(target.columns(), result.columns()).keepFiles()) {
             staged.clear();
@@ -85,14 +96,21 @@ final class ConversionStep {
         retarget(result.columns());
         result.copy().ifPresent(copy -> {
             long rows = copy.data().map(data -> data.file().records()).orElse(0L);
-            if (file.deletes().isEmpty() ? rows != file.data().recordCount() : file.deletes().equals(file.ownDeletes()) && rows < file.data().recordCount() - file.deletedRecords())
+            if (file.deletes().isEmpty()
+                    ? rows != file.data().recordCount()
+                    : file.deletes().equals(file.ownDeletes())
+                            && rows < file.data().recordCount() - file.deletedRecords())
                 throw new Failure("the converted copy of " + file.data().location() + " has another number of rows");
             staged.add(file.data(), copy);
         });
     }
 
     private void retarget(Columns columns) {
-        target = new Conversion.Target(convertsHistory ? columns : columns.withNewIdsSince(before.columns()), target.bases(), target.changesValues(), target.movesValues());
+        target = new Conversion.Target(
+                convertsHistory ? columns : columns.withNewIdsSince(before.columns()),
+                target.bases(),
+                target.changesValues(),
+                target.movesValues());
     }
 
     private void save(Collection<LiveFile> all) {
@@ -101,7 +119,10 @@ final class ConversionStep {
                 Optional.of(target).filter(_ -> holdsCommits),
                 conversion.lastSequence(),
                 Optional.of(staged.save()),
-                sources(all).filter(file -> staged.has(file.data())).mapToLong(size).sum(),
+                sources(all)
+                        .filter(file -> staged.has(file.data()))
+                        .mapToLong(size)
+                        .sum(),
                 sources(all).mapToLong(size).sum());
         draft.set((holdsCommits ? before : before.with(target.columns())).with(Optional.of(next)));
         if (job.catalog().isPresent()) draft.addSnapshot(draft.table().newAppend());

@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.iceberg.DataFile;
@@ -48,19 +47,31 @@ final class Cutover {
     /// @param hasAll false if the columns stay, and only older files have copies
     void run(Decoding after, boolean hasHistory, boolean hasAll) {
         TableMetadata former = draft.current();
-        List<LiveFile> live = draft.liveFiles(file -> copies.containsKey(file.data().location()));
-        if (hasHistory && keepsPartitions(after.columns()) && new TypeChanges(draft.state().decoding().columns(), after.columns()).cannotBeMisread()) {
+        List<LiveFile> live =
+                draft.liveFiles(file -> copies.containsKey(file.data().location()));
+        if (hasHistory
+                && keepsPartitions(after.columns())
+                && new TypeChanges(draft.state().decoding().columns(), after.columns()).cannotBeMisread()) {
             draft.set(after);
-            new SnapshotHistory(draft).replaceFiles(file -> copies.containsKey(file.location()) ? describeCopy(file) : Optional.empty());
+            new SnapshotHistory(draft)
+                    .replaceFiles(file -> copies.containsKey(file.location()) ? describeCopy(file) : Optional.empty());
         } else if (hasAll) {
             startNewHistory(after, live);
         } else {
             draft.set(after);
-            if (!live.isEmpty()) draft.replace(live, live.stream().flatMap(file -> describeCopy(file.data()).stream()).toList(), true);
+            if (!live.isEmpty())
+                draft.replace(
+                        live,
+                        live.stream()
+                                .flatMap(file -> describeCopy(file.data()).stream())
+                                .toList(),
+                        true);
         }
         // A release with format 1 would delete those files, and leave the snapshot.
         if (job.allowsFormat2()) keepFilesOf(former);
-        draft.set(after.withErrorRecords(draft.liveFiles(_ -> true).stream().mapToLong(LiveFile::errorRecords).sum()));
+        draft.set(after.withErrorRecords(draft.liveFiles(_ -> true).stream()
+                .mapToLong(LiveFile::errorRecords)
+                .sum()));
         draft.addSnapshot(draft.table().newAppend());
     }
 
@@ -68,8 +79,17 @@ final class Cutover {
     private boolean keepsPartitions(Columns columns) {
         Schema schema = IcebergTypes.schema(columns);
         TableMetadata table = draft.current();
-        return table.specs().stream().flatMap(spec -> spec.fields().stream()).allMatch(field -> Objects.equals(schema.findType(field.sourceId()), table.schema().findType(field.sourceId())))
-                && sources.stream().allMatch(file -> copyOf(file.data()).data().flatMap(copy -> PartitionSpecs.find(table, copy.terms())).filter(spec -> spec.specId() == file.data().specId()).isPresent());
+        return table.specs().stream()
+                        .flatMap(spec -> spec.fields().stream())
+                        .allMatch(field -> Objects.equals(
+                                schema.findType(field.sourceId()),
+                                table.schema().findType(field.sourceId())))
+                && sources.stream()
+                        .allMatch(file -> copyOf(file.data())
+                                .data()
+                                .flatMap(copy -> PartitionSpecs.find(table, copy.terms()))
+                                .filter(spec -> spec.specId() == file.data().specId())
+                                .isPresent());
     }
 
     /// The new rows descend from no snapshot that a reader has seen, so an incremental read from there fails.
@@ -82,21 +102,32 @@ final class Cutover {
         draft.keepSnapshots(1, true);
 
         draft.set(after);
-        if (job.allowsFormat2()) PartitionSpecs.update(draft.table(), Partitioning.of(job.settings().partitionBy(), after.columns()).terms());
+        if (job.allowsFormat2())
+            PartitionSpecs.update(
+                    draft.table(),
+                    Partitioning.of(job.settings().partitionBy(), after.columns())
+                            .terms());
         List<DataFile> data = new ArrayList<>();
         List<DeleteFile> deletes = new ArrayList<>();
         for (LiveFile file : live) {
             describeCopy(file.data()).ifPresent(data::add);
-            copyOf(file.data()).deletes().ifPresent(positions -> deletes.add(draft.describeDeletes(positions, data.getLast())));
+            copyOf(file.data())
+                    .deletes()
+                    .ifPresent(positions -> deletes.add(draft.describeDeletes(positions, data.getLast())));
         }
         RowDelta update = draft.table().newRowDelta().validateFromSnapshot(emptyId);
         data.forEach(update::addRows);
         deletes.forEach(update::addDeletes);
         draft.addSnapshot(update);
- draft.keepSnapshots(1, true);
+        draft.keepSnapshots(1, true);
         // These go even if the table forbids expiring snapshots.
-        List<Snapshot> empty = Stream.of(emptiedId, emptyId).map(draft.current()::snapshot).filter(Objects::nonNull).toList();
-        draft.commit(draft.current(), TableMetadata.buildFrom(draft.current()).removeSnapshots(empty).build());
+        List<Snapshot> empty = Stream.of(emptiedId, emptyId)
+                .map(draft.current()::snapshot)
+                .filter(Objects::nonNull)
+                .toList();
+        draft.commit(
+                draft.current(),
+                TableMetadata.buildFrom(draft.current()).removeSnapshots(empty).build());
     }
 
     /// For the queries that are still reading them.

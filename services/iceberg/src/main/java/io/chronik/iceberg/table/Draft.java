@@ -49,9 +49,9 @@ final class Draft implements TableOperations {
     static final String SNAPSHOT = "chronik.snapshot";
     static final String COMMIT = "chronik.commit";
     /// In a snapshot's summary, the table's metadata before a conversion. Its files stay for as long as that snapshot.
- static final String FORMER = "chronik.former-metadata";
+    static final String FORMER = "chronik.former-metadata";
 
- static final String TERM = "chronik.term";
+    static final String TERM = "chronik.term";
 
     private static final int DEFAULT_SNAPSHOTS = 100;
     private static final long DEFAULT_SNAPSHOT_RETENTION_MS = TimeUnit.DAYS.toMillis(1);
@@ -97,9 +97,10 @@ final class Draft implements TableOperations {
     }
 
     void set(Decoding decoding) {
- set(state.progress(), decoding); }
+        set(state.progress(), decoding);
+    }
 
- void addSnapshot(SnapshotUpdate<?> update) {
+    void addSnapshot(SnapshotUpdate<?> update) {
         update.set(COMMIT, Long.toString(state.commit() + 1));
         update.set(TERM, keys.term());
         update.set("chronik.offsets", state.progress().endOffsets());
@@ -142,7 +143,8 @@ final class Draft implements TableOperations {
             PartitionSpecs.update(table, current);
         }
         PartitionSpec spec = PartitionSpecs.find(metadata, terms).orElseThrow();
-        return IcebergTypes.dataFile(file.file(), keys, metadata.schema(), spec, PartitionSpecs.tuple(spec, file.values()));
+        return IcebergTypes.dataFile(
+                file.file(), keys, metadata.schema(), spec, PartitionSpecs.tuple(spec, file.values()));
     }
 
     /// In the partition of `source`.
@@ -176,8 +178,9 @@ final class Draft implements TableOperations {
 
     List<LiveFile> liveFiles(Predicate<LiveFile> isWanted) {
         List<LiveFile> found = new ArrayList<>();
-        try (CloseableIterable<FileScanTask> tasks =
-                table.newScan().includeColumnStats(List.of("_timestamp", "_error")).planFiles()) {
+        try (CloseableIterable<FileScanTask> tasks = table.newScan()
+                .includeColumnStats(List.of("_timestamp", "_error"))
+                .planFiles()) {
             for (FileScanTask task : tasks) {
                 LiveFile file = new LiveFile(task.file(), task.deletes());
                 if (isWanted.test(file)) found.add(file);

@@ -8,7 +8,6 @@ import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.protocol.extension.MalformedMessage;
 import io.chronik.protocol.extension.RecordCodec;
-import java.util.List;
 import java.util.Optional;
 import org.apache.iceberg.DataOperations;
 import org.apache.iceberg.Snapshot;
@@ -58,9 +57,7 @@ final class ForeignChanges {
             throw changed("changed the number of the table's rows");
         if (metadata.lastColumnId() <= columns.lastId()) return state;
         // The id of a column that was added and dropped again must not return.
-        return state.with(
-                state.progress(),
-                state.decoding().with(columns.withLastId(metadata.lastColumnId())));
+        return state.with(state.progress(), state.decoding().with(columns.withLastId(metadata.lastColumnId())));
     }
 
     static boolean isForeign(@Nullable Snapshot snapshot) {

@@ -113,7 +113,8 @@ final class IcebergTypes {
             lower.put(id, min.get());
             upper.put(id, max.get());
         });
-        return DataFiles.builder(spec).withPartition(partition)
+        return DataFiles.builder(spec)
+                .withPartition(partition)
                 .withPath(keys.urlOf(file.key()))
                 .withFormat(FileFormat.PARQUET)
                 .withFileSizeInBytes(file.sizeBytes())
@@ -146,10 +147,11 @@ final class IcebergTypes {
 
     /// Some readers find the data file of position deletes by the bounds of their paths.
     static DeleteFile deleteFile(NewFile file, TableKeys keys, PartitionSpec spec, DataFile data) {
- String dataUrl = data.location();
+        String dataUrl = data.location();
         Map<Integer, ByteBuffer> path =
                 Map.of(MetadataColumns.DELETE_FILE_PATH.fieldId(), ByteBuffer.wrap(dataUrl.getBytes(UTF_8)));
-        return FileMetadata.deleteFileBuilder(spec).withPartition(data.partition())
+        return FileMetadata.deleteFileBuilder(spec)
+                .withPartition(data.partition())
                 .ofPositionDeletes()
                 .withPath(keys.urlOf(file.key()))
                 .withFormat(FileFormat.PARQUET)

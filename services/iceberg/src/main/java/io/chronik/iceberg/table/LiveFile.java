@@ -35,7 +35,9 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
     }
 
     long errorRecords() {
-        return data.nullValueCounts() == null ? 0 : data.recordCount() - data.nullValueCounts().getOrDefault(Columns.ERROR_ID, data.recordCount());
+        return data.nullValueCounts() == null
+                ? 0
+                : data.recordCount() - data.nullValueCounts().getOrDefault(Columns.ERROR_ID, data.recordCount());
     }
 
     boolean isForeign() {

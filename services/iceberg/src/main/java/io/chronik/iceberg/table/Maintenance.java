@@ -4,10 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.base.Cap;
 import io.chronik.iceberg.call.Job;
-import io.chronik.iceberg.call.NewFile;
-import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.files.FileWriter;
-import io.chronik.iceberg.files.StoredFile;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
@@ -18,7 +15,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import org.apache.iceberg.DataFile;
-import org.apache.iceberg.SnapshotSummary;
 
 /// Replaces a table's files: to merge them, or to delete rows.
 record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
@@ -31,9 +27,12 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
         List<LiveFile> old = new ArrayList<>();
         long bytes = 0;
         List<DataFile> merged = new ArrayList<>();
-        for (List<LiveFile> files : Merges.due(draft.liveFiles(file -> Merges.isCandidate(file) && conversion.filter(each -> ConversionStep.covers(each, file)).isEmpty()))) {
+        for (List<LiveFile> files : Merges.due(draft.liveFiles(file -> Merges.isCandidate(file)
+                && conversion.filter(each -> ConversionStep.covers(each, file)).isEmpty()))) {
             if (MERGED_BYTES.isReachedBy(bytes)) break;
-            bytes += files.stream().mapToLong(file -> file.data().fileSizeInBytes()).sum();
+            bytes += files.stream()
+                    .mapToLong(file -> file.data().fileSizeInBytes())
+                    .sum();
             old.addAll(files);
             merged.addAll(copy(files, "true"));
         }
@@ -41,7 +40,9 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
     }
 
     void applyRetention(long nowMs) {
-        if (settings.retentionMs() < 0 || settings.retentionMs() > nowMs || draft.state().decoding().conversion().isPresent()) return;
+        if (settings.retentionMs() < 0
+                || settings.retentionMs() > nowMs
+                || draft.state().decoding().conversion().isPresent()) return;
         long cutoffMs = nowMs - settings.retentionMs();
         List<LiveFile> old = new ArrayList<>(draft.liveFiles(file -> file.isWhollyBefore(cutoffMs)));
         List<LiveFile> mixed = Merges.groups(draft.liveFiles(file -> !file.isWhollyBefore(cutoffMs)
@@ -91,8 +92,13 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
     private List<DataFile> copy(List<LiveFile> files, String condition) {
         List<DataFile> copies = new ArrayList<>();
         for (List<LiveFile> group : Merges.groups(files))
-            new FileWriter(workspace).copy(group.stream().map(LiveFile::stored).toList(), condition, draft.state().decoding().columns())
-                    .ifPresent(copy -> copies.add(draft.describe(copy, group.getFirst().data())));
+            new FileWriter(workspace)
+                    .copy(
+                            group.stream().map(LiveFile::stored).toList(),
+                            condition,
+                            draft.state().decoding().columns())
+                    .ifPresent(copy ->
+                            copies.add(draft.describe(copy, group.getFirst().data())));
         return copies;
     }
 }

@@ -21,7 +21,10 @@ final class Merges {
 
     /// The groups to merge now, at most one of each size and partition.
     static List<List<LiveFile>> due(List<LiveFile> candidates) {
-        return candidates.stream().collect(Collectors.groupingBy(file -> Map.entry(sizeClass(file), PartitionSpecs.keyOf(file.data())))).values().stream()
+        return candidates.stream()
+                .collect(Collectors.groupingBy(file -> Map.entry(sizeClass(file), PartitionSpecs.keyOf(file.data()))))
+                .values()
+                .stream()
                 .map(files -> files.size() >= MIN_FILES
                         ? files
                         : files.stream()
@@ -33,7 +36,12 @@ final class Merges {
 
     /// Divides files into groups that each make one file, of one partition and neighbouring commits.
     static List<List<LiveFile>> groups(List<LiveFile> files) {
-        return files.stream().collect(Collectors.groupingBy(file -> PartitionSpecs.keyOf(file.data()))).values().stream().flatMap(some -> neighbours(some).stream()).toList();
+        return files.stream()
+                .collect(Collectors.groupingBy(file -> PartitionSpecs.keyOf(file.data())))
+                .values()
+                .stream()
+                .flatMap(some -> neighbours(some).stream())
+                .toList();
     }
 
     private static List<List<LiveFile>> neighbours(List<LiveFile> files) {

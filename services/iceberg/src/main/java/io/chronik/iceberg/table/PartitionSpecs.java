@@ -21,7 +21,9 @@ final class PartitionSpecs {
     private PartitionSpecs() {}
 
     static List<PartitionTerm> termsOf(PartitionSpec spec) {
-        return spec.fields().stream().map(field -> new PartitionTerm(field.transform().toString(), field.sourceId())).toList();
+        return spec.fields().stream()
+                .map(field -> new PartitionTerm(field.transform().toString(), field.sourceId()))
+                .toList();
     }
 
     static boolean isOwn(PartitionSpec spec) {
@@ -29,7 +31,9 @@ final class PartitionSpecs {
     }
 
     static Optional<PartitionSpec> find(TableMetadata metadata, List<PartitionTerm> terms) {
-        return Stream.concat(Stream.of(metadata.spec()), metadata.specs().stream()).filter(spec -> Set.copyOf(termsOf(spec)).equals(Set.copyOf(terms))).findFirst();
+        return Stream.concat(Stream.of(metadata.spec()), metadata.specs().stream())
+                .filter(spec -> Set.copyOf(termsOf(spec)).equals(Set.copyOf(terms)))
+                .findFirst();
     }
 
     /// Makes `terms` the partitioning of new files.
@@ -38,11 +42,14 @@ final class PartitionSpecs {
         if (Set.copyOf(current).equals(Set.copyOf(terms))) return;
         UpdatePartitionSpec update = table.updateSpec();
         for (int i = 0; i < current.size(); i++) {
-            if (!terms.contains(current.get(i))) update.removeField(table.spec().fields().get(i).name());
+            if (!terms.contains(current.get(i)))
+                update.removeField(table.spec().fields().get(i).name());
         }
         for (PartitionTerm term : terms) {
             String column = table.schema().findColumnName(term.sourceId());
-            if (!current.contains(term)) update.addField(term.fieldName(column), Expressions.transform(column, Transforms.fromString(term.transform())));
+            if (!current.contains(term))
+                update.addField(
+                        term.fieldName(column), Expressions.transform(column, Transforms.fromString(term.transform())));
         }
         update.commit();
     }
@@ -51,12 +58,15 @@ final class PartitionSpecs {
         PartitionData tuple = new PartitionData(spec.partitionType());
         for (PartitionFile.Value value : values) {
             int index = termsOf(spec).indexOf(value.term());
-            value.text().ifPresent(text -> tuple.set(index, switch (tuple.getType(index).typeId()) {
-                case STRING -> text;
-                case LONG -> Long.valueOf(text);
-                case BOOLEAN -> Boolean.valueOf(text);
-                default -> Integer.valueOf(text);
-            }));
+            value.text()
+                    .ifPresent(text -> tuple.set(
+                            index,
+                            switch (tuple.getType(index).typeId()) {
+                                case STRING -> text;
+                                case LONG -> Long.valueOf(text);
+                                case BOOLEAN -> Boolean.valueOf(text);
+                                default -> Integer.valueOf(text);
+                            }));
         }
         return tuple;
     }
@@ -64,7 +74,8 @@ final class PartitionSpecs {
     /// Equal for the files of one partition.
     static List<Optional<String>> keyOf(DataFile file) {
         List<Optional<String>> key = new ArrayList<>(List.of(Optional.of(Integer.toString(file.specId()))));
-        for (int i = 0; i < file.partition().size(); i++) key.add(Optional.ofNullable(file.partition().get(i, Object.class)).map(String::valueOf));
+        for (int i = 0; i < file.partition().size(); i++)
+            key.add(Optional.ofNullable(file.partition().get(i, Object.class)).map(String::valueOf));
         return key;
     }
 }

@@ -28,8 +28,12 @@ public record SigV4Auth(String name) implements AuthManager {
         String id = properties.get("rest.access-key-id");
         String secret = properties.get("rest.secret-access-key");
         String token = properties.getOrDefault("rest.session-token", "");
-        return new Signer(token.isEmpty() ? AwsCredentialsIdentity.create(id, secret) : AwsSessionCredentialsIdentity.create(id, secret, token),
-                requireNonNull(properties.get("rest.signing-region")), properties.getOrDefault("rest.signing-name", "execute-api"));
+        return new Signer(
+                token.isEmpty()
+                        ? AwsCredentialsIdentity.create(id, secret)
+                        : AwsSessionCredentialsIdentity.create(id, secret, token),
+                requireNonNull(properties.get("rest.signing-region")),
+                properties.getOrDefault("rest.signing-name", "execute-api"));
     }
 
     @Override
@@ -38,14 +42,22 @@ public record SigV4Auth(String name) implements AuthManager {
     private record Signer(AwsCredentialsIdentity keys, String region, String service) implements AuthSession {
         @Override
         public HTTPRequest authenticate(HTTPRequest request) {
-            SdkHttpRequest unsigned = SdkHttpRequest.builder().method(SdkHttpMethod.fromValue(request.method().name())).uri(request.requestUri()).build();
-            SdkHttpRequest signed = AwsV4HttpSigner.create().sign(signing -> signing.identity(keys).request(unsigned)
-                    .payload(ContentStreamProvider.fromUtf8String(Objects.requireNonNullElse(request.encodedBody(), "")))
-                    .putProperty(AwsV4HttpSigner.REGION_NAME, region)
-                    .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service)).request();
+            SdkHttpRequest unsigned = SdkHttpRequest.builder()
+                    .method(SdkHttpMethod.fromValue(request.method().name()))
+                    .uri(request.requestUri())
+                    .build();
+            SdkHttpRequest signed = AwsV4HttpSigner.create()
+                    .sign(signing -> signing.identity(keys)
+                            .request(unsigned)
+                            .payload(ContentStreamProvider.fromUtf8String(
+                                    Objects.requireNonNullElse(request.encodedBody(), "")))
+                            .putProperty(AwsV4HttpSigner.REGION_NAME, region)
+                            .putProperty(AwsV4HttpSigner.SERVICE_SIGNING_NAME, service))
+                    .request();
             Map<String, String> headers = new TreeMap<>();
             signed.forEachHeader((header, values) -> headers.put(header, String.join(",", values)));
-            return ImmutableHTTPRequest.copyOf(request).withHeaders(HTTPHeaders.of(headers).putIfAbsent(request.headers()));
+            return ImmutableHTTPRequest.copyOf(request)
+                    .withHeaders(HTTPHeaders.of(headers).putIfAbsent(request.headers()));
         }
 
         @Override

@@ -32,13 +32,18 @@ record SnapshotHistory(Draft draft) {
 
     Collection<LiveFile> files() {
         Map<String, LiveFile> found = new TreeMap<>();
-        draft.current().snapshots().stream().flatMap(snapshot -> snapshot.dataManifests(draft.io()).stream()).distinct().forEach(manifest -> {
-            try (ManifestReader<DataFile> reader = ManifestFiles.read(manifest, draft.io(), draft.current().specsById())) {
-                reader.forEach(file -> found.put(file.location(), new LiveFile(file.copyWithoutStats(), List.of())));
-            } catch (IOException e) {
-                throw new UncheckedIOException(e);
-            }
-        });
+        draft.current().snapshots().stream()
+                .flatMap(snapshot -> snapshot.dataManifests(draft.io()).stream())
+                .distinct()
+                .forEach(manifest -> {
+                    try (ManifestReader<DataFile> reader = ManifestFiles.read(
+                            manifest, draft.io(), draft.current().specsById())) {
+                        reader.forEach(
+                                file -> found.put(file.location(), new LiveFile(file.copyWithoutStats(), List.of())));
+                    } catch (IOException e) {
+                        throw new UncheckedIOException(e);
+                    }
+                });
         return found.values();
     }
 
@@ -51,12 +56,16 @@ record SnapshotHistory(Draft draft) {
         json.putArray("schemas").add(tree(SchemaParser.toJson(table.schema())));
         for (JsonNode each : json.get("snapshots")) {
             Snapshot snapshot = table.snapshot(each.get("snapshot-id").asLong());
-            List<Replaced> own = snapshot.allManifests(draft.io()).stream().map(manifest -> manifests.computeIfAbsent(manifest.path(), _ -> replace(manifest, copyOf))).toList();
+            List<Replaced> own = snapshot.allManifests(draft.io()).stream()
+                    .map(manifest -> manifests.computeIfAbsent(manifest.path(), _ -> replace(manifest, copyOf)))
+                    .toList();
             OutputFile list = newFile("snap-" + snapshot.snapshotId());
-            ChronikManifests.writeList(snapshot, own.stream().map(Replaced::manifest).toList(), list);
+            ChronikManifests.writeList(
+                    snapshot, own.stream().map(Replaced::manifest).toList(), list);
             ((ObjectNode) each).put("manifest-list", list.location()).put("schema-id", table.currentSchemaId());
             ObjectNode summary = (ObjectNode) each.get("summary");
-            long bytes = summary.path(SnapshotSummary.TOTAL_FILE_SIZE_PROP).asLong() + own.stream().mapToLong(Replaced::grownBytes).sum();
+            long bytes = summary.path(SnapshotSummary.TOTAL_FILE_SIZE_PROP).asLong()
+                    + own.stream().mapToLong(Replaced::grownBytes).sum();
             summary.put(SnapshotSummary.TOTAL_FILE_SIZE_PROP, Long.toString(bytes));
         }
         draft.commit(table, TableMetadataParser.fromJson(table.metadataFileLocation(), json.toString()));

@@ -37,7 +37,9 @@ final class StagedFiles {
     }
 
     FileConverter.Copy copyOf(DataFile source) {
-        return read(FileConverter.Copy.class, requireNonNull(keys.get(source.location())).getFirst());
+        return read(
+                FileConverter.Copy.class,
+                requireNonNull(keys.get(source.location())).getFirst());
     }
 
     void add(DataFile source, FileConverter.Copy copy) {
@@ -70,7 +72,8 @@ final class StagedFiles {
     private <T> T read(Class<T> type, String key) {
         byte[] bytes = files.download(table.urlOf(key));
         if (!key.endsWith(suffix(bytes)))
-            throw new Failure(table.urlOf(key) + " is damaged: its checksum is wrong; restore it from a copy of the store");
+            throw new Failure(
+                    table.urlOf(key) + " is damaged: its checksum is wrong; restore it from a copy of the store");
         return RecordCodec.read(type, bytes);
     }
 

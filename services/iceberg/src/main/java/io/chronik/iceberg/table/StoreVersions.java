@@ -14,7 +14,8 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
 
 /// Metadata files for the built-in catalog. The node decides which of them is current.
-record StoreVersions(TableKeys keys, StoreFiles files, Optional<TableVersion> known, boolean allowsFormat2) implements Versions {
+record StoreVersions(TableKeys keys, StoreFiles files, Optional<TableVersion> known, boolean allowsFormat2)
+        implements Versions {
     @Override
     public Optional<TableMetadata> load() {
         return known.map(version -> TableMetadataParser.read(files, version.metadataLocation()));
@@ -22,7 +23,9 @@ record StoreVersions(TableKeys keys, StoreFiles files, Optional<TableVersion> kn
 
     @Override
     public TableMetadata create(Schema schema, String location, Map<String, String> properties) {
-        return write(TableMetadata.newTableMetadata(schema, PartitionSpec.unpartitioned(), location, properties), Optional.empty());
+        return write(
+                TableMetadata.newTableMetadata(schema, PartitionSpec.unpartitioned(), location, properties),
+                Optional.empty());
     }
 
     @Override
@@ -33,9 +36,11 @@ record StoreVersions(TableKeys keys, StoreFiles files, Optional<TableVersion> kn
     /// An earlier release would follow a versioned name with a lower one, and hide its commits from readers by path.
     private TableMetadata write(TableMetadata metadata, Optional<String> previous) {
         UUID unique = UUID.randomUUID();
-        String url = keys.urlOf(allowsFormat2 || previous.filter(TableKeys::isVersioned).isPresent()
-                ? keys.nextVersion(previous, unique)
-                : keys.metadata(String.format(Locale.ROOT, "%010d-%s.metadata.json", metadata.lastSequenceNumber(), unique)));
+        String url = keys.urlOf(
+                allowsFormat2 || previous.filter(TableKeys::isVersioned).isPresent()
+                        ? keys.nextVersion(previous, unique)
+                        : keys.metadata(String.format(
+                                Locale.ROOT, "%010d-%s.metadata.json", metadata.lastSequenceNumber(), unique)));
         String json = TableMetadataParser.toJson(metadata);
         files.upload(url, json.getBytes(UTF_8));
         return TableMetadataParser.fromJson(url, json);

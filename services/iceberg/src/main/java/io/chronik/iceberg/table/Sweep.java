@@ -28,7 +28,6 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.StatisticsFile;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableMetadataParser;
-import org.apache.iceberg.io.FileIO;
 
 /// Finds the objects that a committed version of a table does not need. Those of this term and of earlier ones cannot
 /// be committed any more, whatever their age.
@@ -91,7 +90,8 @@ record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
                         metadata.previousFiles().stream().map(TableMetadata.MetadataLogEntry::file),
                         metadata.statisticsFiles().stream().map(StatisticsFile::path),
                         metadata.partitionStatisticsFiles().stream().map(PartitionStatisticsFile::path),
-                        filesKeptBy(metadata), staged())
+                        filesKeptBy(metadata),
+                        staged())
                 .flatMap(urls -> urls)
                 .mapToLong(Sweep::hash)
                 .sorted()
@@ -99,15 +99,19 @@ record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
     }
 
     private Stream<String> staged() {
-        Optional<String> index = ForeignChanges.stateOf(metadata).flatMap(state -> state.decoding().conversion()).flatMap(Conversion::index);
+        Optional<String> index = ForeignChanges.stateOf(metadata)
+                .flatMap(state -> state.decoding().conversion())
+                .flatMap(Conversion::index);
         return Stream.concat(index.stream(), new StagedFiles(workspace.keys(), files, index).keys());
     }
 
     private Stream<String> filesKeptBy(TableMetadata table) {
-        Stream<String> replaced = table.snapshots().stream().flatMap(snapshot -> Stream.ofNullable(snapshot.summary().get(Draft.FORMER))).flatMap(url -> {
-            TableMetadata former = TableMetadataParser.fromJson(new String(files.download(url), UTF_8));
-            return Stream.concat(Stream.of(url), filesOf(former.snapshots(), former));
-        });
+        Stream<String> replaced = table.snapshots().stream()
+                .flatMap(snapshot -> Stream.ofNullable(snapshot.summary().get(Draft.FORMER)))
+                .flatMap(url -> {
+                    TableMetadata former = TableMetadataParser.fromJson(new String(files.download(url), UTF_8));
+                    return Stream.concat(Stream.of(url), filesOf(former.snapshots(), former));
+                });
         return Stream.concat(filesOf(table.snapshots(), table), replaced);
     }
 

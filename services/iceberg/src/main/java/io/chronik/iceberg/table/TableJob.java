@@ -123,12 +123,15 @@ public final class TableJob {
             case Job.Open _, Job.Drop _ -> {}
             case Job.Append append -> {
                 append(draft, append);
-                boolean isNew = append.decoding().conversion().flatMap(Conversion::index).isEmpty();
+                boolean isNew = append.decoding()
+                        .conversion()
+                        .flatMap(Conversion::index)
+                        .isEmpty();
                 if ((append.mayConvert() && isNew) || !job.allowsFormat2()) convert(draft);
                 draft.expireSnapshots(job.settings().snapshotRetentionMs(), job.nowMs());
             }
             case Job.Convert _ -> convert(draft);
- case Job.Maintain _ -> {
+            case Job.Maintain _ -> {
                 // Records that another engine's snapshots were checked, before they expire.
                 if (ForeignChanges.isForeign(base.currentSnapshot()))
                     draft.addSnapshot(draft.table().newAppend());
@@ -159,8 +162,15 @@ public final class TableJob {
 
     private void append(Draft draft, Job.Append append) {
         Decoding decoding = append.decoding();
-        draft.set(append.progress(), decoding.with(decoding.conversion().map(begun -> begun.upTo(draft.current().lastSequenceNumber()))));
-        if (job.allowsFormat2()) PartitionSpecs.update(draft.table(), Partitioning.of(job.settings().partitionBy(), decoding.columns()).terms());
+        draft.set(
+                append.progress(),
+                decoding.with(decoding.conversion()
+                        .map(begun -> begun.upTo(draft.current().lastSequenceNumber()))));
+        if (job.allowsFormat2())
+            PartitionSpecs.update(
+                    draft.table(),
+                    Partitioning.of(job.settings().partitionBy(), decoding.columns())
+                            .terms());
         List<DataFile> added = append.files().stream().map(draft::describe).toList();
         if (!job.source().isLatest() || added.isEmpty()) {
             AppendFiles update = draft.table().newAppend();
@@ -169,7 +179,8 @@ public final class TableJob {
             return;
         }
         List<LiveFile> existing = draft.liveFiles(_ -> true);
-        Map<String, NewFile> deletes = new DeleteWriter(workspace, keyCache, decoding.columns()).write(
+        Map<String, NewFile> deletes = new DeleteWriter(workspace, keyCache, decoding.columns())
+                .write(
                         existing.stream().map(LiveFile::stored).toList(),
                         added.stream()
                                 .map(file -> new LiveFile(file, List.of()).stored())

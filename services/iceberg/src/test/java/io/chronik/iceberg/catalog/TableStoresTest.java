@@ -28,7 +28,12 @@ class TableStoresTest {
     private static void create(TableStores node, String table) {
         node.requireNowhereElse(table);
         var source = new TableState.Source(table, Uuid.ONE_UUID, "append", "");
-        node.catalog().begin(table).commit(new Head(source, Optional.of(new TableVersion("", false, TableState.empty(source), 0, 0, 0, 0, Optional.empty()))));
+        node.catalog()
+                .begin(table)
+                .commit(new Head(
+                        source,
+                        Optional.of(
+                                new TableVersion("", false, TableState.empty(source), 0, 0, 0, 0, Optional.empty()))));
     }
 
     @Test

@@ -21,14 +21,18 @@ class ParquetFooterTest {
             field(4, "l", Field.LIST, field(5, "element", Field.STRUCT, field(6, "element", "DATE"))),
             field(7, "m", Field.MAP, field(9, "value", Field.STRUCT, field(10, "key", "DECIMAL(2,1)"))),
             field(11, "t", "TIMESTAMP"));
-    private static final String ROW = "SELECT {a: 1::BIGINT, b: 'x'} s, [{element: DATE '2026-01-31'}] l, MAP {'k': {key: 1.5}} m, NULL::TIMESTAMPTZ t";
+    private static final String ROW =
+            "SELECT {a: 1::BIGINT, b: 'x'} s, [{element: DATE '2026-01-31'}] l, MAP {'k': {key: 1.5}} m, NULL::TIMESTAMPTZ t";
 
     @Test
     void everyConvertedTypeHasItsLogicalType(@TempDir Path directory) {
         Path file = directory.resolve("file");
         var _ = TestFiles.write(ROW, FIELDS, file);
 
-        assertThat(query("SELECT count(*) FROM parquet_schema($FILE) WHERE converted_type NOT NULL AND logical_type IS NULL", file)).isEqualTo("0");
+        assertThat(query(
+                        "SELECT count(*) FROM parquet_schema($FILE) WHERE converted_type NOT NULL AND logical_type IS NULL",
+                        file))
+                .isEqualTo("0");
     }
 
     @Test
@@ -36,10 +40,12 @@ class ParquetFooterTest {
         Path file = directory.resolve("file");
         var _ = TestFiles.write(ROW, FIELDS, file);
 
-        ParquetFooter.relabel(file, Map.of(1, "t", 2, "b", 3, "a", 4, "l.é", 5, "no", 6, "day", 7, "_UNUSED_8", 9, "no", 10, "n"));
+        ParquetFooter.relabel(
+                file, Map.of(1, "t", 2, "b", 3, "a", 4, "l.é", 5, "no", 6, "day", 7, "_UNUSED_8", 9, "no", 10, "n"));
 
         assertThat(query("SELECT r::VARCHAR FROM read_parquet($FILE) r", file))
-                .isEqualTo("{'t': {'b': 1, 'a': x}, 'l.é': [{'day': 2026-01-31}], '_UNUSED_8': {k={'n': 1.5}}, '_unused_9': NULL}");
+                .isEqualTo(
+                        "{'t': {'b': 1, 'a': x}, 'l.é': [{'day': 2026-01-31}], '_UNUSED_8': {k={'n': 1.5}}, '_unused_9': NULL}");
         assertThat(query("SELECT string_agg(path_in_schema, '/') FROM parquet_metadata($FILE)", file))
                 .contains("l.é, list, element, day/", "key_value, key/", "key_value, value, n/");
     }
@@ -59,7 +65,9 @@ class ParquetFooterTest {
 
     private static String query(String sql, Path file) {
         try (Database database = TestFiles.open(file)) {
-            return database.query(sql.replace("$FILE", SqlNames.literal(file.toString())), result -> result.next() ? result.getString(1) : "");
+            return database.query(
+                    sql.replace("$FILE", SqlNames.literal(file.toString())),
+                    result -> result.next() ? result.getString(1) : "");
         }
     }
 }

@@ -27,7 +27,9 @@ class TableKeysTest {
 
     @Test
     void onlyChroniksMetadataFilesHaveATerm() {
-        assertThat(TableKeys.termOf(inTerm(2).nextVersion(Optional.empty(), UUID.randomUUID()))).contains(inTerm(2).term());
-        assertThat(TableKeys.termOf("m/0000000001-00000001-0200-4000-9123-456789abcdef.metadata.json")).isEmpty();
+        assertThat(TableKeys.termOf(inTerm(2).nextVersion(Optional.empty(), UUID.randomUUID())))
+                .contains(inTerm(2).term());
+        assertThat(TableKeys.termOf("m/0000000001-00000001-0200-4000-9123-456789abcdef.metadata.json"))
+                .isEmpty();
     }
 }

@@ -36,9 +36,22 @@ import org.junit.jupiter.api.io.TempDir;
 
 class FileBoundsTest {
     private static final TableKeys KEYS = new TableKeys("file:///store", "table", "term");
-    private static final List<String> TYPES = List.of("INTEGER", "LONG", "BOOLEAN", "DOUBLE", "STRING", "BASE64_BYTES", "DATE",
-            "TIMESTAMP", "LOCAL_TIMESTAMP", "DECIMAL(4,2)", "DECIMAL(9,2)", "DECIMAL(18,2)", "DECIMAL(38,2)");
-    private static final List<Double> DOUBLES = List.of(0.0, -0.0, Double.NaN, 0.1, -1e300, Double.MIN_VALUE, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
+    private static final List<String> TYPES = List.of(
+            "INTEGER",
+            "LONG",
+            "BOOLEAN",
+            "DOUBLE",
+            "STRING",
+            "BASE64_BYTES",
+            "DATE",
+            "TIMESTAMP",
+            "LOCAL_TIMESTAMP",
+            "DECIMAL(4,2)",
+            "DECIMAL(9,2)",
+            "DECIMAL(18,2)",
+            "DECIMAL(38,2)");
+    private static final List<Double> DOUBLES = List.of(
+            0.0, -0.0, Double.NaN, 0.1, -1e300, Double.MIN_VALUE, Double.POSITIVE_INFINITY, Double.NEGATIVE_INFINITY);
     private static final List<Integer> CHARACTERS = List.of(0, 0x61, 0x7f, 0xe9, 0xd7ff, 0xffff, 0x1f600, 0x10ffff);
     private static final List<Integer> LENGTHS = List.of(0, 1, 1, 47, 48, 49, 64, 300);
     private static final int ROWS = 3;
@@ -50,17 +63,32 @@ class FileBoundsTest {
     @Test
     @Tag("slow")
     void noFilterSkipsAFileThatHasItsValue(@TempDir Path directory) {
-        List<Field> top = TYPES.stream().map(type -> field(1 + TYPES.indexOf(type), "c" + TYPES.indexOf(type), type)).toList();
-        Field[] members = top.stream().map(each -> field(100 + each.id(), each.label(), each.type())).toArray(Field[]::new);
-        List<Field> fields = Stream.concat(top.stream(), Stream.of(field(50, "s", Field.STRUCT, field(51, "a.\"b", Field.STRUCT, members)))).toList();
+        List<Field> top = TYPES.stream()
+                .map(type -> field(1 + TYPES.indexOf(type), "c" + TYPES.indexOf(type), type))
+                .toList();
+        Field[] members = top.stream()
+                .map(each -> field(100 + each.id(), each.label(), each.type()))
+                .toArray(Field[]::new);
+        List<Field> fields = Stream.concat(
+                        top.stream(),
+                        Stream.of(field(50, "s", Field.STRUCT, field(51, "a.\"b", Field.STRUCT, members))))
+                .toList();
         Schema schema = schema(fields);
         for (int round = 0; round < 60 * Integer.getInteger("test.scale", 1); round++) {
             // Given rows that fill several row groups in some rounds, and a row whose struct is null
             int copies = round % 30 == 0 ? 40_000 : 1;
-            List<List<Value>> rows = Stream.generate(() -> top.stream().map(this::value).toList()).limit(ROWS).toList();
+            List<List<Value>> rows = Stream.generate(
+                            () -> top.stream().map(this::value).toList())
+                    .limit(ROWS)
+                    .toList();
             String select = rows.stream()
-                    .map(row -> top.stream().map(each -> "(" + row.get(each.id() - 1).sql + ")::" + each.sqlType() + " AS " + each.label())
-                            .collect(Collectors.joining(", ", "SELECT r.*, {'a.\"b': r} s FROM (SELECT ", " FROM range(" + copies + ")) r")))
+                    .map(row -> top.stream()
+                            .map(each ->
+                                    "(" + row.get(each.id() - 1).sql + ")::" + each.sqlType() + " AS " + each.label())
+                            .collect(Collectors.joining(
+                                    ", ",
+                                    "SELECT r.*, {'a.\"b': r} s FROM (SELECT ",
+                                    " FROM range(" + copies + ")) r")))
                     .collect(Collectors.joining(" UNION ALL ", "", " UNION ALL BY NAME SELECT NULL AS s"));
 
             // When
@@ -68,7 +96,9 @@ class FileBoundsTest {
 
             // Then
             for (Field column : top) {
-                List<Object> values = rows.stream().flatMap(row -> Stream.ofNullable(row.get(column.id() - 1).value)).toList();
+                List<Object> values = rows.stream()
+                        .flatMap(row -> Stream.ofNullable(row.get(column.id() - 1).value))
+                        .toList();
                 for (int id : List.of(column.id(), 100 + column.id())) check(file, schema, id, values, copies);
             }
         }
@@ -77,12 +107,18 @@ class FileBoundsTest {
     private static void check(DataFile file, Schema schema, int id, List<Object> values, long copies) {
         String name = schema.findColumnName(id);
         assertThat(file.nullValueCounts()).containsEntry(id, 1 + (ROWS - values.size()) * copies);
-        assertThat(file.nanValueCounts().getOrDefault(id, 0L)).isEqualTo(Collections.frequency(values, Double.NaN) * copies);
+        assertThat(file.nanValueCounts().getOrDefault(id, 0L))
+                .isEqualTo(Collections.frequency(values, Double.NaN) * copies);
         for (Object value : values) {
             Expression filter = value.equals(Double.NaN) ? Expressions.isNaN(name) : Expressions.equal(name, value);
-            assertThat(new InclusiveMetricsEvaluator(schema, filter).eval(file)).as("%s of %s", filter, values).isTrue();
+            assertThat(new InclusiveMetricsEvaluator(schema, filter).eval(file))
+                    .as("%s of %s", filter, values)
+                    .isTrue();
             if (!value.equals(Double.NaN) && values.stream().noneMatch(FileBoundsTest::mayHaveNoBound)) {
-                assertThat(file.upperBounds()).as("%s", values).hasEntrySatisfying(id, bound -> assertThat(bound.remaining()).isLessThan(200));
+                assertThat(file.upperBounds())
+                        .as("%s", values)
+                        .hasEntrySatisfying(
+                                id, bound -> assertThat(bound.remaining()).isLessThan(200));
             }
         }
     }
@@ -96,14 +132,17 @@ class FileBoundsTest {
     void boundsAtZeroIncludeBothZeros(@TempDir Path directory) {
         List<Field> fields = List.of(field(1, "a", "DOUBLE"), field(2, "b", "DOUBLE"));
 
-        NewFile file = TestFiles.write("SELECT unnest(['0.0', '-0.0'])::DOUBLE a, -a b", fields, directory.resolve("file"));
+        NewFile file =
+                TestFiles.write("SELECT unnest(['0.0', '-0.0'])::DOUBLE a, -a b", fields, directory.resolve("file"));
 
-        assertThat(file.columns().values()).containsOnly(new NewFile.ColumnStats(0, Optional.of("-0.0"), Optional.of("0.0"), Optional.of(0L)));
+        assertThat(file.columns().values())
+                .containsOnly(new NewFile.ColumnStats(0, Optional.of("-0.0"), Optional.of("0.0"), Optional.of(0L)));
     }
 
     @Test
     void aFileCanHaveNoRows(@TempDir Path directory) {
-        NewFile file = TestFiles.write("SELECT 'x' a WHERE false", List.of(field(1, "a", "STRING")), directory.resolve("file"));
+        NewFile file = TestFiles.write(
+                "SELECT 'x' a WHERE false", List.of(field(1, "a", "STRING")), directory.resolve("file"));
 
         assertThat(file.records()).isZero();
     }
@@ -111,14 +150,23 @@ class FileBoundsTest {
     @Test
     void aWideTableHasBoundsForTheFirstMembersOfEachStruct(@TempDir Path directory) {
         List<Field> fields = Stream.of(1000, 2000)
-                .map(id -> field(id, "s" + id, Field.STRUCT, IntStream.range(1, 150).mapToObj(i -> field(id + i, "c" + i, "LONG")).toArray(Field[]::new)))
+                .map(id -> field(
+                        id,
+                        "s" + id,
+                        Field.STRUCT,
+                        IntStream.range(1, 150)
+                                .mapToObj(i -> field(id + i, "c" + i, "LONG"))
+                                .toArray(Field[]::new)))
                 .toList();
         String select = "SELECT {c1: 5}::" + fields.getFirst().sqlType() + " AS s1000, s1000 AS s2000";
 
         DataFile file = describe(TestFiles.write(select, fields, directory.resolve("file")), schema(fields));
 
         assertThat(file.valueCounts()).hasSize(100);
-        assertThat(IntStream.of(4, 5, 6).filter(n -> new InclusiveMetricsEvaluator(schema(fields), Expressions.equal("s2000.c1", n)).eval(file))).containsExactly(5);
+        assertThat(IntStream.of(4, 5, 6)
+                        .filter(n -> new InclusiveMetricsEvaluator(schema(fields), Expressions.equal("s2000.c1", n))
+                                .eval(file)))
+                .containsExactly(5);
     }
 
     @Test
@@ -128,7 +176,11 @@ class FileBoundsTest {
                 "1":{"nulls":0,"min":"2026-01-31 10:00:00+00","max":"2026-01-31 10:00:00.5+00"},
                 "2":{"nulls":0,"min":"-inf","max":"0.0"},"3":{"nulls":0,"min":"1","max":"1"},
                 "4":{"nulls":0,"min":"00FF","max":"00FF"}}}""";
-        Schema schema = schema(List.of(field(1, "a", "TIMESTAMP"), field(2, "b", "DOUBLE"), field(3, "c", "BOOLEAN"), field(4, "d", "BASE64_BYTES")));
+        Schema schema = schema(List.of(
+                field(1, "a", "TIMESTAMP"),
+                field(2, "b", "DOUBLE"),
+                field(3, "c", "BOOLEAN"),
+                field(4, "d", "BASE64_BYTES")));
 
         DataFile file = describe(new Codec.Json<>(NewFile.class, true).read(response.getBytes(UTF_8)), schema);
 
@@ -150,17 +202,29 @@ class FileBoundsTest {
             case "BIGINT" -> literal(number * 2);
             case "BOOLEAN" -> literal(number > 0);
             case "DOUBLE" -> literal(pick(DOUBLES));
-            case "DATE" -> infinite != null ? new Value(sign * Integer.MAX_VALUE, infinite) : new Value((int) number, "DATE '1970-01-01' + " + (int) number);
-            case "TIMESTAMP", "TIMESTAMPTZ" -> infinite != null ? new Value(sign * Long.MAX_VALUE, infinite) : new Value(number, "make_" + field.sqlType() + "(" + number + ")");
+            case "DATE" ->
+                infinite != null
+                        ? new Value(sign * Integer.MAX_VALUE, infinite)
+                        : new Value((int) number, "DATE '1970-01-01' + " + (int) number);
+            case "TIMESTAMP", "TIMESTAMPTZ" ->
+                infinite != null
+                        ? new Value(sign * Long.MAX_VALUE, infinite)
+                        : new Value(number, "make_" + field.sqlType() + "(" + number + ")");
             case "VARCHAR" -> {
                 String text = run(0x1fffff) + run(0x1fffff);
                 yield new Value(text, "decode(unhex('" + HexFormat.of().formatHex(text.getBytes(UTF_8)) + "'))");
             }
             case "BLOB" -> {
                 byte[] bytes = (run(0xff) + run(0xff)).getBytes(StandardCharsets.ISO_8859_1);
-                yield new Value(ByteBuffer.wrap(bytes), "unhex('" + HexFormat.of().formatHex(bytes) + "')");
+                yield new Value(
+                        ByteBuffer.wrap(bytes), "unhex('" + HexFormat.of().formatHex(bytes) + "')");
             }
-            default -> literal(new BigDecimal(BigInteger.valueOf(number).pow(3).remainder(BigInteger.TEN.pow(((DataType.Decimal) field.dataType()).precision())), 2));
+            default ->
+                literal(new BigDecimal(
+                        BigInteger.valueOf(number)
+                                .pow(3)
+                                .remainder(BigInteger.TEN.pow(((DataType.Decimal) field.dataType()).precision())),
+                        2));
         };
     }
 
@@ -176,7 +240,8 @@ class FileBoundsTest {
         return choices.get(random.nextInt(choices.size()));
     }
 
-private static DataFile describe(NewFile file, Schema schema) {
- PartitionSpec spec = PartitionSpec.unpartitioned();
- return IcebergTypes.dataFile(file, KEYS, schema, spec, PartitionSpecs.tuple(spec, List.of())); }
+    private static DataFile describe(NewFile file, Schema schema) {
+        PartitionSpec spec = PartitionSpec.unpartitioned();
+        return IcebergTypes.dataFile(file, KEYS, schema, spec, PartitionSpecs.tuple(spec, List.of()));
+    }
 }

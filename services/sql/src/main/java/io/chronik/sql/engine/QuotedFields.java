@@ -23,8 +23,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Makes a quoted name mean the field that is spelled so. DuckDB ignores case even in quotes, so the fields `t` and `T`
-/// are the columns `t` and `T_1`, and `"T"` has to become `"T_1"`. Where it could also mean something else, the query is
-/// rejected.
+/// are the columns `t` and `T_1`, and `"T"` has to become `"T_1"`. Where it could also mean something else, the query
+/// is rejected.
 final class QuotedFields {
     private static final Pattern SUFFIX = Pattern.compile("_\\d+$");
 
@@ -75,8 +75,9 @@ final class QuotedFields {
 
     /// The tree has no places for the names in such a list.
     private void addList(int first) {
-        for (int at = first; text.token(at - 1).is("(", ",") && text.token(at + 1).is(",", ")"); at += 2)
-            addReference(at, List.of(text.token(at).text()), 0);
+        for (int at = first;
+                text.token(at - 1).is("(", ",") && text.token(at + 1).is(",", ")");
+                at += 2) addReference(at, List.of(text.token(at).text()), 0);
     }
 
     /// Whether a column, such as `T_1`, may hold a field that the statement quotes.
@@ -120,7 +121,8 @@ final class QuotedFields {
     }
 
     private List<Table> candidates(String qualifier, List<Table> tables) {
-        List<Table> named = tables.stream().filter(table -> table.alias.equals(qualifier)).toList();
+        List<Table> named =
+                tables.stream().filter(table -> table.alias.equals(qualifier)).toList();
         // A subquery can have the columns of any topic.
         return !named.isEmpty() && named.size() == aliasCounts.getOrDefault(qualifier, 0) ? named : tables;
     }
@@ -141,7 +143,8 @@ final class QuotedFields {
         long written = IntStream.range(0, text.size())
                 .filter(at -> !inReferences.contains(at))
                 .mapToObj(text::token)
-                .filter(token -> token.kind() != Lexeme.Kind.STRING && token.text().equals(name))
+                .filter(token ->
+                        token.kind() != Lexeme.Kind.STRING && token.text().equals(name))
                 .count();
         List<String> known = new ArrayList<>();
         for (SyntaxNode node : nodes) {
@@ -153,8 +156,9 @@ final class QuotedFields {
 
     /// Whether a reference may reach another column that a SELECT has given the name of the field, or of its column.
     private boolean isHidden(String name) {
-        List<SyntaxNode> references =
-                nodes.stream().filter(node -> node.columnNames().contains(SqlNames.fold(name))).toList();
+        List<SyntaxNode> references = nodes.stream()
+                .filter(node -> node.columnNames().contains(SqlNames.fold(name)))
+                .toList();
         for (SyntaxNode select : nodes) {
             List<SyntaxNode> items = select.list("select_list");
             if (items.stream().anyMatch(item -> item.text("alias").equals(name))) {
@@ -170,10 +174,13 @@ final class QuotedFields {
 
     private boolean mayRepeat(SyntaxNode select, String name) {
         List<SyntaxNode> items = select.list("select_list");
-        long stars = items.stream().filter(item -> item.expressionClass().equals("STAR")).count();
+        long stars = items.stream()
+                .filter(item -> item.expressionClass().equals("STAR"))
+                .count();
         long named = otherSpellings(select, name);
         if (stars > 0 && select.child("from_table").type().equals("JOIN"))
-            named += nodes.stream().mapToLong(node -> otherSpellings(node, name)).sum();
+            named +=
+                    nodes.stream().mapToLong(node -> otherSpellings(node, name)).sum();
         return named > 0 && named + stars > 1;
     }
 
@@ -189,12 +196,16 @@ final class QuotedFields {
     }
 
     private static boolean areWithin(List<SyntaxNode> references, Stream<SyntaxNode> parts) {
-        return parts.flatMap(part -> part.all().stream()).collect(Collectors.toSet()).containsAll(references);
+        return parts.flatMap(part -> part.all().stream())
+                .collect(Collectors.toSet())
+                .containsAll(references);
     }
 
     private static List<String> spellings(String name, Collection<String> names) {
         String folded = SqlNames.fold(name);
-        return names.stream().filter(other -> SqlNames.fold(other).equals(folded)).toList();
+        return names.stream()
+                .filter(other -> SqlNames.fold(other).equals(folded))
+                .toList();
     }
 
     private boolean isQuoted(int at) {

@@ -12,5 +12,8 @@ import java.util.Optional;
 /// @param bases the versions by which the records were resolved
 /// @param marksDeletes empty in older copies, whose [TableColumn#TOMBSTONE] is true only for a null value
 public record ColumnFacts(
-        boolean hasFields, boolean lacksFields, List<String> beyondDoubleColumns, List<LaterVersions.Basis> bases,
+        boolean hasFields,
+        boolean lacksFields,
+        List<String> beyondDoubleColumns,
+        List<LaterVersions.Basis> bases,
         Optional<Boolean> marksDeletes) {}

@@ -76,7 +76,8 @@ final class LogTable implements TopicTable {
     @Override
     public Map<String, String> columnsByField() {
         Map<String, String> names = new TreeMap<>();
-        for (ScanColumn column : scanColumns()) names.putIfAbsent(column.member().name(), column.name());
+        for (ScanColumn column : scanColumns())
+            names.putIfAbsent(column.member().name(), column.name());
         return names;
     }
 

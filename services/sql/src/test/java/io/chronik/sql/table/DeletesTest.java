@@ -70,7 +70,8 @@ class DeletesTest {
             false | {'day':1},'payload':{'day':2}
             """)
     void anEnvelopeSaysWhetherItsTypedFormLosesSomething(boolean showsAll, String payload) {
-        assertThat(read("{'schema':STRUCT,'payload':" + payload + "}", List.of()).showsAll())
+        assertThat(read("{'schema':STRUCT,'payload':" + payload + "}", List.of())
+                        .showsAll())
                 .isEqualTo(showsAll);
     }
 

@@ -20,7 +20,7 @@ public final class Figures {
     public static final String PRODUCER_P99 = "producerP99Ratio";
     public static final String BACKLOG_P99 = "producerBesideBacklogP99Ratio";
     public static final String WRITE_RATIO = "writeRateRatio";
- public static final String TABLE_SIZE_RATIO = "tableSizeRatio";
+    public static final String TABLE_SIZE_RATIO = "tableSizeRatio";
     public static final String CHILD_MEMORY_RATIO = "tenfoldChildMemoryRatio";
     public static final String SHORT_DELAY_SECONDS = "shortIntervalDelaySeconds";
     public static final String DEFAULT_DELAY_SECONDS = "defaultIntervalDelaySeconds";

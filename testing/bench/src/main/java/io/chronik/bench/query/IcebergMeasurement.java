@@ -24,7 +24,7 @@ public record IcebergMeasurement(QueriedNode node, int records) {
     private static final Duration SHORT_INTERVAL = Duration.ofSeconds(1);
     private static final Duration MIN_INTERVAL = Duration.ofMillis(10);
     private static final int TURNS = 3;
- private static final int WRITE_TURNS = 5;
+    private static final int WRITE_TURNS = 5;
     private static final int QUARTER_COMMITS = 250;
     private static final int COMMITS_PER_SAMPLE = 5;
 
@@ -52,16 +52,17 @@ public record IcebergMeasurement(QueriedNode node, int records) {
         String convert = "COPY (FROM read_json(%s)) TO %s (FORMAT parquet)".formatted(literal(json), literal(parquet));
         List<Double> own = new ArrayList<>();
         List<Double> peer = new ArrayList<>();
- List<IcebergTable> tables = new ArrayList<>();
- double sizeRatio = 0;
+        List<IcebergTable> tables = new ArrayList<>();
+        double sizeRatio = 0;
         try (Connection duckDb = DriverManager.getConnection("jdbc:duckdb:");
                 Statement statement = duckDb.createStatement()) {
             for (int turn = 0; turn <= WRITE_TURNS; turn++) {
- own.add(Timing.seconds(() -> tables.add(IcebergTable.enable(node, topic, SHORT_INTERVAL).awaitReadable(records))));
+                own.add(Timing.seconds(() -> tables.add(
+                        IcebergTable.enable(node, topic, SHORT_INTERVAL).awaitReadable(records))));
                 node.awaitIdleChildren();
                 peer.add(Timing.seconds(() -> statement.execute(convert)));
                 sizeRatio = (double) tables.getLast().sizeBytes() / Files.size(parquet);
- Files.delete(parquet);
+                Files.delete(parquet);
             }
         } finally {
             Files.delete(json);
@@ -72,7 +73,8 @@ public record IcebergMeasurement(QueriedNode node, int records) {
                 .with(Metric.RECORDS_PER_SECOND, records / seconds)
                 .with(Metric.SECONDS, seconds)
                 .with("firstTurnSeconds", own.getFirst())
-                .with("duckDbSeconds", peerSeconds).with(Figures.TABLE_SIZE_RATIO, sizeRatio)
+                .with("duckDbSeconds", peerSeconds)
+                .with(Figures.TABLE_SIZE_RATIO, sizeRatio)
                 .with(Figures.WRITE_RATIO, peerSeconds / seconds);
     }
 

@@ -43,9 +43,11 @@ record IcebergTable(QueriedNode node, String topic, String name) {
         return this;
     }
 
-    long sizeBytes() { return status().required("bytes").asLong(); }
+    long sizeBytes() {
+        return status().required("bytes").asLong();
+    }
 
- long dataFiles() {
+    long dataFiles() {
         return status().required("files").asLong();
     }
 

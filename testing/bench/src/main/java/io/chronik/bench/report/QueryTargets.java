@@ -47,7 +47,7 @@ final class QueryTargets {
         write.add("million records", Figures.MILLIONS, FULL_SIZE);
         write.add("records written per second", Metric.RECORDS_PER_SECOND, TOLD);
         write.add("that rate against DuckDB converting a JSON file", Figures.WRITE_RATIO, atLeast(0.6));
- write.add("size against DuckDB's Parquet file", Figures.TABLE_SIZE_RATIO, atMost(1.5));
+        write.add("size against DuckDB's Parquet file", Figures.TABLE_SIZE_RATIO, atMost(1.5));
         Group memory = new Group(rows, prefix, Queries.ICEBERG_MEMORY);
         memory.add("peak memory of the node and its child, MB", Metric.RESIDENT_MB, TOLD);
         memory.add("that memory against a tenth of the records", Figures.MEMORY_RATIO, atMost(1.2));

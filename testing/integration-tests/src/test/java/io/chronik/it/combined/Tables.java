@@ -37,7 +37,7 @@ final class Tables {
         Map<String, String> configs = new HashMap<>(topic.configs());
         if (!TOPICS.contains(topic)) return configs;
         configs.put("chronik.iceberg.enable", "true");
- configs.put("chronik.iceberg.raw.enable", "true");
+        configs.put("chronik.iceberg.raw.enable", "true");
         configs.put("chronik.iceberg.commit.interval.ms", "2000");
         configs.put("chronik.iceberg.mode", topic == Topic.COMPACTED ? "latest" : "append");
         return configs;

@@ -75,7 +75,9 @@ class IcebergChaosTest {
                             "delete.retention.ms",
                             "1000",
                             "chronik.iceberg.mode",
-                            "latest", "chronik.iceberg.raw.enable", "true",
+                            "latest",
+                            "chronik.iceberg.raw.enable",
+                            "true",
                             "chronik.iceberg.snapshot.retention.ms",
                             "5000"));
             try (TableLoad load = new TableLoad(cluster, committed)) {

@@ -54,7 +54,9 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
 
     boolean isZero(JsonNode value) {
         try {
-            return former.type == Type.STRING || former.type == Type.BYTES ? bytes(value).length == 0 : bits(value) == 0;
+            return former.type == Type.STRING || former.type == Type.BYTES
+                    ? bytes(value).length == 0
+                    : bits(value) == 0;
         } catch (Mismatch | IllegalArgumentException otherValue) {
             return false;
         }
@@ -68,7 +70,8 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
         Type shown = former.shownAs.getType();
         if (shown != Type.ENUM) return narrow(former.type, JsonScalars.bits(former, shown, value));
         EnumValueDescriptor constant = former.constant(value.asText());
-        return narrow(former.type, constant != null ? constant.getNumber() : JsonScalars.bits(former, Type.INT32, value));
+        return narrow(
+                former.type, constant != null ? constant.getNumber() : JsonScalars.bits(former, Type.INT32, value));
     }
 
     /// What a field of this type keeps of a number's bits.

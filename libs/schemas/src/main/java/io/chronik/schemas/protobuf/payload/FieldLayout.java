@@ -94,7 +94,9 @@ final class FieldLayout {
     @Nullable
     EnumValueDescriptor constant(String name) {
         EnumValueDescriptor constant = shownAs.getEnumType().findValueByName(name);
-        return constant == null && type == FieldDescriptor.Type.ENUM ? descriptor.getEnumType().findValueByName(name) : constant;
+        return constant == null && type == FieldDescriptor.Type.ENUM
+                ? descriptor.getEnumType().findValueByName(name)
+                : constant;
     }
 
     String name() {

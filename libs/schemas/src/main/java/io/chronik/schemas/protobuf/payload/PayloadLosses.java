@@ -48,7 +48,8 @@ final class PayloadLosses {
             }
             if (!showsValue(field, tag & 7, depth)) return false;
         }
-        for (FieldLayout field : layout.withoutPresenceNow()) if (!seen.get(2 * field.descriptor.getIndex())) return false;
+        for (FieldLayout field : layout.withoutPresenceNow())
+            if (!seen.get(2 * field.descriptor.getIndex())) return false;
         return WellKnownType.of(layout) != WellKnownType.ANY
                 || showsContent(MessageView.of(layout, payload.slice(start, in.position() - start), depth));
     }
@@ -91,7 +92,9 @@ final class PayloadLosses {
             if (field.isMessage() && !showsMessage(field.message(), depth + 1)) return false;
             while (in.hasMore()) if (!showsNumber(field)) return false;
             in.leave(outerEnd);
-        } else if (!field.needsUtf8 && (field.type == FieldDescriptor.Type.STRING || field.shownAs.getType() == FieldDescriptor.Type.STRING)) {
+        } else if (!field.needsUtf8
+                && (field.type == FieldDescriptor.Type.STRING
+                        || field.shownAs.getType() == FieldDescriptor.Type.STRING)) {
             in.skipUtf8();
         } else {
             in.advance(in.length());
@@ -113,7 +116,8 @@ final class PayloadLosses {
 
     /// Content that cannot be decoded is shown as bytes.
     private boolean showsContent(MessageView any) throws Mismatch {
-        Optional<MessageLayout> layout = layouts.forTypeUrl(any.string(any.span(any.layout().field(1))));
+        Optional<MessageLayout> layout =
+                layouts.forTypeUrl(any.string(any.span(any.layout().field(1))));
         ByteBuffer content = any.slice(any.span(any.layout().field(2)));
         return layout.isEmpty()
                 || new MessageCodec(layout.get(), layouts).misfit(content) == Integer.MAX_VALUE

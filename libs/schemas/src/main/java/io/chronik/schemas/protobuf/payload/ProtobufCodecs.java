@@ -58,7 +58,9 @@ public final class ProtobufCodecs {
         public FormChange changeSince(TypedReader former) {
             ProtobufConversions conversions = new ProtobufConversions();
             List<Conversion> messages = IntStream.range(0, codecs.size())
-                    .mapToObj(i -> conversions.of(((Typed) former).codecs.get(i).layout(), codecs.get(i).layout()))
+                    .mapToObj(i -> conversions.of(
+                            ((Typed) former).codecs.get(i).layout(),
+                            codecs.get(i).layout()))
                     .toList();
             return ConvertingChange.of(new Conversion.Union(messages), former.dataType());
         }

@@ -20,9 +20,12 @@ final class ProtobufConversions {
     private final Map<List<MessageLayout>, Conversion> messages = new ConcurrentHashMap<>();
 
     Conversion of(MessageLayout former, MessageLayout current) {
-        if (WellKnownType.isDecimal(former)) return new WellKnown(value -> ColumnValues.number(value).toPlainString());
+        if (WellKnownType.isDecimal(former))
+            return new WellKnown(value -> ColumnValues.number(value).toPlainString());
         return switch (WellKnownType.of(former)) {
-            case NONE -> messages.computeIfAbsent(List.of(former, current), _ -> new Conversion.Struct(() -> fields(former, current)));
+            case NONE ->
+                messages.computeIfAbsent(
+                        List.of(former, current), _ -> new Conversion.Struct(() -> fields(former, current)));
             case SINGLE_FIELD -> field(former.field(1), current.field(1));
             case TIMESTAMP -> new WellKnown(value -> "\"" + ColumnValues.instant(ColumnValues.text(value)) + "\"");
             case VALUE, ANY, DURATION, FIELD_MASK -> new WellKnown(JsonNode::toString);
@@ -33,7 +36,8 @@ final class ProtobufConversions {
     private Conversion.Fields fields(MessageLayout former, MessageLayout current) {
         return new Conversion.Fields(
                 IntStream.range(0, former.descriptor().getFields().size())
-                        .mapToObj(i -> member(former.members().get(i), current.members().get(i)))
+                        .mapToObj(i -> member(
+                                former.members().get(i), current.members().get(i)))
                         .toList(),
                 defaults(former),
                 defaults(current));
@@ -42,7 +46,10 @@ final class ProtobufConversions {
     private static List<Conversion.Default> defaults(MessageLayout message) {
         return message.members().stream()
                 .skip(message.descriptor().getFields().size())
-                .map(added -> new Conversion.Default(added.name(), Set.of(Integer.toString(added.field().number)), added.field().absentJson()))
+                .map(added -> new Conversion.Default(
+                        added.name(),
+                        Set.of(Integer.toString(added.field().number)),
+                        added.field().absentJson()))
                 .toList();
     }
 
@@ -53,7 +60,9 @@ final class ProtobufConversions {
         Predicate<JsonNode> meansAbsent = json -> json.isNull() && !WellKnownType.canBeNull(former);
         if (former.becameList()) {
             meansAbsent = meansAbsent.or(json -> json.isArray() && json.isEmpty());
-            value = current.becameList() ? new Conversion.Elements(false, value) : new Conversion.Unwrap(FormChange.ELEMENTS, value);
+            value = current.becameList()
+                    ? new Conversion.Elements(false, value)
+                    : new Conversion.Unwrap(FormChange.ELEMENTS, value);
         } else if (current.becameList()) {
             if (!former.descriptor.hasPresence() && value instanceof FieldConversion scalar)
                 meansAbsent = meansAbsent.or(scalar::isZero);
@@ -61,13 +70,16 @@ final class ProtobufConversions {
         }
         boolean changesAbsent = !former.descriptor.isRequired()
                 && !String.valueOf(former.absentJson()).equals(String.valueOf(current.absentJson()));
-        return new Conversion.Member(formerMember.name(), member.name(), value, false, meansAbsent, current.absentJson(), changesAbsent);
+        return new Conversion.Member(
+                formerMember.name(), member.name(), value, false, meansAbsent, current.absentJson(), changesAbsent);
     }
 
     private Conversion field(FieldLayout former, FieldLayout current) {
         if (former.descriptor.isMapField())
-            return new Conversion.Elements(true, field(former.message().field(2), current.message().field(2)));
-        Conversion value = former.isMessage() ? of(former.message(), current.message()) : new FieldConversion(former, current);
+            return new Conversion.Elements(
+                    true, field(former.message().field(2), current.message().field(2)));
+        Conversion value =
+                former.isMessage() ? of(former.message(), current.message()) : new FieldConversion(former, current);
         return former.descriptor.isRepeated() ? new Conversion.Elements(false, value) : value;
     }
 

@@ -114,9 +114,9 @@ public final class ParquetWriter {
 
     /// Ignores the order of the columns, because readers find them by name.
     private static long layoutOf(List<TableColumn> columns, ColumnFacts facts) {
-        String text =
-                columns.stream().map(TableColumn::toString).sorted().collect(Collectors.joining("\n")) + facts.bases()
-                        + facts.marksDeletes().orElse(false);
+        String text = columns.stream().map(TableColumn::toString).sorted().collect(Collectors.joining("\n"))
+                + facts.bases()
+                + facts.marksDeletes().orElse(false);
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
     }
 

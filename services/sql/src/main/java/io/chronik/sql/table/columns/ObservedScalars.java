@@ -154,8 +154,9 @@ final class ObservedScalars {
         if (!has(DECLARED_EXACT | FRACTION | BEYOND_LONG)) return Scalar.LONG;
         if (!has(DECLARED_EXACT | BEYOND_DOUBLE)) return Scalar.DOUBLE;
         int fullScale = Math.max(scale, declaredScale);
-        if (!has(DECLARED_DECIMAL) && has(DECLARED_EXACT | FRACTION) && integerDigits + spareScale <= MAX_DECIMAL_DIGITS)
-            fullScale = Math.max(fullScale, spareScale);
+        if (!has(DECLARED_DECIMAL)
+                && has(DECLARED_EXACT | FRACTION)
+                && integerDigits + spareScale <= MAX_DECIMAL_DIGITS) fullScale = Math.max(fullScale, spareScale);
         int precision = Math.max(integerDigits, declaredIntegerDigits) + fullScale;
         if (has(DECLARED_DECIMAL) && precision <= MAX_DECIMAL_DIGITS)
             return new Decimal(Math.max(1, precision), fullScale);

@@ -17,8 +17,8 @@ public final class MemberPositions {
     private static final int IGNORED = -1;
     private static final int NEW = -2;
 
-    /// The bytes that precede a member's value, such as `, "id": `. Records usually repeat those of the one before, so a
-    /// comparison can replace their scan and the lookup of the name.
+    /// The bytes that precede a member's value, such as `, "id": `. Records usually repeat those of the one before, so
+    /// a comparison can replace their scan and the lookup of the name.
     private static final class Label {
         /// Into `names`, or [#IGNORED] or [#NEW].
         final int index;

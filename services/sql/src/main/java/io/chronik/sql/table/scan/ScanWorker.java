@@ -85,7 +85,8 @@ final class ScanWorker implements DuckDBTableFunctionState {
                 ahead == null ? topic.reads.read(topic.topic, rest, bytesFor(rest)) : topic.reads.await(ahead);
         bytesPerOffset = (double) records.sizeBytes() / Math.max(1, records.fetchedOffsets());
         // A scan that has come this far is likely to go on. Two batches beyond the limit may not fit into the heap.
-        boolean readsAhead = mayReadAhead && MAX_FETCH_BYTES.isReachedBy(fetchBytes) && records.sizeBytes() <= fetchBytes;
+        boolean readsAhead =
+                mayReadAhead && MAX_FETCH_BYTES.isReachedBy(fetchBytes) && records.sizeBytes() <= fetchBytes;
         fetchBytes = MAX_FETCH_BYTES.limit(2 * fetchBytes);
         rest = rest.from(records.nextOffset());
         ahead = readsAhead && !rest.isEmpty() ? topic.reads.readAhead(topic.topic, rest, bytesFor(rest)) : null;

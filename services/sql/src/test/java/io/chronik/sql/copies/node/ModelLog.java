@@ -141,7 +141,9 @@ final class ModelLog implements CopyWriter {
             List<String> lines = read(range.start(), fileEnd);
             Files.write(path, lines);
             FileContents contents = new FileContents(
-                    TableColumn.FIXED, DecodingCounts.NONE, new ColumnFacts(false, false, List.of(), List.of(), Optional.of(true)));
+                    TableColumn.FIXED,
+                    DecodingCounts.NONE,
+                    new ColumnFacts(false, false, List.of(), List.of(), Optional.of(true)));
             return new WrittenFile(
                     fileEnd,
                     layout,
