@@ -189,12 +189,29 @@ class SchemaChangesTest {
         commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
         commitRecord(amount.replace("}", ",'aliases':['amt']}"), "{'amount':4}");
         commitRecord(amount, "{'amount':5}");
-        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
-                ? RegistryResponse.ok("[1,3,4]")
-                : subject.respond(request));
+ listVersions("[1,3,4]");
 
         commitRecord(amount + ",{'name':'c','type':'string','default':'NO'}", "{'amount':6,'c':'x'}");
 
         assertThat(t.rows("amount")).containsExactly("100", "4", "5", "6");
+    }
+
+    @Test
+    void aRenameThatTheRegistryLosesAndGetsAgainKeepsAllValues() throws Exception {
+        String old = "{'name':'x','type':'long'}";
+        String renamed = "{'name':'y','type':'long','aliases':['x']}";
+        commitRecord(old, "{'x':1}");
+        commitRecord(renamed, "{'y':2}");
+        listVersions("[1]");
+        commitRecord(old, "{'x':3}");
+        listVersions("[1,2]");
+
+        commitRecord(renamed, "{'y':4}");
+
+        assertThat(t.rows("y")).containsExactly("1", "2", "3", "4");
+    }
+
+    private void listVersions(String json) {
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok(json) : subject.respond(request));
     }
 }

@@ -111,19 +111,24 @@ public sealed interface Conversion {
             for (Member member : fields().members) {
                 JsonNode given = value.get(member.formerName);
                 if (given == null || member.meansAbsent.test(given)) {
-                    writeField(member.name, member.whenAbsent, out);
+                    writeField(member.name, unknownOr(value, member.name, member.whenAbsent), out);
                 } else {
                     out.writeFieldName(member.name);
                     member.value.write(given, out);
                 }
             }
-            for (Default field : fields().defaults) writeField(field.name, field.json, out);
+            for (Default field : fields().defaults) writeField(field.name, unknownOr(value, field.name, field.json), out);
             for (Map.Entry<String, JsonNode> field : value.properties()) {
                 if (isUnknown(field.getKey()))
                     writeField(field.getKey(), field.getValue().toString(), out);
             }
             out.writeEndObject();
             return true;
+        }
+
+        /// A value can already have its new name, from a version that the registry has lost since.
+        private @Nullable String unknownOr(JsonNode value, String name, @Nullable String otherwise) {
+            return value.hasNonNull(name) && !formerNames.get().contains(name) ? value.get(name).toString() : otherwise;
         }
 
         private boolean isUnknown(String name) {
