@@ -5,6 +5,7 @@
 #   testing/integration-tests/ecosystem.sh           all of them
 #   testing/integration-tests/ecosystem.sh NAME...   confluent-kafka kafkajs franz-go streams streams-groups connect
 #                                            mirrormaker spring share-consumers share-tools debezium public-data spark
+#                                            engines
 #   testing/integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
@@ -12,7 +13,7 @@ set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 [ $# -gt 0 ] || set -- confluent-kafka kafkajs franz-go streams streams-groups connect mirrormaker spring \
-  share-consumers share-tools debezium public-data spark
+  share-consumers share-tools debezium public-data spark engines
 clients=io.chronik.it.files.ClientTransactionsTest
 words=io.chronik.it.streams.WordCountTest
 tests=()
@@ -32,6 +33,7 @@ for name in "$@"; do
     debezium) tests+=(io.chronik.it.sql.DebeziumTest) ;;
     public-data) tests+=(io.chronik.it.sql.PublicDataTest) ;;
     spark) tests+=(io.chronik.it.iceberg.SparkTest) ;;
+    engines) tests+=(io.chronik.it.iceberg.EmbeddedEnginesTest) ;;
     spring) tests+=(io.chronik.it.spring.LedgerTest) ;;
     share-consumers) tests+=(io.chronik.it.files.ClientQueuesTest) ;;
     share-tools) tests+=(io.chronik.it.tools.ShareToolsTest) ;;

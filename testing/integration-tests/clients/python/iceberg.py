@@ -3,7 +3,10 @@
 import json
 import os
 import sys
+import time
 from collections import Counter
+from decimal import Context, Decimal
+from urllib.request import urlopen
 
 import numpy
 import pyarrow
@@ -11,6 +14,7 @@ from pyarrow import parquet
 from pyiceberg.catalog import load_catalog
 
 PROPERTIES = json.loads(os.environ["CATALOG"])
+URL = PROPERTIES["uri"].removesuffix("/iceberg")
 catalog = load_catalog("kafka", **PROPERTIES)
 
 
@@ -21,6 +25,33 @@ def load(name):
 def end_offsets(snapshot):
     pairs = snapshot.summary["chronik.offsets"].split(",") if snapshot else []
     return dict(map(int, pair.split(":")) for pair in pairs if pair)
+
+
+def await_table(name, ends):
+    """Returns the table when it has these end offsets. Older rows get a new default only when its conversion ends."""
+    deadline = time.monotonic() + 120
+    while True:
+        if catalog.table_exists(("chronik", name)):
+            table = load(name)
+            has_records = ends.items() <= end_offsets(table.current_snapshot()).items()
+            if has_records and '"conversion":{' not in table.properties["chronik.state"]:
+                return table
+        assert time.monotonic() < deadline, f"{name} lacks {ends}: {urlopen(f'{URL}/v1/iceberg').read()}"
+        time.sleep(0.1)
+
+
+def spark_session():
+    from pyspark.sql import SparkSession
+
+    settings = {f"spark.sql.catalog.kafka.{name}": value for name, value in PROPERTIES.items()} | {
+        "spark.sql.catalog.kafka": "org.apache.iceberg.spark.SparkCatalog",
+        "spark.sql.catalog.kafka.type": "rest",
+        "spark.sql.catalog.kafka.cache-enabled": "false",
+        "spark.sql.session.timeZone": "UTC",
+        "spark.driver.extraClassPath": os.environ["ICEBERG_JARS"],
+        "spark.ui.enabled": "false",
+    }
+    return SparkSession.builder.master("local[2]").config(map=settings).getOrCreate()
 
 
 def read_file(table, path, columns=None):
@@ -50,6 +81,36 @@ def rows(*names):
     print(
         json.dumps({name: [as_text(row) for each in tables[name] for row in each.to_struct_array()] for name in names})
     )
+
+
+def scan(table, end, starts):
+    """Reads a table of one partition in full, and incrementally from each snapshot in `starts`."""
+    loaded = await_table(table, {0: end})
+
+    def since(start):
+        try:
+            return loaded.incremental_append_scan(from_snapshot_id_exclusive=start).to_arrow().to_pylist()
+        except ValueError as error:
+            if loaded.snapshot_by_id(start):
+                raise
+            return str(error)
+
+    conversions = [each.sequence_number for each in loaded.snapshots() if each.summary["chronik.former-metadata"]]
+    return {
+        "end": end,
+        "snapshot": loaded.current_snapshot().snapshot_id,
+        "conversion": max(conversions, default=None),
+        "columns": [field.model_dump() for field in loaded.schema().fields],
+        "rows": loaded.scan().to_arrow().to_pylist(),
+        "increments": [since(start) for start in starts],
+    }
+
+
+def scans(*requests):
+    def text(value):
+        return f"{value.normalize(Context(prec=38)):f}" if isinstance(value, Decimal) else str(value)
+
+    print(json.dumps([scan(**json.loads(request)) for request in requests], default=text))
 
 
 def snapshots(name, committed_file):
@@ -94,4 +155,4 @@ def snapshots(name, committed_file):
 
 
 if __name__ == "__main__":
-    {"rows": rows, "snapshots": snapshots}[sys.argv[1]](*sys.argv[2:])
+    {"rows": rows, "scans": scans, "snapshots": snapshots}[sys.argv[1]](*sys.argv[2:])

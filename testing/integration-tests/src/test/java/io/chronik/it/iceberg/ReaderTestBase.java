@@ -12,8 +12,6 @@ import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.s3.SeaweedFs;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -33,8 +31,7 @@ abstract class ReaderTestBase {
 
     @Test
     void theTablesInADirectoryEqualTheTopics() throws IOException {
-        node.set("chronik.storage.url", "file://" + directory.resolve("store")).start();
-        TableReader reader = new TableReader(node);
+        TableReader reader = new TableReader(startWithDirectory());
         try (ManualPage page = ManualPage.of("iceberg.md", directory)) {
             // The node is running already, on free ports.
             page.environment("CHRONIK_BOOTSTRAP", node.bootstrap())
@@ -46,7 +43,7 @@ abstract class ReaderTestBase {
                             () -> assertThat(reader.status("orders").toString()).contains("\"rows\":1,"));
             assertThat(queryAsShown(page, node.httpAddress())).contains("NO", "12.5");
         }
-        compare(reader);
+        reader.compareWithSql(engine(), environment());
     }
 
     @Test
@@ -55,16 +52,13 @@ abstract class ReaderTestBase {
         try (SeaweedFs bucket = SeaweedFs.start(directory.resolve("store"), Ports.free(SeaweedFs.PORTS))) {
             for (String setting : SeaweedFs.settings(bucket.endpoint(), "lake"))
                 node.set(setting.split("=", 2)[0], setting.split("=", 2)[1]);
-            compare(new TableReader(node.start(), bucket));
+            new TableReader(node.start(), bucket).compareWithSql(engine(), environment());
         }
     }
 
-    private void compare(TableReader reader) {
-        List<String> arguments = new ArrayList<>(List.of(engine(), node.bootstrap()));
-        arguments.addAll(NodeProcess.chronik());
-        reader.run("iceberg_comparison.py", environment(), arguments)
-                .lines()
-                .forEach(line -> System.out.println("files: " + engine() + ", " + line));
+    NodeProcess startWithDirectory() {
+        return node.set("chronik.storage.url", "file://" + directory.resolve("store"))
+                .start();
     }
 
     @AfterEach

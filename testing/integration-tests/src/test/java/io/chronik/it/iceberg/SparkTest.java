@@ -2,10 +2,13 @@ package io.chronik.it.iceberg;
 
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.manual.ManualPage;
+import io.chronik.it.node.NodeProcess;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 
 @Tag("ecosystem")
 class SparkTest extends ReaderTestBase {
@@ -14,6 +17,13 @@ class SparkTest extends ReaderTestBase {
     @BeforeAll
     static void install() {
         OtherClients.install("spark");
+    }
+
+    @Test
+    void aStreamingJobGetsEveryValueAcrossSchemaChanges() {
+        NodeProcess started = startWithDirectory();
+        System.out.print("files: spark, "
+                + new TableReader(started).run("iceberg_streaming.py", environment(), List.of(started.bootstrap())));
     }
 
     @Override

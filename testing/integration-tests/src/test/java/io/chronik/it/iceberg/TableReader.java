@@ -63,6 +63,24 @@ public final class TableReader {
                 Stream.concat(Stream.of("rows"), Stream.of(tables)).toList()));
     }
 
+    /// A JSON array with the full and incremental scans for each request, as `scan` in `iceberg.py` describes them.
+    public String scans(List<Map<String, Object>> requests) {
+        return run(
+                "iceberg.py",
+                Map.of(),
+                Stream.concat(Stream.of("scans"), requests.stream().map(Json::line))
+                        .toList());
+    }
+
+    /// Runs `iceberg_comparison.py`.
+    ///
+    /// @param engines separated by commas
+    void compareWithSql(String engines, Map<String, String> variables) {
+        run("iceberg_comparison.py", variables, List.of(engines, node.bootstrap()))
+                .lines()
+                .forEach(line -> System.out.println("files: " + engines + ", " + line));
+    }
+
     /// Returns the number of snapshots of each operation.
     ///
     /// @param committed three longs for each record: its partition, its offset and its field `n`

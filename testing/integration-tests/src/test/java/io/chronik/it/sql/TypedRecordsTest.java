@@ -3,6 +3,7 @@ package io.chronik.it.sql;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.admin.carrier.RegistryConnection;
@@ -11,39 +12,38 @@ import io.chronik.admin.record.FilterMatcher;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.base.Cap;
 import io.chronik.harness.Deadline;
+import io.chronik.it.iceberg.TableReader;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.registry.RegistryHttp;
-import io.chronik.it.sql.RandomHistory.Field;
-import io.chronik.protocol.Json;
-import io.chronik.schemas.SchemaType;
-import io.chronik.schemas.wire.WireFormat;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
-import java.util.SortedMap;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 
 /// Every reader of a topic gets the values that the format's own library reads with the latest schema. The seeds are
 /// `-Dit.records.seeds` from `-Dit.seed` on.
@@ -51,28 +51,7 @@ import org.junit.jupiter.api.Test;
 class TypedRecordsTest {
     private static final long FIRST_SEED = Long.getLong("it.seed", 0);
     private static final int SEEDS = Integer.getInteger("it.records.seeds", 1);
-    private static final int VERSIONS = 4;
-    private static final int RECORDS_PER_VERSION = 12;
     private static final int CONDITIONS = 6;
-
-    /// @param records the leaves of each, by offset
-    /// @param fields those that the library knows; a table also keeps the fields that were removed
-    private record Case(String topic, List<SortedMap<String, String>> records, Set<String> fields) {
-        List<SortedMap<String, String>> known(Stream<JsonNode> read) {
-            return read.map(JsonValues::leaves)
-                    .<SortedMap<String, String>>map(leaves -> {
-                        leaves.keySet().removeIf(path -> !fields.contains(path.split("[.\\[]", 2)[0]));
-                        return leaves;
-                    })
-                    .toList();
-        }
-
-        long count(Map.Entry<String, String> leaf) {
-            return records.stream()
-                    .filter(record -> leaf.getValue().equals(record.get(leaf.getKey())))
-                    .count();
-        }
-    }
 
     @AutoClose
     private final SqlNode node = new SqlNode("chronik.sql.parquet.settle.ms=50");
@@ -81,19 +60,18 @@ class TypedRecordsTest {
 
     @Test
     void allReadersAgreeWithTheLibrariesInAnyOrderAndAfterARestart() throws IOException {
-        List<Case> cases = new ArrayList<>();
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            for (LibraryFormat format : LibraryFormat.values()) cases.add(write(format, seed));
-        }
+        List<RandomTopic> cases = topicOfEachFormatAndSeed();
+        create(cases, _ -> Map.of("chronik.search.enable", "true"));
+        for (int version = 0; version < RandomTopic.VERSIONS; version++) writeNextVersion(cases);
         cases.forEach(this::checkConsumers);
         checkQueries(cases, false);
 
         try (Admin admin = Clients.admin(node.process())) {
             var enable =
                     new AlterConfigOp(new ConfigEntry("chronik.sql.parquet.enable", "true"), AlterConfigOp.OpType.SET);
-            for (Case each : cases)
+            for (RandomTopic each : cases)
                 Clients.get(admin.incrementalAlterConfigs(
-                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, each.topic), List.of(enable)))
+                                Map.of(new ConfigResource(ConfigResource.Type.TOPIC, each.name), List.of(enable)))
                         .all());
         }
         awaitCopies(cases.size());
@@ -105,53 +83,79 @@ class TypedRecordsTest {
         checkQueries(cases, true);
     }
 
-    private Case write(LibraryFormat format, long seed) throws IOException {
-        String topic = format.name().toLowerCase(Locale.ROOT) + "_" + seed;
-        Random random = new Random(seed);
-        RandomHistory history = new RandomHistory(random, VERSIONS);
-        List<List<Field>> latest = history.versions.getLast();
-        RegistryHttp registry = RegistryHttp.at(node.process().httpAddress());
-        // The registry counts a removed nested message, and a property added to an open object, as incompatible.
-        if (format != LibraryFormat.AVRO)
-            registry.send("PUT", "/config/" + topic + "-value", "{\"compatibility\":\"NONE\"}")
-                    .ok();
-        List<SortedMap<String, String>> expected = new ArrayList<>();
-        Set<String> fields = new HashSet<>();
-        try (Admin admin = Clients.admin(node.process());
-                var producer = Clients.byteProducer(node.process())) {
-            Clients.get(admin.createTopics(
-                            List.of(new NewTopic(topic, 1, (short) 1).configs(Map.of("chronik.search.enable", "true"))))
-                    .all());
-            for (List<List<Field>> version : history.versions) {
-                int id = format == LibraryFormat.PLAIN
-                        ? 0
-                        : registry.send(
-                                        "POST",
-                                        "/subjects/" + topic + "-value/versions",
-                                        Json.line(
-                                                Map.of("schemaType", format.name(), "schema", format.schema(version))))
-                                .ok()
-                                .path("id")
-                                .asInt();
-                for (int i = 0; i < RECORDS_PER_VERSION; i++) {
-                    int event = random.nextInt(version.size());
-                    byte[] payload = format.write(version, event, field -> history.value(field.kind()));
-                    Map<String, Object> read = format.read(version, latest, event, payload);
-                    fields.addAll(read.keySet());
-                    expected.add(JsonValues.leaves(JsonValues.parse(LibraryFormat.MAPPER.writeValueAsString(read))));
-                    List<Integer> path = format == LibraryFormat.PROTOBUF ? List.of(event) : List.of();
-                    byte[] value = id == 0
-                            ? payload
-                            : WireFormat.withPrefix(id, SchemaType.valueOf(format.name()), path, payload);
-                    Clients.get(producer.send(new ProducerRecord<>(topic, value)));
-                }
-            }
+    @Test
+    void icebergTablesAgreeWithTheLibrariesAfterEachSchemaChange() throws IOException {
+        TableReader reader = new TableReader(node.process());
+        node.process().terminate();
+        node.process()
+                .jvm("-D" + Cap.SEED_PROPERTY + "=" + seedOfSmallestTableCaps())
+                .start();
+        List<RandomTopic> topics = topicOfEachFormatAndSeed();
+        LibraryFormat[] formats = LibraryFormat.values();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++)
+            topics.add(new RandomTopic(formats[Math.floorMod(seed, formats.length)], seed, true));
+        create(
+                topics,
+                topic -> Map.of(
+                        "chronik.iceberg.enable", "true",
+                        "chronik.iceberg.mode", topic.isLatest ? "latest" : "append",
+                        "chronik.iceberg.commit.interval.ms", "200",
+                        "chronik.iceberg.rewrite.max.bytes", "0"));
+
+        List<TableChecker> tables = topics.stream().map(TableChecker::new).toList();
+        for (int version = 0; version < RandomTopic.VERSIONS; version++) {
+            writeNextVersion(topics);
+            JsonNode responses = JsonValues.parse(
+                    reader.scans(tables.stream().map(TableChecker::request).toList()));
+            assertAll(IntStream.range(0, tables.size())
+                    .<Executable>mapToObj(i -> () -> tables.get(i).check(responses.required(i))));
         }
-        return new Case(topic, expected, fields);
+        tables.forEach(TableChecker::checkCoverage);
+    }
+
+    /// Tests can shrink caps only by a seed. The names are from the source, so that a new cap is included.
+    private static long seedOfSmallestTableCaps() throws IOException {
+        Pattern declaration = Pattern.compile("Cap\\.of\\(\\s*\"([^\"]+)\"");
+        List<Cap> caps = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(Path.of("../../services/iceberg/src/main/java"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList())
+                declaration
+                        .matcher(Files.readString(file))
+                        .results()
+                        .forEach(found -> caps.add(Cap.of(found.group(1), 1, 0)));
+        }
+        assertThat(caps).isNotEmpty();
+        long seed = Long.getLong(Cap.SEED_PROPERTY, FIRST_SEED);
+        while (Cap.withSeed(seed, () -> caps.stream().anyMatch(cap -> cap.value() > 0))) seed++;
+        return seed;
+    }
+
+    private static List<RandomTopic> topicOfEachFormatAndSeed() {
+        List<RandomTopic> topics = new ArrayList<>();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            for (LibraryFormat format : LibraryFormat.values()) topics.add(new RandomTopic(format, seed, false));
+        }
+        return topics;
+    }
+
+    private void create(List<RandomTopic> topics, Function<RandomTopic, Map<String, String>> settings) {
+        try (Admin admin = Clients.admin(node.process())) {
+            Clients.get(admin.createTopics(topics.stream()
+                            .map(topic -> new NewTopic(topic.name, 1, (short) 1).configs(settings.apply(topic)))
+                            .toList())
+                    .all());
+        }
+    }
+
+    private void writeNextVersion(List<RandomTopic> topics) throws IOException {
+        RegistryHttp registry = RegistryHttp.at(node.process().httpAddress());
+        try (var producer = Clients.byteProducer(node.process())) {
+            for (RandomTopic topic : topics) topic.writeNextVersion(registry, producer);
+        }
     }
 
     /// Some simple values that records have, outside of lists.
-    private List<Map.Entry<String, String>> conditions(Case each) {
+    private List<Map.Entry<String, String>> conditions(RandomTopic each) {
         List<Map.Entry<String, String>> leaves = each.records.stream()
                 .flatMap(record -> record.entrySet().stream())
                 .filter(leaf -> !leaf.getKey().contains("[") && !leaf.getValue().isEmpty())
@@ -160,23 +164,23 @@ class TypedRecordsTest {
         return leaves.subList(0, CONDITIONS);
     }
 
-    private Stream<String> consume(Case each, String... options) {
+    private Stream<String> consume(RandomTopic each, String... options) {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
-        command.addAll(List.of("consume", each.topic, "-b", node.process().bootstrap(), "-e", "-f", "%s\\n"));
+        command.addAll(List.of("consume", each.name, "-b", node.process().bootstrap(), "-e", "-f", "%s\\n"));
         command.addAll(List.of(options));
         Command.Result result = Command.run(Deadline.get(), command);
         result.expectSuccess();
         return new String(result.out().getBytes(ISO_8859_1), UTF_8).lines();
     }
 
-    private void checkConsumers(Case each) {
-        assertThat(each.known(consume(each, "--typed").map(JsonValues::parse)))
-                .as(each.topic)
+    private void checkConsumers(RandomTopic each) {
+        assertThat(consume(each, "--typed").map(JsonValues::parse).map(each::known))
+                .as(each.name)
                 .isEqualTo(each.records);
         Map<String, Object> client = node.client();
         try (var consumer = Clients.byteConsumer(node.process());
                 RegistryConnection registry = new RegistryConnection(client)) {
-            TopicPartition partition = new TopicPartition(each.topic, 0);
+            TopicPartition partition = new TopicPartition(each.name, 0);
             consumer.assign(List.of(partition));
             consumer.seek(partition, 0);
             var records = Clients.poll(consumer, each.records.size());
@@ -186,21 +190,21 @@ class TypedRecordsTest {
                 assertThat(records.stream()
                                 .filter(record -> filter.matches(record, decoder))
                                 .count())
-                        .as("%s: filter %s", each.topic, leaf)
+                        .as("%s: filter %s", each.name, leaf)
                         .isEqualTo(each.count(leaf));
             }
         }
     }
 
-    private void checkQueries(List<Case> cases, boolean isFromCopies) {
+    private void checkQueries(List<RandomTopic> cases, boolean isFromCopies) {
         List<Runnable> checks = new ArrayList<>();
-        for (Case each : cases) {
+        for (RandomTopic each : cases) {
             checks.add(() -> checkRows(each, isFromCopies));
             for (var leaf : conditions(each)) {
                 checks.add(() -> assertThat(node.query("SELECT count(*) FROM %s WHERE %s = '%s'"
-                                        .formatted(each.topic, leaf.getKey(), leaf.getValue()))
+                                        .formatted(each.name, leaf.getKey(), leaf.getValue()))
                                 .rows())
-                        .as("%s: SQL %s", each.topic, leaf)
+                        .as("%s: SQL %s", each.name, leaf)
                         .containsExactly(String.valueOf(each.count(leaf))));
                 checks.add(() -> checkSearch(each, leaf));
             }
@@ -209,31 +213,31 @@ class TypedRecordsTest {
         checks.forEach(Runnable::run);
     }
 
-    private void checkRows(Case each, boolean isFromCopies) {
-        String query = "SELECT to_json(t) FROM " + each.topic + " AS t ORDER BY _offset";
+    private void checkRows(RandomTopic each, boolean isFromCopies) {
+        String query = "SELECT to_json(t) FROM " + each.name + " AS t ORDER BY _offset";
         JsonNode result =
                 JsonValues.parse(node.http("/v1/sql", Map.of("query", query)).body());
-        assertThat(each.known(result.path("rows").valueStream().map(row -> row.get(0))))
-                .as("%s: %s", each.topic, result.path("error"))
+        assertThat(result.path("rows").valueStream().map(row -> each.known(row.get(0))))
+                .as("%s: %s", each.name, result.path("error"))
                 .isEqualTo(each.records);
         assertThat(result.at("/stats/parquetRecords").asInt())
-                .as(each.topic)
+                .as(each.name)
                 .isEqualTo(isFromCopies ? each.records.size() : 0);
     }
 
     /// A response that does not say that it is incomplete must be right.
-    private void checkSearch(Case each, Map.Entry<String, String> leaf) {
+    private void checkSearch(RandomTopic each, Map.Entry<String, String> leaf) {
         Map<String, Object> query = Map.of("query", Map.of("term", Map.of(leaf.getKey(), leaf.getValue())));
         JsonNode result = Awaitility.await()
                 .pollDelay(Duration.ZERO)
                 .until(
                         () -> JsonValues.parse(
-                                node.http("/" + each.topic + "/_count", query).body()),
+                                node.http("/" + each.name + "/_count", query).body()),
                         found -> found.has("count")
                                 && !found.at("/chronik/incomplete").asBoolean()
                                 && !found.at("/chronik/building").asBoolean());
         assertThat(result.get("count").asLong())
-                .as("%s: search %s", each.topic, leaf)
+                .as("%s: search %s", each.name, leaf)
                 .isEqualTo(each.count(leaf));
     }
 
