@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.commit.Committer;
+import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.TableSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -168,5 +169,21 @@ class ConversionTest {
                 "{'n':1152921504606846977}")) t.commit(value);
 
         assertThat(t.rows("s, n")).startsWith("{'a': NULL, 'b': NULL}|12345678.123456789000000000");
+    }
+
+    @Test
+    void aLatestTableOfFormat1IsConvertedOnceAndKeepsRowsThatOnlyResembleADelete() {
+        t.allowsFormat2 = false;
+        t.settings.put("chronik.iceberg.mode", "latest");
+        append(0, 1, "kept", "{'schema':'orders.v1','id':7,'payload':null}");
+        append(0, 2, "gone", "{'id':8}");
+        append(0, 3, "gone", "{'id':8,'__deleted':'true'}");
+        t.round();
+
+        t.allowsFormat2 = true;
+
+        assertThat(t.step(t.committer)).isInstanceOf(RoundOutcome.Converting.class);
+        assertThat(t.step(t.committer)).isNotInstanceOf(RoundOutcome.Converting.class);
+        assertThat(t.rows("_key")).containsExactly("kept");
     }
 }

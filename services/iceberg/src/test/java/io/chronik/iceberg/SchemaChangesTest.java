@@ -214,4 +214,16 @@ class SchemaChangesTest {
     private void listVersions(String json) {
         t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok(json) : subject.respond(request));
     }
+
+    @Test
+    void rowsOfALostSchemaFollowARenameThroughAConversion() throws Exception {
+        commitRecord("{'name':'a','type':'long'}", "{'a':1}");
+        commitRecord("{'name':'a','type':'int'}", "{'a':2}");
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok("[1,3]")
+                : request.path().contains("2") ? RegistryResponse.error(40403, "Schema not found") : subject.respond(request));
+
+        commitRecord("{'name':'b','type':'double','aliases':['a']}", "{'b':3.5}");
+
+        assertThat(t.rows("b")).containsExactly("1.0", "2.0", "3.5");
+    }
 }

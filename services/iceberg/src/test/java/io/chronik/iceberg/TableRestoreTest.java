@@ -39,7 +39,7 @@ class TableRestoreTest {
         t.topics.create("t", 2);
         produce(values);
         t.clusterId = to;
-        t.restore = Optional.of(new LogOrigin.Restore(++restores, from, List.of((long) values.length, 0L)));
+        t.restore = Optional.of(new LogOrigin.Restore(++restores, restores, from, false, List.of((long) values.length, 0L)));
     }
 
     private void assertRows(Integer... values) {
@@ -137,5 +137,23 @@ class TableRestoreTest {
         t.round();
         assertThat(resume(1, Map.of())).isEmpty();
         assertRows(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void aClusterThatKeepsItsIdStopsATableThatHasMissedARestore() {
+        commit(1, 2, 3);
+        restore("first", "first", 1, 4);
+        t.epochs = List.of(new LeaderLog.EpochStart(2 * RecoveryPlanner.EPOCH_SKIP, 2));
+
+        assertThatThrownBy(() -> commit(5)).hasMessageContaining("iceberg resume");
+    }
+
+    @Test
+    void aRecreatedTopicIsResumedAtItsStartAlsoAfterARestoreOfTheCluster() {
+        commit(1, 2, 3);
+        t.topic = t.topics.create("t", 2);
+        restore("first", "second", 4, 5);
+
+        assertThat(resume(2, Map.of())).singleElement().asString().contains("continues at 0");
     }
 }

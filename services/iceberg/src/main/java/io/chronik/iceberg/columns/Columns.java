@@ -4,6 +4,7 @@ import io.chronik.schemas.DataType;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The typed columns of a table. Fields are only appended, so a field keeps its position through all changes.
@@ -98,6 +99,19 @@ public record Columns(
     public Columns withNewIdsSince(Columns former) {
         FieldIds ids = new FieldIds(lastId);
         return having(ids.renew(former.stored, stored), ids);
+    }
+
+    /// The same columns with the names in the records that they have in `later`.
+    public Columns withMembersOf(Columns later) {
+        return having(withMembers(stored, later.stored), new FieldIds(lastId));
+    }
+
+    private static List<Field> withMembers(List<Field> fields, List<Field> later) {
+        return IntStream.range(0, fields.size()).mapToObj(i -> {
+            Field old = fields.get(i);
+            Field next = later.get(i);
+            return new Field(old.id(), next.member(), old.label(), old.type(), TypeChanges.haveSameShape(old, next) ? withMembers(old.children(), next.children()) : old.children());
+        }).toList();
     }
 
     private Columns having(List<Field> fields, FieldIds ids) {

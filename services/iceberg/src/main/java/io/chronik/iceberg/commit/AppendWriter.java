@@ -78,7 +78,9 @@ record AppendWriter(
         Decoding stored = state.decoding();
         if (!node.allowsFormat2()) return stored;
         if (!state.progress().hasBegun() && stored.equals(Decoding.NONE)) return stored.with(Columns.NONE_WITHOUT_RAW);
-        return stored.columns().needsRepair() && stored.conversion().isEmpty()
+        // An earlier release has written Debezium's deletes as rows.
+ boolean mayHaveDeletes = state.source().isLatest() && state.format() == 1 && state.records() > 0;
+ return (mayHaveDeletes || stored.columns().needsRepair()) && stored.conversion().isEmpty()
                 ? stored.refilling(state.source().isLatest())
                 : stored;
     }

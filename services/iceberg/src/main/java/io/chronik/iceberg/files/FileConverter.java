@@ -89,7 +89,7 @@ public final class FileConverter {
     private Database.LocalFile decode(LocalCopies local, Database reader, Columns to, Evolution evolution) {
         return reader.query(StoredBatches.select(rows(local, from), from), result -> {
             var rows = new RowFunction(
-                    new StoredBatches(result, from, changes),
+                    new StoredBatches(result, from, to, changes),
                     new RowRules(to, isLatest, false),
                     new Findings(schemas, evolution));
             try (Database writer = workspace.openDatabase()) {

@@ -34,11 +34,11 @@ final class ParquetText {
         return Columns.isFixed(field) ? field.name() : "c" + field.id();
     }
 
-    /// Whether a row deletes its key. An earlier release has kept Connect's deletes as rows.
+    /// Whether a row deletes its key. 
     static String isTombstone(Columns table) {
         return table.origins().isPresent()
                 ? "_tombstone"
-                : "(_value IS NULL OR (starts_with(_value, '{\"schema\":') AND ends_with(_value, ',\"payload\":null}')))";
+                : "_value IS NULL";
     }
 
     /// Selects `fields` under their names in the table, from the files `r`.

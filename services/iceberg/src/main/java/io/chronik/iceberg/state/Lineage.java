@@ -1,5 +1,8 @@
 package io.chronik.iceberg.state;
 
+import io.chronik.protocol.Failure;
+import io.chronik.sql.copies.plan.LeaderLog;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -27,7 +30,7 @@ public record Lineage(
     }
 
     /// Moves the positions to the first records of the restored log that the table lacks.
-    Progress follow(Progress progress, LogOrigin origin) {
+    Progress follow(Progress progress, LogOrigin origin, Collection<LeaderLog> leaders) {
         if (!precedes(origin)) return progress.with(of(origin, earlier));
         LogOrigin.Restore restore = origin.restore().orElseThrow();
         String sourceId = restore.sourceClusterId();
@@ -37,7 +40,8 @@ public record Lineage(
             long end = restore.endOffset(partition);
             Map<String, EarlierLog> logs = logsOf(partition, position);
             EarlierLog source = logs.getOrDefault(sourceId, EarlierLog.NONE);
-            if (sourceId.equals(clusterId))
+            if (sourceId.equals(clusterId) && isInDoubt(origin, partition, position, leaders)) moved.put(partition, position.diverged());
+ else if (sourceId.equals(clusterId))
                 moved.put(partition, position.isDiverged() ? position : position.cutAt(end));
             else if (logs.containsKey(sourceId))
                 moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
@@ -50,6 +54,18 @@ public record Lineage(
             });
         });
         return progress.movedTo(moved, restore.timeMs()).with(of(origin, next));
+    }
+
+    /// A cluster can keep its id through a restore. The backup may then be of an earlier log than the table's, or of a
+    /// later one that the table has never read.
+    private boolean isInDoubt(LogOrigin origin, int partition, Position position, Collection<LeaderLog> leaders) {
+        LogOrigin.Restore restore = origin.restore().orElseThrow();
+        if (restoredMs.filter(beganMs -> restore.pointMs() < beganMs).isPresent()) return true;
+        long end = restore.endOffset(partition);
+        if (!origin.clusterId().equals(clusterId) || position.originEpoch() < 0 || position.originOffset() < end || end == 0) return false;
+        LeaderLog log = leaders.stream().filter(each -> each.partition() == partition).findFirst()
+                .orElseThrow(() -> new Failure("the leader of partition " + partition + " does not respond"));
+        return !position.isOneRestoreBefore(log, end);
     }
 
     /// By cluster id, including the log that the table is leaving.

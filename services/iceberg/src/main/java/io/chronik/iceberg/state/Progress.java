@@ -32,7 +32,7 @@ public record Progress(
 
     /// Follows a restore, if there was one, and records the origin. The result needs format 2.
     public Progress in(LogOrigin origin, Collection<LeaderLog> logs) {
-        if (lineage.isPresent()) return lineage.get().follow(this, origin);
+        if (lineage.isPresent()) return lineage.get().follow(this, origin, logs);
         Lineage first = Lineage.of(origin, Map.of());
         if (origin.restore().isEmpty()) return with(first);
         LogOrigin.Restore restore = origin.restore().get();

@@ -3,6 +3,8 @@ package io.chronik.iceberg.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.metadata.tier.ClusterRestore;
+import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.List;
 import java.util.Map;
@@ -60,5 +62,15 @@ class ProgressTest {
         for (LeaderLog log : List.of(log(0, 0, 9), log(0, 0, 20, -1, 2)))
             assertThatThrownBy(() -> AT_TEN.following(List.of(log), false, NOW_MS))
                     .hasMessageContaining("the table is ahead of the log");
+    }
+
+    @Test
+    void aRecoveryOfARestoredClusterContinuesItsOwnLog() {
+        var cluster = Optional.of(new ClusterRestore("", "", "lost", 10, 20, false, true, List.of()));
+        var restored = new TopicOrigin("", "t", 10, 21, List.of(), List.of());
+        var recovered = new TopicOrigin("", "t", 30, 30, List.of(), List.of());
+
+        assertThat(LogOrigin.restoreOf(restored, cluster, "own").sourceClusterId()).isEqualTo("lost");
+        assertThat(LogOrigin.restoreOf(recovered, cluster, "own").sourceClusterId()).isEqualTo("own");
     }
 }
