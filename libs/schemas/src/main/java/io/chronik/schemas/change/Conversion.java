@@ -76,7 +76,7 @@ public sealed interface Conversion {
         private final Lazy<Set<String>> formerNames;
 
         public Struct(Supplier<Fields> describe) {
-            fields = new Lazy<>(describe::get);
+            fields = new Lazy<>(describe);
             formerNames = new Lazy<>(() -> Stream.concat(
                             fields().members.stream().map(Member::formerName),
                             fields().formerDefaults.stream().map(Default::name))

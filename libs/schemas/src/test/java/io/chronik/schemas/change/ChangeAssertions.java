@@ -146,14 +146,13 @@ public final class ChangeAssertions {
     /// Without null members, in another order, and with values in the notations of wider types.
     private JsonNode asColumns(JsonNode value, DataType type, boolean mayQuote) {
         if (value.isNull()) return value;
-        switch (type) {
-            case DataType.Union union -> {
+ return switch (type) { case DataType.Union union -> {
                 List<DataType> branches = union.branches().stream()
                         .filter(each -> !each.equals(DataType.Scalar.UNKNOWN))
                         .toList();
-                if (branches.size() == 1) return asColumns(value, branches.getFirst(), mayQuote);
+                if (branches.size() == 1) yield asColumns(value, branches.getFirst(), mayQuote);
                 boolean areStructs = branches.stream().allMatch(DataType.Struct.class::isInstance);
-                return asColumns(value, areStructs ? new DataType.Struct(List.of()) : DataType.Scalar.ANY, false);
+                yield asColumns(value, areStructs ? new DataType.Struct(List.of()) : DataType.Scalar.ANY, false);
             }
             case DataType.Struct struct -> {
                 ObjectNode object = JsonNodeFactory.instance.objectNode();
@@ -165,23 +164,17 @@ public final class ChangeAssertions {
                     if (value.has(member.name()))
                         object.set(member.name(), asColumns(value.get(member.name()), member.type(), true));
                 }
-                return object.removeNulls();
+                yield object.removeNulls();
             }
-            case DataType.ListOf list -> {
-                return JsonNodeFactory.instance
+            case DataType.ListOf list -> JsonNodeFactory.instance
                         .arrayNode()
                         .addAll(value.valueStream()
                                 .map(each -> asColumns(each, list.element(), true))
                                 .toList());
+ case DataType.MapOf map -> {
+                value.properties().forEach(entry -> entry.setValue(asColumns(entry.getValue(), map.value(), true))); yield value;
             }
-            case DataType.MapOf map -> {
-                value.properties().forEach(entry -> entry.setValue(asColumns(entry.getValue(), map.value(), true)));
-                return value;
-            }
-            case DataType.Scalar _, DataType.Decimal _ -> {
-                return widened(value, type, mayQuote);
-            }
-        }
+            case DataType.Scalar _, DataType.Decimal _ -> widened(value, type, mayQuote); };
     }
 
     private JsonNode widened(JsonNode value, DataType type, boolean mayQuote) {

@@ -212,7 +212,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         boolean fits = writeTyped(row, from, value);
         boolean isWhole = fits && isRestorable(value) && json.showsAll();
         writeOrigin(row, formatText, fits);
-        long bytes = value.end() - value.start();
+        long bytes = (long) value.end() - value.start();
         if (isWhole && !rules.keepsRaw() && from.stored() == null) return bytes;
         return bytes + writeShown(row, from.record(), json.shown(from.record()));
     }

@@ -18,7 +18,7 @@ class TableStoresTest {
     private final Map<String, MemoryStore> stores = new HashMap<>();
 
     private MemoryStore open(String url) {
-        return stores.computeIfAbsent(url, MemoryStore::new);
+        return stores.computeIfAbsent(url, _ -> new MemoryStore(url));
     }
 
     private TableStores node(String home, String tables) {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
@@ -27,7 +28,7 @@ class SigV4Test {
     @ParameterizedTest
     @CsvSource({"rest.auth.type,sigv4", "rest.sigv4-enabled,true"})
     void aCatalogCanVerifyWhatItReceives(String name, String value) throws IOException {
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         List<String> verified = new CopyOnWriteArrayList<>();
         server.createContext("/", exchange -> {
             try (exchange) {

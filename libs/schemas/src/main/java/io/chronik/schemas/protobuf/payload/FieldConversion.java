@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
-import com.google.protobuf.Descriptors.FieldDescriptor.Type;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import io.chronik.schemas.change.Conversion;
 import java.io.IOException;
 import java.util.Objects;
@@ -26,7 +26,7 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
     }
 
     private Stream<Integer> changedConstants() {
-        if (former.shownAs.getType() != Type.ENUM || current.shownAs.getType() != Type.ENUM) return Stream.of();
+        if (former.shownAs.getType() != FieldDescriptor.Type.ENUM || current.shownAs.getType() != FieldDescriptor.Type.ENUM) return Stream.of();
         return Stream.of(former, current)
                 .flatMap(field -> field.shownAs.getEnumType().getValues().stream())
                 .map(EnumValueDescriptor::getNumber)
@@ -54,7 +54,7 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
 
     boolean isZero(JsonNode value) {
         try {
-            return former.type == Type.STRING || former.type == Type.BYTES
+            return (former.type == FieldDescriptor.Type.STRING || former.type == FieldDescriptor.Type.BYTES)
                     ? bytes(value).length == 0
                     : bits(value) == 0;
         } catch (Mismatch | IllegalArgumentException otherValue) {
@@ -63,19 +63,19 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
     }
 
     private byte[] bytes(JsonNode value) throws Mismatch {
-        return former.shownAs.getType() == Type.STRING ? JsonScalars.utf8(value) : JsonScalars.base64(value);
+        return former.shownAs.getType() == FieldDescriptor.Type.STRING ? JsonScalars.utf8(value) : JsonScalars.base64(value);
     }
 
     private long bits(JsonNode value) throws Mismatch {
-        Type shown = former.shownAs.getType();
-        if (shown != Type.ENUM) return narrow(former.type, JsonScalars.bits(former, shown, value));
+        FieldDescriptor.Type shown = former.shownAs.getType();
+        if (shown != FieldDescriptor.Type.ENUM) return narrow(former.type, JsonScalars.bits(former, shown, value));
         EnumValueDescriptor constant = former.constant(value.asText());
         return narrow(
-                former.type, constant != null ? constant.getNumber() : JsonScalars.bits(former, Type.INT32, value));
+                former.type, constant != null ? constant.getNumber() : JsonScalars.bits(former, FieldDescriptor.Type.INT32, value));
     }
 
     /// What a field of this type keeps of a number's bits.
-    static long narrow(Type type, long bits) {
+    static long narrow(FieldDescriptor.Type type, long bits) {
         return switch (type) {
             case BOOL -> bits == 0 ? 0 : 1;
             case INT32, ENUM -> (int) bits;
