@@ -26,7 +26,7 @@ class UnusedFeaturesTest {
             " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore"
                     + "|sql|iceberg|postgres|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
                     + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
-                    + "|org\\.apache\\.(?:iceberg|hc)|com\\.github\\.benmanes|org\\.roaringbitmap|io\\.airlift"
+                    + "|org\\.apache\\.(?:iceberg|hc|parquet)|com\\.github\\.benmanes|org\\.roaringbitmap|io\\.airlift"
                     + "|software\\.amazon|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
 
     @Test
@@ -74,6 +74,7 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.api.GroupApis",
                             "io.chronik.links.service.NodeLinks",
                             "io.chronik.objectstore.ClaimedStore",
+                            "io.chronik.objectstore.StoreOpener",
                             "io.chronik.queues.QueueService",
                             "io.chronik.queues.deadletter.DeadLetterResumption",
                             "io.chronik.queues.deadletter.DeadLetters",
