@@ -189,7 +189,7 @@ class SchemaChangesTest {
         commitRecord("{'name':'amt','type':'long'}", "{'amt':100}");
         commitRecord(amount.replace("}", ",'aliases':['amt']}"), "{'amount':4}");
         commitRecord(amount, "{'amount':5}");
- listVersions("[1,3,4]");
+        listVersions("[1,3,4]");
 
         commitRecord(amount + ",{'name':'c','type':'string','default':'NO'}", "{'amount':6,'c':'x'}");
 
@@ -212,15 +212,20 @@ class SchemaChangesTest {
     }
 
     private void listVersions(String json) {
-        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok(json) : subject.respond(request));
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
+                ? RegistryResponse.ok(json)
+                : subject.respond(request));
     }
 
     @Test
     void rowsOfALostSchemaFollowARenameThroughAConversion() throws Exception {
         commitRecord("{'name':'a','type':'long'}", "{'a':1}");
         commitRecord("{'name':'a','type':'int'}", "{'a':2}");
-        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions")) ? RegistryResponse.ok("[1,3]")
-                : request.path().contains("2") ? RegistryResponse.error(40403, "Schema not found") : subject.respond(request));
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
+                ? RegistryResponse.ok("[1,3]")
+                : request.path().contains("2")
+                        ? RegistryResponse.error(40403, "Schema not found")
+                        : subject.respond(request));
 
         commitRecord("{'name':'b','type':'double','aliases':['a']}", "{'b':3.5}");
 

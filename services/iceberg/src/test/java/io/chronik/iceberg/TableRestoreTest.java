@@ -39,7 +39,8 @@ class TableRestoreTest {
         t.topics.create("t", 2);
         produce(values);
         t.clusterId = to;
-        t.restore = Optional.of(new LogOrigin.Restore(++restores, restores, from, false, List.of((long) values.length, 0L)));
+        t.restore = Optional.of(
+                new LogOrigin.Restore(++restores, restores, from, false, List.of((long) values.length, 0L)));
     }
 
     private void assertRows(Integer... values) {

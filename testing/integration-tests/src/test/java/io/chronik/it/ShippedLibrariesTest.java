@@ -77,8 +77,8 @@ class ShippedLibrariesTest {
                 .filter(file -> name(file).matches("chronik-cli-.*\\.jar"))
                 .findFirst()
                 .orElseThrow();
-        Pattern unused =
-                Pattern.compile("(duckdb|lucene|jline|jspecify|iceberg|aircompressor|httpc|caffeine|Roaring|parquet).*");
+        Pattern unused = Pattern.compile(
+                "(duckdb|lucene|jline|jspecify|iceberg|aircompressor|httpc|caffeine|Roaring|parquet).*");
         try (JarFile file = new JarFile(cli.toFile(), false)) {
             String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
             // Each of these modules comes before its libraries.

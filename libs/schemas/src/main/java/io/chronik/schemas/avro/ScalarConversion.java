@@ -90,7 +90,11 @@ record ScalarConversion(AvroType former, AvroType current) implements Conversion
     private static void encode(AvroType type, JsonNode value, BinaryOutput out) throws Mismatch {
         switch (type.kind()) {
             case BOOLEAN -> out.writeByte(ColumnValues.bool(value) ? 1 : 0);
-            case INT -> { long number = integer(type, value); JsonScalars.expect(number == (int) number, type, value); out.writeLong(number); }
+            case INT -> {
+                long number = integer(type, value);
+                JsonScalars.expect(number == (int) number, type, value);
+                out.writeLong(number);
+            }
             case LONG -> out.writeLong(integer(type, value));
             case FLOAT ->
                 out.writeLittleEndian(Float.floatToIntBits((float) ColumnValues.real(value, true)), Float.BYTES);

@@ -117,7 +117,8 @@ public sealed interface Conversion {
                     member.value.write(given, out);
                 }
             }
-            for (Default field : fields().defaults) writeField(field.name, unknownOr(value, field.name, field.json), out);
+            for (Default field : fields().defaults)
+                writeField(field.name, unknownOr(value, field.name, field.json), out);
             for (Map.Entry<String, JsonNode> field : value.properties()) {
                 if (isUnknown(field.getKey()))
                     writeField(field.getKey(), field.getValue().toString(), out);
@@ -128,7 +129,9 @@ public sealed interface Conversion {
 
         /// A value can already have its new name, from a version that the registry has lost since.
         private @Nullable String unknownOr(JsonNode value, String name, @Nullable String otherwise) {
-            return value.hasNonNull(name) && !formerNames.get().contains(name) ? value.get(name).toString() : otherwise;
+            return value.hasNonNull(name) && !formerNames.get().contains(name)
+                    ? value.get(name).toString()
+                    : otherwise;
         }
 
         private boolean isUnknown(String name) {

@@ -146,7 +146,8 @@ public final class ChangeAssertions {
     /// Without null members, in another order, and with values in the notations of wider types.
     private JsonNode asColumns(JsonNode value, DataType type, boolean mayQuote) {
         if (value.isNull()) return value;
- return switch (type) { case DataType.Union union -> {
+        return switch (type) {
+            case DataType.Union union -> {
                 List<DataType> branches = union.branches().stream()
                         .filter(each -> !each.equals(DataType.Scalar.UNKNOWN))
                         .toList();
@@ -166,15 +167,18 @@ public final class ChangeAssertions {
                 }
                 yield object.removeNulls();
             }
-            case DataType.ListOf list -> JsonNodeFactory.instance
+            case DataType.ListOf list ->
+                JsonNodeFactory.instance
                         .arrayNode()
                         .addAll(value.valueStream()
                                 .map(each -> asColumns(each, list.element(), true))
                                 .toList());
- case DataType.MapOf map -> {
-                value.properties().forEach(entry -> entry.setValue(asColumns(entry.getValue(), map.value(), true))); yield value;
+            case DataType.MapOf map -> {
+                value.properties().forEach(entry -> entry.setValue(asColumns(entry.getValue(), map.value(), true)));
+                yield value;
             }
-            case DataType.Scalar _, DataType.Decimal _ -> widened(value, type, mayQuote); };
+            case DataType.Scalar _, DataType.Decimal _ -> widened(value, type, mayQuote);
+        };
     }
 
     private JsonNode widened(JsonNode value, DataType type, boolean mayQuote) {

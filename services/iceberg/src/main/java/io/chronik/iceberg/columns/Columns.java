@@ -107,11 +107,20 @@ public record Columns(
     }
 
     private static List<Field> withMembers(List<Field> fields, List<Field> later) {
-        return IntStream.range(0, fields.size()).mapToObj(i -> {
-            Field old = fields.get(i);
-            Field next = later.get(i);
-            return new Field(old.id(), next.member(), old.label(), old.type(), TypeChanges.haveSameShape(old, next) ? withMembers(old.children(), next.children()) : old.children());
-        }).toList();
+        return IntStream.range(0, fields.size())
+                .mapToObj(i -> {
+                    Field old = fields.get(i);
+                    Field next = later.get(i);
+                    return new Field(
+                            old.id(),
+                            next.member(),
+                            old.label(),
+                            old.type(),
+                            TypeChanges.haveSameShape(old, next)
+                                    ? withMembers(old.children(), next.children())
+                                    : old.children());
+                })
+                .toList();
     }
 
     private Columns having(List<Field> fields, FieldIds ids) {

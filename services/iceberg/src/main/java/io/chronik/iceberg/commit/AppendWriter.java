@@ -79,8 +79,9 @@ record AppendWriter(
         if (!node.allowsFormat2()) return stored;
         if (!state.progress().hasBegun() && stored.equals(Decoding.NONE)) return stored.with(Columns.NONE_WITHOUT_RAW);
         // An earlier release has written Debezium's deletes as rows.
- boolean mayHaveDeletes = state.source().isLatest() && state.format() == 1 && state.records() > 0;
- return (mayHaveDeletes || stored.columns().needsRepair()) && stored.conversion().isEmpty()
+        boolean mayHaveDeletes = state.source().isLatest() && state.format() == 1 && state.records() > 0;
+        return (mayHaveDeletes || stored.columns().needsRepair())
+                        && stored.conversion().isEmpty()
                 ? stored.refilling(state.source().isLatest())
                 : stored;
     }

@@ -50,8 +50,7 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
                     "CREATE VIEW keys AS SELECT file_index::INTEGER AS file, * FROM " + ParquetText.files(keys, ""));
             database.execute("CREATE VIEW new_keys AS FROM " + ParquetText.files(keys.subList(0, added.size()), ""));
             database.execute("CREATE VIEW deleted AS " + deleted);
-            database.execute(
-                    "CREATE TABLE losers (file INTEGER, pos BIGINT)");
+            database.execute("CREATE TABLE losers (file INTEGER, pos BIGINT)");
             // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
             for (String key : List.of("_key", "_raw_key")) {
                 if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))

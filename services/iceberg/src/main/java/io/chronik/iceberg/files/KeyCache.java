@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 /// Local files with the keys and the deleted positions of a table's files, so that a commit need not download the
 /// table. A name has the hash of the URL and a checksum, which is verified at each use. Not thread-safe.
 final class KeyCache {
-    
 
     private final Workspace workspace;
     private final Path directory;
@@ -62,8 +61,7 @@ final class KeyCache {
     }
 
     private Path get(StoredFile file, Supplier<Path> make) {
-        String hash =
-                UUID.nameUUIDFromBytes(file.url().getBytes(UTF_8)).toString();
+        String hash = UUID.nameUUIDFromBytes(file.url().getBytes(UTF_8)).toString();
         Path known = unused.remove(hash);
         try {
             if (known != null && known.equals(pathOf(hash, known))) return known;

@@ -34,11 +34,9 @@ final class ParquetText {
         return Columns.isFixed(field) ? field.name() : "c" + field.id();
     }
 
-    /// Whether a row deletes its key. 
+    /// Whether a row deletes its key.
     static String isTombstone(Columns table) {
-        return table.origins().isPresent()
-                ? "_tombstone"
-                : "_value IS NULL";
+        return table.origins().isPresent() ? "_tombstone" : "_value IS NULL";
     }
 
     /// Selects `fields` under their names in the table, from the files `r`.

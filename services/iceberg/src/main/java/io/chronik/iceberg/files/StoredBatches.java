@@ -44,13 +44,13 @@ final class StoredBatches implements Batches {
 
     private final ResultSet result;
     private final Columns table;
- private final Columns renamed;
+    private final Columns renamed;
     private final SchemaChanges changes;
     private boolean hasMore = true;
 
     /// @param result of [#select]
     StoredBatches(ResultSet result, Columns table, Columns target, SchemaChanges changes) {
- renamed = table.withMembersOf(target);
+        renamed = table.withMembersOf(target);
         this.table = table;
         this.changes = changes;
         this.result = result;
@@ -108,11 +108,13 @@ final class StoredBatches implements Batches {
                         new OffsetRange(0, 0, rows.size()),
                         new PartitionSource.Chunk(batch, List.of(), 0)),
                 rows,
-                new ColumnJson(table), new ColumnJson(renamed),
+                new ColumnJson(table),
+                new ColumnJson(renamed),
                 changes);
     }
 
-    private record Stored(RecordCursor record, List<Row> rows, ColumnJson columns, ColumnJson renamed, SchemaChanges changes)
+    private record Stored(
+            RecordCursor record, List<Row> rows, ColumnJson columns, ColumnJson renamed, SchemaChanges changes)
             implements Batch, StoredRow {
         private Row row() {
             return rows.get((int) record.offset());
@@ -189,8 +191,9 @@ final class StoredBatches implements Batches {
                 if (change.get().losesValues(former, changed)) lost = Optional.of(former);
                 json = changed.getBytes(UTF_8);
             } else if (format.isBinary()) {
- // Without its schema, each value stays in its column.
- json = renamed.restore(row.typed().getBytes(UTF_8), null, false); }
+                // Without its schema, each value stays in its column.
+                json = renamed.restore(row.typed().getBytes(UTF_8), null, false);
+            }
             ValueSchema schema = change.map(SchemaChanges.Change::schema).orElse(ValueSchema.NONE);
             boolean hasFields = change.isPresent() ? !(schema.type() instanceof DataType.MapOf) : columns.hasFields();
             return new Restored(

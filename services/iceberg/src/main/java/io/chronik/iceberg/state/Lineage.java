@@ -40,8 +40,9 @@ public record Lineage(
             long end = restore.endOffset(partition);
             Map<String, EarlierLog> logs = logsOf(partition, position);
             EarlierLog source = logs.getOrDefault(sourceId, EarlierLog.NONE);
-            if (sourceId.equals(clusterId) && isInDoubt(origin, partition, position, leaders)) moved.put(partition, position.diverged());
- else if (sourceId.equals(clusterId))
+            if (sourceId.equals(clusterId) && isInDoubt(origin, partition, position, leaders))
+                moved.put(partition, position.diverged());
+            else if (sourceId.equals(clusterId))
                 moved.put(partition, position.isDiverged() ? position : position.cutAt(end));
             else if (logs.containsKey(sourceId))
                 moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
@@ -62,8 +63,13 @@ public record Lineage(
         LogOrigin.Restore restore = origin.restore().orElseThrow();
         if (restoredMs.filter(beganMs -> restore.pointMs() < beganMs).isPresent()) return true;
         long end = restore.endOffset(partition);
-        if (!origin.clusterId().equals(clusterId) || position.originEpoch() < 0 || position.originOffset() < end || end == 0) return false;
-        LeaderLog log = leaders.stream().filter(each -> each.partition() == partition).findFirst()
+        if (!origin.clusterId().equals(clusterId)
+                || position.originEpoch() < 0
+                || position.originOffset() < end
+                || end == 0) return false;
+        LeaderLog log = leaders.stream()
+                .filter(each -> each.partition() == partition)
+                .findFirst()
                 .orElseThrow(() -> new Failure("the leader of partition " + partition + " does not respond"));
         return !position.isOneRestoreBefore(log, end);
     }

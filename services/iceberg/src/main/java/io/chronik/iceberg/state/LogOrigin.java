@@ -14,10 +14,11 @@ import org.apache.kafka.common.Uuid;
 public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restore) {
     /// @param timeMs identifies it
     /// @param pointMs when the backup was taken
-/// @param sourceClusterId of the backup
-/// @param isOfOneTopic false if the whole cluster was restored or recovered
+    /// @param sourceClusterId of the backup
+    /// @param isOfOneTopic false if the whole cluster was restored or recovered
     /// @param endOffsets by partition. The records from there on are new.
-    public record Restore(long timeMs, long pointMs, String sourceClusterId, boolean isOfOneTopic, List<Long> endOffsets) {
+    public record Restore(
+            long timeMs, long pointMs, String sourceClusterId, boolean isOfOneTopic, List<Long> endOffsets) {
         long endOffset(int partition) {
             return partition < endOffsets.size() ? endOffsets.get(partition) : 0;
         }
@@ -25,14 +26,22 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
 
     public static LogOrigin of(ClusterImage image, String clusterId, Uuid topicId) {
         RestoresImage restores = image.tiers().restores();
-        return new LogOrigin(topicId, clusterId, Optional.ofNullable(restores.topics().get(topicId)).map(topic -> restoreOf(topic, restores.cluster(), clusterId)));
+        return new LogOrigin(
+                topicId,
+                clusterId,
+                Optional.ofNullable(restores.topics().get(topicId))
+                        .map(topic -> restoreOf(topic, restores.cluster(), clusterId)));
     }
 
     /// A recovery also takes partitions from the store, as they are at that moment.
     static Restore restoreOf(TopicOrigin topic, Optional<ClusterRestore> cluster, String clusterId) {
         boolean isRecovery = topic.pointMs() == topic.restoredMs();
         Optional<ClusterRestore> cause = cluster.filter(first -> !isRecovery && topic.pointMs() <= first.startedMs());
-        return new Restore(topic.restoredMs(), topic.pointMs(), cause.map(ClusterRestore::sourceClusterId).orElse(clusterId), cause.isEmpty() && !isRecovery,
+        return new Restore(
+                topic.restoredMs(),
+                topic.pointMs(),
+                cause.map(ClusterRestore::sourceClusterId).orElse(clusterId),
+                cause.isEmpty() && !isRecovery,
                 topic.partitions().stream().map(TopicOrigin.Range::endOffset).toList());
     }
 

@@ -57,7 +57,9 @@ public record ResumePlan(Progress progress, List<String> effects) {
     }
 
     private static Restart inNewTopic(Position position, LeaderLog log, LogOrigin origin) {
-        return origin.restore().filter(LogOrigin.Restore::isOfOneTopic).map(restore -> new Restart(
+        return origin.restore()
+                .filter(LogOrigin.Restore::isOfOneTopic)
+                .map(restore -> new Restart(
                         Math.min(position.endOffset(), restore.endOffset(log.partition())),
                         "assuming that the topic was restored from a backup of the table's topic"))
                 .orElseGet(() -> new Restart(log.startOffset(), "the start of the new topic"));

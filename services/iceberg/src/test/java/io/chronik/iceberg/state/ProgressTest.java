@@ -70,7 +70,9 @@ class ProgressTest {
         var restored = new TopicOrigin("", "t", 10, 21, List.of(), List.of());
         var recovered = new TopicOrigin("", "t", 30, 30, List.of(), List.of());
 
-        assertThat(LogOrigin.restoreOf(restored, cluster, "own").sourceClusterId()).isEqualTo("lost");
-        assertThat(LogOrigin.restoreOf(recovered, cluster, "own").sourceClusterId()).isEqualTo("own");
+        assertThat(LogOrigin.restoreOf(restored, cluster, "own").sourceClusterId())
+                .isEqualTo("lost");
+        assertThat(LogOrigin.restoreOf(recovered, cluster, "own").sourceClusterId())
+                .isEqualTo("own");
     }
 }

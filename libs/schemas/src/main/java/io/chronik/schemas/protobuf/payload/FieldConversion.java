@@ -26,7 +26,8 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
     }
 
     private Stream<Integer> changedConstants() {
-        if (former.shownAs.getType() != FieldDescriptor.Type.ENUM || current.shownAs.getType() != FieldDescriptor.Type.ENUM) return Stream.of();
+        if (former.shownAs.getType() != FieldDescriptor.Type.ENUM
+                || current.shownAs.getType() != FieldDescriptor.Type.ENUM) return Stream.of();
         return Stream.of(former, current)
                 .flatMap(field -> field.shownAs.getEnumType().getValues().stream())
                 .map(EnumValueDescriptor::getNumber)
@@ -63,7 +64,9 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
     }
 
     private byte[] bytes(JsonNode value) throws Mismatch {
-        return former.shownAs.getType() == FieldDescriptor.Type.STRING ? JsonScalars.utf8(value) : JsonScalars.base64(value);
+        return former.shownAs.getType() == FieldDescriptor.Type.STRING
+                ? JsonScalars.utf8(value)
+                : JsonScalars.base64(value);
     }
 
     private long bits(JsonNode value) throws Mismatch {
@@ -71,7 +74,8 @@ record FieldConversion(FieldLayout former, FieldLayout current) implements Conve
         if (shown != FieldDescriptor.Type.ENUM) return narrow(former.type, JsonScalars.bits(former, shown, value));
         EnumValueDescriptor constant = former.constant(value.asText());
         return narrow(
-                former.type, constant != null ? constant.getNumber() : JsonScalars.bits(former, FieldDescriptor.Type.INT32, value));
+                former.type,
+                constant != null ? constant.getNumber() : JsonScalars.bits(former, FieldDescriptor.Type.INT32, value));
     }
 
     /// What a field of this type keeps of a number's bits.
