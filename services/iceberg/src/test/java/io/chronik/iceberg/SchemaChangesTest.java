@@ -20,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class SchemaChangesTest {
     private final MemorySubject subject = new MemorySubject("t-value");
     private final TestTable t;
@@ -145,7 +146,7 @@ class SchemaChangesTest {
     }
 
     @Test
-    @Tag("slow")
+    
     void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
         // Given
         t.settings.put(TableSettings.MAX_REWRITE, "0");

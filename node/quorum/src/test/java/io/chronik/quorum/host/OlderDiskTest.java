@@ -141,9 +141,7 @@ class OlderDiskTest {
     void aNodeTakesNoSnapshotFromAMajorityThatHasForgottenWhatItCommitted(int forgottenCount) throws Exception {
         try (RaftCluster cluster = RaftCluster.of(root, 3, new RaftSettings.Sizes(20, 16 << 20, 1))) {
             // Given that only node 1 remembers some changes, and the others have replaced their logs by snapshots
-            cluster.leader()
-                    .propose(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES))
-                    .join();
+            cluster.commit(leader -> leader.propose(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES)));
             cluster.awaitEqualDigests();
             cluster.stop(2);
             cluster.stop(3);
@@ -152,7 +150,7 @@ class OlderDiskTest {
             cluster.restart(1);
             cluster.restart(3);
             for (int i = 0; i < forgottenCount; i++)
-                cluster.leader().set("forgotten", "value-" + i).join();
+                cluster.set("forgotten", "value-" + i);
             cluster.awaitEqualDigests();
             cluster.stop(3);
             Member knowing = cluster.member(1);
@@ -162,7 +160,7 @@ class OlderDiskTest {
             for (int id = 2; id <= 3; id++) cluster.restart(id);
             while (cluster.leader().epoch() <= knowing.epoch() + 1) restartTheMajority(cluster);
             for (int i = 0; i < 100; i++)
-                cluster.leader().set("key", "value-" + i).join();
+                cluster.set("key", "value-" + i);
             cluster.awaitEqualDigests();
             restartTheMajority(cluster);
 
@@ -192,7 +190,7 @@ class OlderDiskTest {
         Path backup = root.resolve("backup");
         copy(disk, backup);
         cluster.restart(voter.id);
-        for (int i = 0; i < 20; i++) cluster.leader().set("key-" + i, "value").join();
+        for (int i = 0; i < 20; i++) cluster.set("key-" + i, "value");
         cluster.awaitEqualDigests();
         long end = cluster.member(voter.id).host.appliedIndex() + 1;
         await().until(() -> QuorumRequests.describe(cluster.leader()).currentVoters().stream()

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -72,7 +73,7 @@ final class RaftCluster implements AutoCloseable {
 
     private RaftCluster registerAll(int count) {
         int[] all = IntStream.rangeClosed(1, count).toArray();
-        for (int id : all) leader().register(id).join();
+        for (int id : all) commit(leader -> leader.register(id));
         awaitVoters(all);
         return this;
     }
@@ -146,12 +147,20 @@ final class RaftCluster implements AutoCloseable {
         }
     }
 
+    /// Returns the committed index. A member that has just restarted, or a slow disk, may cause an election meanwhile.
+    long commit(Function<Member, CompletableFuture<Long>> proposal) {
+        return await().pollDelay(Duration.ZERO)
+                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof NotControllerException)
+                .until(() -> proposal.apply(leader()).join(), _ -> true);
+    }
+
+    long set(String key, String value) {
+        return commit(leader -> leader.set(key, value));
+    }
+
     /// Every member has everything that is committed, and the same.
     String awaitEqualDigests() {
-        // A member that has just restarted may cause another election.
-        long index = await().pollDelay(Duration.ZERO)
-                .ignoreExceptionsMatching(failure -> failure.getCause() instanceof NotControllerException)
-                .until(() -> leader().set("the.end", "1").join(), _ -> true);
+        long index = set("the.end", "1");
         for (Member member : members()) {
             assertThat(member.host.applied(index)).succeedsWithin(Deadline.get());
         }

@@ -203,7 +203,7 @@ class RaftClusterTest {
             // When
             cluster.followers().getFirst().host.onLeaderGone(leader);
             for (int i = 0; i < 20; i++)
-                cluster.leader().set("key", String.valueOf(i)).join();
+                cluster.set("key", String.valueOf(i));
 
             // Then
             for (Member member : cluster.members())
@@ -232,7 +232,7 @@ class RaftClusterTest {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             // Given
             for (int i = 0; i < 50; i++)
-                cluster.leader().set("key-" + i, "value").join();
+                cluster.set("key-" + i, "value");
             int epoch = cluster.leader().epoch();
 
             // When
@@ -287,7 +287,7 @@ class RaftClusterTest {
             Member behind = cluster.followers().getFirst();
             cluster.kill(behind.id);
             String big = "v".repeat(8 << 10);
-            for (int i = 0; i < 60; i++) cluster.leader().set("key-" + i, big).join();
+            for (int i = 0; i < 60; i++) cluster.set("key-" + i, big);
             Member leader = cluster.leader();
             await().until(() -> !files(leader).contains("00000000000000000000.log"));
 
