@@ -13,7 +13,6 @@ from confluent_kafka.serialization import MessageField, SerializationContext
 
 from iceberg import URL, await_table, spark_session
 
-TOPIC = "orders"
 CONFIG = {
     "chronik.iceberg.enable": "true",
     "chronik.iceberg.commit.interval.ms": "100",
@@ -26,15 +25,19 @@ NOTE = {"name": "note", "type": ["null", "string"], "default": None}
 client = {"bootstrap.servers": sys.argv[1]}
 admin, producer, registry = AdminClient(client), Producer(client), SchemaRegistryClient({"url": URL})
 session = spark_session()
-written = []
+topic, written = "orders", []
 
 
 def commit(fields, **record):
     serialize = AvroSerializer(registry, json.dumps({"type": "record", "name": "Order", "fields": fields}))
-    producer.produce(TOPIC, serialize(record, SerializationContext(TOPIC, MessageField.VALUE)))
+    commit_value(serialize(record, SerializationContext(topic, MessageField.VALUE)), record)
+
+
+def commit_value(value, record):
+    producer.produce(topic, value)
     assert producer.flush(60) == 0
     written.append(record)
-    await_table(TOPIC, {0: len(written)})
+    await_table(topic, {0: len(written)})
 
 
 class Job:
@@ -44,7 +47,7 @@ class Job:
         self.start()
 
     def start(self):
-        stream = session.readStream.table(f"kafka.chronik.{TOPIC}").writeStream.trigger(processingTime="0.2 seconds")
+        stream = session.readStream.table(f"kafka.chronik.{topic}").writeStream.trigger(processingTime="0.2 seconds")
         self.query = stream.option("checkpointLocation", self.checkpoint).foreachBatch(self.on_batch).start()
 
     def on_batch(self, frame, number):
@@ -67,7 +70,7 @@ class Job:
         return len(rows) == len(written)
 
 
-admin.create_topics([NewTopic(TOPIC, 1, config=CONFIG)])[TOPIC].result()
+admin.create_topics([NewTopic(topic, 1, config=CONFIG)])[topic].result()
 with TemporaryDirectory() as directory:
     commit([INTEGER], price=10)
     running, paused = Job(f"{directory}/running"), Job(f"{directory}/paused")
@@ -91,3 +94,15 @@ with TemporaryDirectory() as directory:
         job.query.stop()
         assert "note" not in job.rows()[0], "the job did not continue from its checkpoint"
         assert "note" in job.rows()[-1], "the job lacks the new column"
+
+    topic, written = "quotes", []
+    admin.create_topics([NewTopic(topic, 1, config=CONFIG)])[topic].result()
+    commit_value('{"price": null}', {"price": None})
+    running = Job(f"{directory}/quotes")
+    assert running.catches_up(), running.query.exception()
+    commit_value('{"price": 7}', {"price": 7})
+    print("a running job", "reads the first value" if running.catches_up() else "fails when nulls get a type")
+    running.query.stop()
+    running.start()
+    assert running.catches_up(), running.query.exception()
+    running.query.stop()

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.apache.iceberg.Schema;
 import org.apache.iceberg.Table;
 import org.apache.iceberg.expressions.Expressions;
 import org.jspecify.annotations.Nullable;
@@ -99,6 +100,24 @@ class ConversionTest {
 
         assertThat(t.rows("n")).containsExactly(first + ".0", "2.5");
         assertThatThrownBy(() -> t.appendedSince(seen, "n")).hasMessageContaining("ancestor");
+    }
+
+    /// A running job asks for the field ids that it began with, and takes a missing one for NULL.
+    @ParameterizedTest
+    @ValueSource(strings = {"7", "true", "'2026-03-01T10:00:00Z'", "[7]", "{'x':7}"})
+    @Tag("slow")
+    void aFieldThatHasOnlyBeenNullKeepsItsIdWhenItGetsAType(String value) {
+        t.commit("{'u':null,'s':{'a':1,'u':null}}");
+        Schema running = t.table().schema();
+        long seen = t.snapshotId();
+        t.commit("{'u':null,'s':{'a':2}}");
+
+        t.commit("{'u':" + value + ",'s':{'a':3,'u':" + value + "}}");
+
+        assertThat(t.type("u")).isNotEqualTo("string");
+        assertThat(t.table().schema().idToName()).containsAllEntriesOf(running.idToName());
+        assertThat(t.appendedSince(seen, "s.a, u IS NULL, s.u IS NULL, _nulls"))
+                .containsExactly("2|true|true|[\"/u\"]", "3|false|false|-");
     }
 
     @Test

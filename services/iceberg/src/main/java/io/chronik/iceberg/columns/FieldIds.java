@@ -24,9 +24,8 @@ final class FieldIds {
 
     private Field adopt(Field old, Field next) {
         if (old.type().equals(next.type())) return next.withId(old.id()).with(adopt(old.children(), next.children()));
-        // A field that has had only nulls is replaced without touching a file. A map needs two adjacent ids.
-        if ((old.isUnknown() && !old.sqlType().equals(next.sqlType()))
-                || next.type().equals(Field.MAP)) return fresh(next);
+        // A map needs two adjacent ids.
+        if (next.type().equals(Field.MAP)) return fresh(next);
         return next.withId(old.id()).with(adopt(List.of(), next.children()));
     }
 
@@ -38,7 +37,7 @@ final class FieldIds {
 
     private Field renew(Field old, Field next) {
         if (old.id() != next.id() || TypeChanges.isReadable(old, next)) return next;
-        return TypeChanges.haveSameShape(old, next) && !old.isBlank()
+        return TypeChanges.haveSameShape(old, next) 
                 ? next.with(renew(old.children(), next.children()))
                 : fresh(next);
     }

@@ -19,16 +19,13 @@ public record TypeChanges(Columns from, Columns to) {
         return allPairs(from.stored(), to.stored(), (old, next) -> allLeaves(old, next, TypeChanges::isNoticed));
     }
 
-    /// Whether the only changes that need new files are from integers to doubles.
-    public boolean onlyMakeDoubles() {
-        return allPairs(
-                from.stored(),
-                to.stored(),
-                (old, next) -> allLeaves(
-                        old,
-                        next,
-                        (narrow, wide) -> narrow.dataType() == DataType.Scalar.LONG
-                                && wide.dataType() == DataType.Scalar.DOUBLE));
+    /// Whether the only changes that need new files are from integers to doubles, or from nulls to a simple type.
+    public boolean areCasts() {
+        return allPairs(from.stored(), to.stored(), (old, next) -> allLeaves(old, next, TypeChanges::isCast));
+    }
+
+    private static boolean isCast(Field old, Field next) {
+        return old.isUnknown() ? !next.isNested() : old.dataType() == DataType.Scalar.LONG && next.dataType() == DataType.Scalar.DOUBLE;
     }
 
     /// The former columns that need new files.
@@ -40,9 +37,9 @@ public record TypeChanges(Columns from, Columns to) {
     }
 
     static boolean isReadable(Field old, Field next) {
-        if (old.id() != next.id()) return old.isUnknown();
+        if (old.id() != next.id()) return false;
         if (haveSameShape(old, next))
-            return allPairs(old.children(), next.children(), TypeChanges::isReadable) && keepsALeaf(old, next);
+            return allPairs(old.children(), next.children(), TypeChanges::isReadable);
         if (old.dataType() instanceof DataType.Decimal narrow && next.dataType() instanceof DataType.Decimal wide)
             return narrow.scale() == wide.scale() && narrow.precision() <= wide.precision();
         // As JSON, a string has quotes.
@@ -57,10 +54,7 @@ public record TypeChanges(Columns from, Columns to) {
                 && old.children().size() <= next.children().size();
     }
 
-    /// Parquet tells an empty list or struct from NULL only by the columns within it. Every file has the first.
-    private static boolean keepsALeaf(Field old, Field next) {
-        return old.children().getFirst().id() == next.children().getFirst().id();
-    }
+    
 
     /// Readers reject another physical type, but take an integer for a time, and ignore a file's decimal scale.
     private static boolean isNoticed(Field old, Field next) {
@@ -78,8 +72,7 @@ public record TypeChanges(Columns from, Columns to) {
         if (isReadable(old, next)) return true;
         if (old.id() != next.id()) return false;
         if (!haveSameShape(old, next)) return test.test(old, next);
-        return (keepsALeaf(old, next) || test.test(old, next))
-                && allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
+        return  allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
     }
 
     private static boolean allPairs(List<Field> old, List<Field> next, BiPredicate<Field, Field> test) {

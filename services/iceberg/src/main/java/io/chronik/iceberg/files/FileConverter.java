@@ -77,7 +77,7 @@ public final class FileConverter {
     /// DuckDB alone is several times as fast. A double holds every integer of 15 digits.
     private boolean canCast(LocalCopies local, Database database, Columns to) {
         TypeChanges types = new TypeChanges(from, to);
-        if (changesValues || !types.onlyMakeDoubles()) return false;
+        if (changesValues || !types.areCasts()) return false;
         String isLong = types.retyped().stream()
                 .map(field -> " OR regexp_matches(" + SqlNames.quoted(field.label()) + "::VARCHAR, '[0-9]{16}')")
                 .collect(Collectors.joining());
