@@ -15,11 +15,14 @@ import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class TableRestoreTest {
     private final TestTable t;
     private int restores;
+    private long completeMs = 1;
 
     TableRestoreTest(@TempDir Path directory) {
         t = new TestTable(directory);
@@ -40,7 +43,7 @@ class TableRestoreTest {
         produce(values);
         t.clusterId = to;
         t.restore = Optional.of(
-                new LogOrigin.Restore(++restores, restores, from, false, List.of((long) values.length, 0L)));
+                new LogOrigin.Restore(++restores, restores, from, false, List.of((long) values.length, 0L), List.of(completeMs, completeMs)));
     }
 
     private void assertRows(Integer... values) {
@@ -156,5 +159,26 @@ class TableRestoreTest {
         restore("first", "second", 4, 5);
 
         assertThat(resume(2, Map.of())).singleElement().asString().contains("continues at 0");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoreDoesNotHideATruncation(boolean hasTableSeenIt) {
+        commit(1, 2, 3);
+        if (hasTableSeenIt) {
+            t.topics.create("t", 2);
+            t.epochs = List.of(new LeaderLog.EpochStart(0, 0), new LeaderLog.EpochStart(1, 1));
+            assertThatThrownBy(() -> commit(1, 4)).hasMessageContaining("iceberg resume");
+        } else {
+            completeMs = Long.MAX_VALUE;
+        }
+
+        restore("first", "second", 1, 4);
+        t.epochs = List.of(new LeaderLog.EpochStart(RecoveryPlanner.EPOCH_SKIP, 2));
+
+        assertThatThrownBy(() -> commit(5)).hasMessageContaining("iceberg resume");
+        resume(3, Map.of(0, 1L));
+        t.round();
+        assertRows(1, 2, 3, 4, 5);
     }
 }

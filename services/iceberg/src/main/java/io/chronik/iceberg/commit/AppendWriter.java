@@ -44,6 +44,8 @@ record AppendWriter(
     Result run() {
         Progress stored =
                 node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
+        Progress noted = stored.lineage().isPresent() ? stored.noting(logs.values()) : stored;
+        if (!noted.equals(stored)) return nothing(noted, state.decoding());
         Progress start = stored.following(
                 logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);
@@ -107,7 +109,7 @@ record AppendWriter(
                 files.stream().mapToLong(each -> each.file().errorRecords()).sum();
         return new Result(
                 files,
-                start.with(advanced),
+                advanced.isEmpty() ? start : start.with(advanced).readAt(node.clock().nowMs()),
                 decoding.withErrorRecords(decoding.errorRecords() + errors),
                 problem.or(() -> problemIn(written)));
     }

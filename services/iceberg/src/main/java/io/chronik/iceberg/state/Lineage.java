@@ -12,8 +12,10 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param restoredMs the restore that the log began with
 /// @param earlier by cluster id and partition
+/// @param readMs when the table last read from this log
 public record Lineage(
-        Uuid topicId, String clusterId, Optional<Long> restoredMs, Map<String, Map<Integer, EarlierLog>> earlier) {
+        Uuid topicId, String clusterId, Optional<Long> restoredMs, Map<String, Map<Integer, EarlierLog>> earlier, Optional<Long> readMs) {
+
     /// @param readEnd the table has its records below this offset
     /// @param sharedEnd below this offset, the present log has the same records
     public record EarlierLog(long readEnd, long sharedEnd) {
@@ -21,7 +23,11 @@ public record Lineage(
     }
 
     static Lineage of(LogOrigin origin, Map<String, Map<Integer, EarlierLog>> earlier) {
-        return new Lineage(origin.topicId(), origin.clusterId(), origin.restoredMs(), earlier);
+        return new Lineage(origin.topicId(), origin.clusterId(), origin.restoredMs(), earlier, Optional.empty());
+    }
+
+    Lineage readAt(Optional<Long> timeMs) {
+        return new Lineage(topicId, clusterId, restoredMs, earlier, timeMs);
     }
 
     /// Whether the topic has been restored since.
@@ -31,7 +37,7 @@ public record Lineage(
 
     /// Moves the positions to the first records of the restored log that the table lacks.
     Progress follow(Progress progress, LogOrigin origin, Collection<LeaderLog> leaders) {
-        if (!precedes(origin)) return progress.with(of(origin, earlier));
+        if (!precedes(origin)) return progress.with(of(origin, earlier).readAt(readMs));
         LogOrigin.Restore restore = origin.restore().orElseThrow();
         String sourceId = restore.sourceClusterId();
         Map<Integer, Position> moved = new TreeMap<>();
@@ -40,10 +46,10 @@ public record Lineage(
             long end = restore.endOffset(partition);
             Map<String, EarlierLog> logs = logsOf(partition, position);
             EarlierLog source = logs.getOrDefault(sourceId, EarlierLog.NONE);
-            if (sourceId.equals(clusterId) && isInDoubt(origin, partition, position, leaders))
+            if (sourceId.equals(clusterId) && (wasTruncated(restore, partition, position) || isInDoubt(origin, partition, position, leaders)))
                 moved.put(partition, position.diverged());
             else if (sourceId.equals(clusterId))
-                moved.put(partition, position.isDiverged() ? position : position.cutAt(end));
+                moved.put(partition, position.cutAt(end));
             else if (logs.containsKey(sourceId))
                 moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
             // The table has missed a restore, which may have ended anywhere.
@@ -55,6 +61,13 @@ public record Lineage(
             });
         });
         return progress.movedTo(moved, restore.timeMs()).with(of(origin, next));
+    }
+
+    /// A backup that is later than the table and yet shorter has other records, from an unknown offset on.
+    private boolean wasTruncated(LogOrigin.Restore restore, int partition, Position position) {
+        return position.isStopped()
+                || (position.endOffset() > restore.endOffset(partition)
+                        && readMs.filter(timeMs -> restore.isCompleteAt(partition, timeMs)).isPresent());
     }
 
     /// A cluster can keep its id through a restore. The backup may then be of an earlier log than the table's, or of a

@@ -15,6 +15,10 @@ public record Position(
     /// Of a partition that is younger than the table, which needs all its records.
     static final Position ADDED = new Position(0, -1, -1, Optional.empty(), 0);
 
+    // As an `originOffset`, either is ahead of every log.
+    private static final long DIVERGED = Long.MAX_VALUE;
+    private static final long TRUNCATED = Long.MAX_VALUE - 1;
+
     public record Fingerprint(long offset, int crc32c) {}
 
     /// Where a new table begins to read a partition.
@@ -25,16 +29,29 @@ public record Position(
     /// Whether the log has lost records that the table has. What replaces them has a later epoch, while compaction can
     /// make an offset seem to have an earlier one.
     public boolean isAheadOf(LeaderLog log) {
-        return originOffset >= log.highWatermark() || (originEpoch >= 0 && log.epochAt(originOffset) > originEpoch);
+        return originOffset >= log.highWatermark() || isReplacedIn(log);
+    }
+
+    private boolean isReplacedIn(LeaderLog log) {
+        return originEpoch >= 0 && log.epochAt(originOffset) > originEpoch;
+    }
+
+    /// Remembers a truncation that the leader epochs show, because a restore hides them.
+    Position noting(LeaderLog log) {
+        return !isStopped() && isReplacedIn(log) ? new Position(endOffset, TRUNCATED, originEpoch, last, compactedEnd) : this;
+    }
+
+    boolean isStopped() {
+        return originOffset >= TRUNCATED;
     }
 
     /// Ahead of every log, so that the table stays stopped when the record that showed it has gone.
     public Position diverged() {
-        return new Position(endOffset, Long.MAX_VALUE, originEpoch, last, compactedEnd);
+        return new Position(endOffset, DIVERGED, originEpoch, last, compactedEnd);
     }
 
     boolean isDiverged() {
-        return originOffset == Long.MAX_VALUE;
+        return originOffset == DIVERGED;
     }
 
     /// The position in a log that has other records from `offset` on. Transactions that were open there are aborted,

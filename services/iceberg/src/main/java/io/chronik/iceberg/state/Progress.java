@@ -50,6 +50,17 @@ public record Progress(
         return logs.stream().filter(log -> log.partition() < restored).count() == restored ? next.with(first) : next;
     }
 
+    /// With the truncations that these logs show.
+    public Progress noting(Collection<LeaderLog> logs) {
+        Map<Integer, Position> next = new TreeMap<>(positions);
+        logs.forEach(log -> next.computeIfPresent(log.partition(), (_, position) -> position.noting(log)));
+        return with(next);
+    }
+
+    public Progress readAt(long nowMs) {
+        return lineage.map(known -> with(known.readAt(Optional.of(nowMs)))).orElse(this);
+    }
+
     Progress with(Lineage next) {
         return new Progress(positions, missedOffsets, missedMs, Optional.of(next), rewoundMs);
     }
