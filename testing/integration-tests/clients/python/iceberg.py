@@ -27,9 +27,9 @@ def end_offsets(snapshot):
     return dict(map(int, pair.split(":")) for pair in pairs if pair)
 
 
-def await_table(name, ends):
+def await_table(name, ends, seconds=120):
     """Returns the table when it has these end offsets. Older rows get a new default only when its conversion ends."""
-    deadline = time.monotonic() + 120
+    deadline = time.monotonic() + seconds
     while True:
         if catalog.table_exists(("chronik", name)):
             table = load(name)
