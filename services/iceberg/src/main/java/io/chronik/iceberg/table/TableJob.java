@@ -30,6 +30,10 @@ import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
 import org.apache.iceberg.exceptions.NotFoundException;
+import java.io.IOException;
+import org.apache.iceberg.exceptions.NotAuthorizedException;
+import org.apache.iceberg.exceptions.ForbiddenException;
+import org.apache.iceberg.exceptions.ServiceUnavailableException;
 import org.apache.iceberg.exceptions.RESTException;
 
 /// Loads a table, checks it, and applies one action. Not thread-safe.
@@ -69,8 +73,10 @@ public final class TableJob {
     private Optional<TableMetadata> load(Versions versions) {
         try {
             return versions.load();
+        } catch (NotAuthorizedException | ForbiddenException | ServiceUnavailableException e) {
+            throw e;
         } catch (RESTException | NotFoundException e) {
-            if (job.catalog().isEmpty() || job.base().isEmpty()) throw e;
+            if (job.catalog().isEmpty() || job.base().isEmpty() || e.getCause() instanceof IOException) throw e;
             throw new Failure(
                     "a request to the catalog has failed: " + Causes.describe(e)
                             + " (if it was restored and names a deleted file, " + repair() + ")",
