@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.iceberg.commit.RoundOutcome;
+import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
@@ -11,6 +13,7 @@ import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.sql.table.MemorySubject;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.apache.iceberg.Snapshot;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
@@ -218,17 +221,53 @@ class SchemaChangesTest {
                 : subject.respond(request));
     }
 
+    private void loseVersion2(String versions) {
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
+                ? RegistryResponse.ok(versions)
+                : request.path().contains("2") ? RegistryResponse.error(40403, "Schema not found") : subject.respond(request));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+                "[1] | a | 'type':'long'",
+                "[1,3] | b | 'type':'double','aliases':['a']",
+                "[1,3] | b | 'type':'long','default':0",
+                "[1,3] | c | 'type':'double','aliases':['a','b']"
+            })
+    void aColumnStaysWholeWhenTheRegistryLosesItsRename(String versions, String name, String rest) throws Exception {
+        commitRecord("{'name':'a','type':'long'}", "{'a':100}");
+        commitRecord("{'name':'b','type':'long','aliases':['a']}", "{'b':5}");
+        loseVersion2(versions);
+
+        commitRecord("{'name':'" + name + "'," + rest + "}", "{'" + name + "':1}");
+
+        assertThat(t.rows(name + "::BIGINT")).containsExactly("100", "5", "1");
+    }
+
     @Test
-    void rowsOfALostSchemaFollowARenameThroughAConversion() throws Exception {
+    void aRestoreCanLoseTheVersionThatAConversionLeadsTo() throws Exception {
+        t.settings.put(TableSettings.MAX_REWRITE, "0");
+        for (int i = 0; i < 4; i++) commitRecord("{'name':'a','type':'long'}", "{'a':1}");
+        append(SchemaType.AVRO, "{'type':'record','name':'R','fields':[{'name':'b','type':'double','aliases':['a']},{'name':'n','type':'int','default':1}]}", "{'b':2.5,'n':2}");
+        assertThat(t.step(t.committer)).isInstanceOf(RoundOutcome.Converting.class);
+
+        loseVersion2("[1]");
+        t.topics.create("t", 2);
+        t.clusterId = "second";
+        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, List.of(), List.of()));
+        commitRecord("{'name':'a','type':'long'}", "{'a':3}");
+
+        assertThat(t.rows("a")).containsExactlyInAnyOrder("1", "1", "1", "1", "3");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void rowsOfALostSchemaFollowARenameThroughAConversion(boolean allowsFormat2) throws Exception {
+        t.allowsFormat2 = allowsFormat2;
         commitRecord("{'name':'a','type':'long'}", "{'a':1}");
         commitRecord("{'name':'a','type':'int'}", "{'a':2}");
-        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
-                ? RegistryResponse.ok("[1,3]")
-                : request.path().contains("2")
-                        ? RegistryResponse.error(40403, "Schema not found")
-                        : subject.respond(request));
-
-        commitRecord("{'name':'b','type':'double','aliases':['a']}", "{'b':3.5}");
+        loseVersion2("[1,3]");
+        commitRecord("{'name':'b','type':'double','aliases':['a']},{'name':'n','type':'int','default':1}", "{'b':3.5,'n':2}");
 
         assertThat(t.rows("b")).containsExactly("1.0", "2.0", "3.5");
     }

@@ -3,6 +3,7 @@ package io.chronik.iceberg;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.ResumePlan;
 import io.chronik.iceberg.state.TableSettings;
@@ -180,5 +181,18 @@ class TableRestoreTest {
         resume(3, Map.of(0, 1L));
         t.round();
         assertRows(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void aResumedLatestTableOfFormat1IsStillConverted() {
+        t.allowsFormat2 = false;
+        t.settings.put("chronik.iceberg.mode", "latest");
+        commit(1);
+        t.allowsFormat2 = true;
+        t.topic = t.topics.create("t", 2);
+
+        resume(0, Map.of());
+
+        assertThat(t.step(t.committer)).isInstanceOf(RoundOutcome.Converting.class);
     }
 }

@@ -39,7 +39,7 @@ public final class Renaming {
             renamed.add(
                     name == null
                             ? next
-                            : unlabelled(new Field(next.id(), Optional.of(name), "", next.type(), next.children())));
+                            : named(next, name));
         }
         if (renamed.stream().map(Field::member).distinct().count() == fields.size()) return renamed;
         movesValues = true;
@@ -50,6 +50,10 @@ public final class Renaming {
         return renamed.size() > path.size()
                 && renamed.subList(0, path.size()).equals(path)
                 && (field.children().isEmpty() || !renamed.get(path.size()).equals(FormChange.ELEMENTS));
+    }
+
+    static Field named(Field field, String name) {
+        return unlabelled(new Field(field.id(), Optional.of(name), "", field.type(), field.children()));
     }
 
     /// The names within it can clash with others now.

@@ -45,7 +45,7 @@ record AppendWriter(
         Progress stored =
                 node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
         Progress noted = stored.lineage().isPresent() ? stored.noting(logs.values()) : stored;
-        if (!noted.equals(stored)) return nothing(noted, state.decoding());
+        if (!noted.equals(stored)) return nothing(noted, known());
         Progress start = stored.following(
                 logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);
@@ -77,15 +77,9 @@ record AppendWriter(
     }
 
     private Decoding known() {
-        Decoding stored = state.decoding();
-        if (!node.allowsFormat2()) return stored;
-        if (!state.progress().hasBegun() && stored.equals(Decoding.NONE)) return stored.with(Columns.NONE_WITHOUT_RAW);
-        // An earlier release has written Debezium's deletes as rows.
-        boolean mayHaveDeletes = state.source().isLatest() && state.format() == 1 && state.records() > 0;
-        return (mayHaveDeletes || stored.columns().needsRepair())
-                        && stored.conversion().isEmpty()
-                ? stored.refilling(state.source().isLatest())
-                : stored;
+        if (!node.allowsFormat2()) return state.decoding();
+        Decoding upgraded = state.upgradedDecoding();
+        return state.reads(node.originOf(topic.id())) ? upgraded : upgraded.afterRestore(state.source().isLatest());
     }
 
     /// Whether the leaders have read the records by the same schema versions as the table's other rows.

@@ -33,8 +33,10 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         TopicSchemas current = workspace.schemas(write.topic().name(), Optional.empty());
         SchemaChanges changes = new SchemaChanges(former, current);
         List<ValueFormat> formats = formats(former);
+        Decoding start = withoutLostRenames(changes, formats);
+        if (write.options().isPresent()) start = start.remembering(changes.renames(formats));
         Renaming renaming = new Renaming(changes.renames(formats));
-        Columns renamed = renaming.apply(known.columns());
+        Columns renamed = renaming.apply(start.columns());
         boolean movesValues = renaming.movesValues() || changes.movesValues(formats);
         FormChange.Extent extent = movesValues ? FormChange.Extent.VALUES : changes.extent(formats);
         boolean changesValues = extent == FormChange.Extent.VALUES;
@@ -54,9 +56,15 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         if (changesValues || !new TypeChanges(known.columns(), columns).keepFiles()) {
             var target = new Conversion.Target(
                     columns, bases, refills || known.conversion().isPresent() || columns.needsRepair(), movesValues);
-            return known.with(Optional.of(Conversion.to(Optional.of(target))));
+            return start.with(Optional.of(Conversion.to(Optional.of(target))));
         }
-        return refills ? known.with(columns, bases).refilling(write.needsKeys()) : known.with(columns, bases);
+        return refills ? start.with(columns, bases).refilling(write.needsKeys()) : start.with(columns, bases);
+    }
+
+    private Decoding withoutLostRenames(SchemaChanges changes, List<ValueFormat> formats) {
+        return known.formerNames()
+                .map(names -> known.with(names.undo(known.columns(), (from, to) -> changes.lacksRename(formats, from, to))))
+                .orElse(known);
     }
 
     /// Those of the table's rows. If it has not recorded them, they can be any version of its subjects.

@@ -72,6 +72,19 @@ final class SchemaChanges {
                                         .isPresent()));
     }
 
+    /// Whether the rows' schemas have a field at `from`, although the table has renamed it to `to`. A later version that
+    /// has `to` without the rename is taken to mean the same field.
+    boolean lacksRename(List<ValueFormat> formats, List<String> from, List<String> to) {
+        return formats.stream().allMatch(ValueFormat::isBinary)
+                && declare(formats, former, from)
+                && !declare(formats, former, to)
+                && (!declare(formats, current, to) || !declare(formats, current, from));
+    }
+
+    private static boolean declare(List<ValueFormat> formats, TopicSchemas view, List<String> path) {
+        return formats.stream().flatMap(format -> format.readerIn(view).stream()).anyMatch(reader -> has(reader.schema().type(), path));
+    }
+
     /// What changes besides the [#renames].
     FormChange.Extent extent(List<ValueFormat> formats) {
         return formats.stream()

@@ -190,8 +190,8 @@ final class StoredBatches implements Batches {
                 String changed = change.get().form().apply(former);
                 if (change.get().losesValues(former, changed)) lost = Optional.of(former);
                 json = changed.getBytes(UTF_8);
-            } else if (format.isBinary()) {
-                // Without its schema, each value stays in its column.
+            } else if (format.isBinary() || (format.equals(ValueFormat.JSON) && row.shown() != null)) {
+ // Without its schema, each value stays in its column. An earlier release has recorded no formats.
                 json = renamed.restore(row.typed().getBytes(UTF_8), null, false);
             }
             ValueSchema schema = change.map(SchemaChanges.Change::schema).orElse(ValueSchema.NONE);

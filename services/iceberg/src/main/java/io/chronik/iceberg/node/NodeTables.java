@@ -67,7 +67,7 @@ public final class NodeTables implements AutoCloseable {
             Assignment assignment = Assignment.of(image, id).orElse(null);
             if (assignment == null) continue;
             if (isClosed || assignment.nodeId() != cluster.nodeId() || tasks.containsKey(id)) continue;
-            TableTask task = new TableTask(assignment, new Committer(node), leaders);
+            TableTask task = new TableTask(assignment, node, leaders);
             tasks.put(id, task);
             Thread.ofVirtual()
                     .name("chronik-iceberg")

@@ -2,6 +2,7 @@ package io.chronik.iceberg.node;
 
 import io.chronik.api.child.ChildEnded;
 import io.chronik.host.isolation.Causes;
+import io.chronik.iceberg.commit.CommitContext;
 import io.chronik.iceberg.commit.CommitSchedule;
 import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.commit.RoundOutcome;
@@ -33,7 +34,8 @@ final class TableTask {
 
     private record Problem(String reason, boolean stopsTable, long sinceMs) {}
 
-    private final Committer committer;
+    private final CommitContext node;
+private final Committer committer;
     private final TableLogs leaders;
     private final LongAdder failures = new LongAdder();
     private final AtomicBoolean isResumed = new AtomicBoolean();
@@ -43,9 +45,10 @@ final class TableTask {
     private volatile @Nullable Problem problem;
     private volatile long polledMs = steadyMs();
 
-    TableTask(Assignment assignment, Committer committer, TableLogs leaders) {
+    TableTask(Assignment assignment, CommitContext node, TableLogs leaders) {
         this.assignment = assignment;
-        this.committer = committer;
+        this.node = node;
+ committer = new Committer(node);
         this.leaders = leaders;
     }
 
@@ -144,7 +147,7 @@ final class TableTask {
                         .endsWith("/" + assignment.settings().table()));
         Optional<Problem> now = currentProblem();
         Progress progress = version.map(TableVersion::state)
-                .filter(state -> state.topicId().equals(assignment.topic().id()))
+                .filter(state -> state.reads(node.originOf(assignment.topic().id())))
                 .map(TableState::progress)
                 .orElse(Progress.NONE);
         return TableReports.status(

@@ -2,6 +2,9 @@ package io.chronik.iceberg.state;
 
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.columns.FormerNames;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -15,11 +18,11 @@ public record Decoding(
         Set<LaterVersions.Basis> bases,
         long errorRecords,
         Optional<String> obstacle,
-        Optional<Conversion> conversion) {
-    public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty(), Optional.empty());
+        Optional<Conversion> conversion, Optional<FormerNames> formerNames) {
+    public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty(), Optional.empty(), Optional.empty());
 
     public Decoding with(Columns next, Set<LaterVersions.Basis> nextBases) {
-        return new Decoding(next, nextBases, errorRecords, Optional.empty(), conversion);
+        return new Decoding(next, nextBases, errorRecords, Optional.empty(), conversion, formerNames);
     }
 
     public Decoding with(Columns next) {
@@ -27,11 +30,22 @@ public record Decoding(
     }
 
     public Decoding with(Optional<Conversion> next) {
-        return new Decoding(columns, bases, errorRecords, Optional.empty(), next);
+        return new Decoding(columns, bases, errorRecords, Optional.empty(), next, formerNames);
     }
 
     public Decoding withErrorRecords(long count) {
-        return new Decoding(columns, bases, count, obstacle, conversion);
+        return new Decoding(columns, bases, count, obstacle, conversion, formerNames);
+    }
+
+    /// The result needs format 2, unless there are no renames.
+    public Decoding remembering(Map<List<String>, String> renames) {
+        if (renames.isEmpty()) return this;
+        return new Decoding(columns, bases, errorRecords, obstacle, conversion, Optional.of(formerNames.orElse(FormerNames.NONE).plus(renames)));
+    }
+
+    /// A restore may have lost the schema versions that a conversion leads to. The next records plan it again.
+    public Decoding afterRestore(boolean isLatest) {
+        return conversion.flatMap(Conversion::target).filter(target -> !target.bases().equals(bases)).isPresent() ? refilling(isLatest) : this;
     }
 
     /// Whether new records must wait for a conversion.

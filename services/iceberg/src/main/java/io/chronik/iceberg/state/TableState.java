@@ -1,5 +1,6 @@
 package io.chronik.iceberg.state;
 
+import io.chronik.iceberg.columns.Columns;
 import org.apache.kafka.common.Uuid;
 
 /// What a table records about itself, in a property that changes together with its snapshot.
@@ -49,8 +50,18 @@ public record TableState(int format, Source source, long commit, long records, P
         boolean isFormat2 = newProgress.lineage().isPresent()
                 || newProgress.rewoundMs().isPresent()
                 || newDecoding.columns().origins().isPresent()
-                || newDecoding.conversion().isPresent();
+                || newDecoding.conversion().isPresent() || newDecoding.formerNames().isPresent();
         return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
+    }
+
+    /// With the conversion that an earlier release has made necessary, if any. The result needs format 2.
+    public Decoding upgradedDecoding() {
+        if (!progress.hasBegun() && decoding.equals(Decoding.NONE)) return decoding.with(Columns.NONE_WITHOUT_RAW);
+        // It has written Debezium's deletes as rows.
+        boolean mayHaveDeletes = source.isLatest() && format == 1 && records > 0;
+        return (mayHaveDeletes || decoding.columns().needsRepair()) && decoding.conversion().isEmpty()
+                ? decoding.refilling(source.isLatest())
+                : decoding;
     }
 
     /// Of the topic that its positions refer to.
