@@ -41,6 +41,8 @@ public record Columns(
             fixed(13, "_format", DataType.Scalar.STRING),
             fixed(14, "_nulls", DataType.Scalar.STRING));
 
+    public static final int PARTITION_ID = 1;
+    public static final int OFFSET_ID = 2;
     public static final int TIMESTAMP_ID = 3;
     public static final int VALUE_ID = 5;
     public static final int ERROR_ID = 7;

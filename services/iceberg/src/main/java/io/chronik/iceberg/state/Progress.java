@@ -1,5 +1,6 @@
 package io.chronik.iceberg.state;
 
+import io.chronik.admin.scan.OffsetRange;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.Map;
@@ -13,13 +14,17 @@ import java.util.stream.Collectors;
 /// @param missedMs when offsets were last found to be missed
 /// @param lineage empty in format 1
 /// @param rewoundMs when a position last moved back, so that the table has rows which the log lacks
+/// @param exactStarts by partition. From there on, an append table has one row for each committed record that it has
+///     read, as it was decoded from the present log, and no other row. Empty in format 1.
 public record Progress(
         Map<Integer, Position> positions,
         long missedOffsets,
         long missedMs,
         Optional<Lineage> lineage,
-        Optional<Long> rewoundMs) {
-    public static final Progress NONE = new Progress(Map.of(), 0, 0, Optional.empty(), Optional.empty());
+        Optional<Long> rewoundMs,
+        Optional<Map<Integer, Long>> exactStarts) {
+    public static final Progress NONE =
+            new Progress(Map.of(), 0, 0, Optional.empty(), Optional.empty(), Optional.empty());
 
     /// A table begins with all partitions at once, so one that it does not know afterwards has been added.
     public boolean hasBegun() {
@@ -62,15 +67,48 @@ public record Progress(
     }
 
     Progress with(Lineage next) {
-        return new Progress(positions, missedOffsets, missedMs, Optional.of(next), rewoundMs);
+        return new Progress(positions, missedOffsets, missedMs, Optional.of(next), rewoundMs, exactStarts);
     }
 
     Progress movedTo(Map<Integer, Position> moved, long timeMs) {
         boolean rewinds = moved.entrySet().stream()
                 .anyMatch(each -> each.getValue().endOffset()
                         < positions.getOrDefault(each.getKey(), Position.ADDED).endOffset());
+        Optional<Long> lastRewoundMs = rewinds ? Optional.of(timeMs) : rewoundMs;
+        // Offsets below the former ends can be used again, and those below the new ends can have been skipped.
         return new Progress(
-                with(moved).positions, missedOffsets, missedMs, lineage, rewinds ? Optional.of(timeMs) : rewoundMs);
+                        positions,
+                        missedOffsets,
+                        missedMs,
+                        lineage,
+                        lastRewoundMs,
+                        Optional.of(exactStarts.orElse(Map.of())))
+                .inexactBefore(Long.MAX_VALUE)
+                .with(moved)
+                .inexactBefore(Long.MAX_VALUE);
+    }
+
+    /// Records that rows below this offset, in any partition, may have been changed or deleted.
+    public Progress inexactBefore(long offset) {
+        if (exactStarts.isEmpty()) return this;
+        Map<Integer, Long> starts = new TreeMap<>();
+        positions.forEach((partition, position) -> starts.put(
+                partition, Math.max(exactStart(partition, position), Math.min(offset, position.endOffset()))));
+        return new Progress(positions, missedOffsets, missedMs, lineage, rewoundMs, Optional.of(starts));
+    }
+
+    /// The offsets for which an append table has exactly the committed records of this log. It can be empty.
+    public OffsetRange exactRangeIn(LeaderLog log) {
+        Position position = of(log);
+        boolean isSameLog = log.cleanEndOffset() < 0
+                && position.originOffset() < log.highWatermark()
+                && log.epochAt(position.originOffset()) == position.originEpoch();
+        return new OffsetRange(log.partition(), 0, isSameLog ? position.endOffset() : 0)
+                .from(Math.max(log.startOffset(), exactStart(log.partition(), position)));
+    }
+
+    private long exactStart(int partition, Position position) {
+        return exactStarts.orElse(Map.of()).getOrDefault(partition, position.endOffset());
     }
 
     /// Whether a table that is built from these logs would get every record that this one has read.
@@ -89,6 +127,7 @@ public record Progress(
     public Progress following(Collection<LeaderLog> logs, boolean needsAll, long nowMs) {
         requireContinuedBy(logs);
         Map<Integer, Position> next = new TreeMap<>(positions);
+        Map<Integer, Long> starts = new TreeMap<>(exactStarts.orElse(Map.of()));
         long missed = 0;
         for (LeaderLog log : logs) {
             Position position = of(log);
@@ -98,8 +137,18 @@ public record Progress(
                         "records of partition " + log.partition() + " from offset " + position.endOffset()
                                 + " on were deleted or compacted before the table had them, so it may lack updates and deletes");
             next.put(log.partition(), position.skippingMissed(log));
+            // Another replica can still have the records that this one has compacted or deleted.
+            long missedEnd =
+                    log.cleanEndOffset() >= 0 ? Long.MAX_VALUE : position.missedIn(log) > 0 ? log.startOffset() : 0;
+            starts.put(log.partition(), Math.max(exactStart(log.partition(), position), missedEnd));
         }
-        return new Progress(next, missedOffsets + missed, missed > 0 ? nowMs : missedMs, lineage, rewoundMs);
+        return new Progress(
+                next,
+                missedOffsets + missed,
+                missed > 0 ? nowMs : missedMs,
+                lineage,
+                rewoundMs,
+                lineage.isPresent() || exactStarts.isPresent() ? Optional.of(starts) : Optional.empty());
     }
 
     public void requireContinuedBy(Collection<LeaderLog> logs) {
@@ -113,7 +162,7 @@ public record Progress(
     public Progress with(Map<Integer, Position> advanced) {
         Map<Integer, Position> next = new TreeMap<>(positions);
         next.putAll(advanced);
-        return new Progress(next, missedOffsets, missedMs, lineage, rewoundMs);
+        return new Progress(next, missedOffsets, missedMs, lineage, rewoundMs, exactStarts);
     }
 
     public long lagIn(Collection<LeaderLog> logs) {

@@ -49,6 +49,7 @@ public record TableState(int format, Source source, long commit, long records, P
     public TableState with(Progress newProgress, Decoding newDecoding) {
         boolean isFormat2 = newProgress.lineage().isPresent()
                 || newProgress.rewoundMs().isPresent()
+                || newProgress.exactStarts().isPresent()
                 || newDecoding.columns().origins().isPresent()
                 || newDecoding.conversion().isPresent() || newDecoding.formerNames().isPresent();
         return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);

@@ -88,7 +88,9 @@ final class Draft implements TableOperations {
 
     /// The table gets them with the next snapshot.
     void set(Progress progress, Decoding decoding) {
-        state = state.with(progress, decoding);
+        // A conversion can give a value another notation than its record has.
+        state = state.with(
+                decoding.conversion().isPresent() ? progress.inexactBefore(Long.MAX_VALUE) : progress, decoding);
         Schema schema = IcebergTypes.schema(decoding.columns(), metadata.schema());
         if (!IcebergTypes.areAlike(schema, metadata.schema()))
             metadata = TableMetadata.buildFrom(metadata)
@@ -169,6 +171,8 @@ final class Draft implements TableOperations {
             added.forEach(rewrite::addFile);
             addSnapshot(rewrite);
         } else {
+            long endOffset = old.stream().mapToLong(LiveFile::endOffset).max().orElse(0);
+            state = state.with(state.progress().inexactBefore(endOffset), state.decoding());
             OverwriteFiles overwrite =
                     table.newOverwrite().validateFromSnapshot(baseId).deleteFiles(data, deletes);
             added.forEach(overwrite::addFile);
@@ -179,7 +183,7 @@ final class Draft implements TableOperations {
     List<LiveFile> liveFiles(Predicate<LiveFile> isWanted) {
         List<LiveFile> found = new ArrayList<>();
         try (CloseableIterable<FileScanTask> tasks = table.newScan()
-                .includeColumnStats(List.of("_timestamp", "_error"))
+                .includeColumnStats(List.of("_kafka_partition", "_offset", "_timestamp", "_error"))
                 .planFiles()) {
             for (FileScanTask task : tasks) {
                 LiveFile file = new LiveFile(task.file(), task.deletes());

@@ -1,5 +1,6 @@
 package io.chronik.iceberg.table;
 
+import io.chronik.admin.scan.OffsetRange;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.files.StoredFile;
 import io.chronik.iceberg.state.TableKeys;
@@ -40,6 +41,20 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
                 : data.recordCount() - data.nullValueCounts().getOrDefault(Columns.ERROR_ID, data.recordCount());
     }
 
+    /// Above all its offsets, in any partition.
+    long endOffset() {
+        return bound(data.upperBounds(), Columns.OFFSET_ID)
+                .map(last -> last + 1)
+                .orElse(Long.MAX_VALUE);
+    }
+
+    boolean mayHave(OffsetRange range) {
+        return range.start() < endOffset()
+                && bound(data.lowerBounds(), Columns.PARTITION_ID).orElse(0L) <= range.partition()
+                && range.partition()
+                        <= bound(data.upperBounds(), Columns.PARTITION_ID).orElse(Long.MAX_VALUE);
+    }
+
     boolean isForeign() {
         return TableKeys.termOf(data.location()).isEmpty();
     }
@@ -59,8 +74,12 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
     }
 
     private static Optional<Long> boundMs(@Nullable Map<Integer, ByteBuffer> bounds) {
+        return bound(bounds, Columns.TIMESTAMP_ID).map(micros -> Math.floorDiv(micros, 1_000L));
+    }
+
+    private static Optional<Long> bound(@Nullable Map<Integer, ByteBuffer> bounds, int fieldId) {
         return Optional.ofNullable(bounds)
-                .map(all -> all.get(Columns.TIMESTAMP_ID))
-                .map(bytes -> Math.floorDiv(Conversions.<Long>fromByteBuffer(Types.LongType.get(), bytes), 1_000L));
+                .map(all -> all.get(fieldId))
+                .map(bytes -> Conversions.<Long>fromByteBuffer(Types.LongType.get(), bytes));
     }
 }
