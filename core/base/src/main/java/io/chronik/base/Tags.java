@@ -25,6 +25,7 @@ public final class Tags {
     public static final int SCRUB = 30_122;
     public static final int HOLDS = 30_161;
     public static final int ICEBERG = 30_200;
+    public static final int ICEBERG_FILES = 30_203;
     public static final int WEAK_TOPICS = 30_220;
 
     // Requests between nodes, in DescribeCluster on the internal listener.

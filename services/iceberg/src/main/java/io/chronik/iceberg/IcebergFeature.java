@@ -31,6 +31,7 @@ import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
+import io.chronik.sql.copies.query.IcebergFiles;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -99,6 +100,7 @@ public final class IcebergFeature implements Service, HoldSource {
         context.node().guard().onDisabled(tables::close);
         context.replicas().addHoldSource(this);
         Extensions.serve(context, Tags.ICEBERG, () -> service());
+        Extensions.serve(context, Tags.ICEBERG_FILES, () -> tables.get().caches());
         Extensions.servePeers(
                 context.apis(), Tags.PEER_ICEBERG, request -> service().respondToPeer(request));
         Extensions.servePeers(
@@ -114,6 +116,14 @@ public final class IcebergFeature implements Service, HoldSource {
             tables.get()
                     .onChanged(node.cluster().metadata().image().topicsById().keySet());
             tables.get().deleteUnusedKeys();
+        }
+        if (node.config()
+                .storage()
+                .directory()
+                .resolve(IcebergFiles.DIRECTORY)
+                .toFile()
+                .exists()) {
+            var _ = tables.get().caches();
         }
         node.cluster().metadata().addListener(this::onImage);
     }

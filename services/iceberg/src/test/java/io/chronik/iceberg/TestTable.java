@@ -89,21 +89,22 @@ final class TestTable implements CommitContext, AutoCloseable {
     }
 
     RoundOutcome step(Committer by) {
-        return by.round(
-                topic,
-                TableSettings.of("t", settings),
-                () -> topics.ranges(topic, topic.partitions()).stream()
-                        .collect(Collectors.toMap(
-                                OffsetRange::partition,
-                                range -> new LeaderLog(
-                                        range.partition(),
-                                        0,
-                                        range.start(),
-                                        range.end(),
-                                        range.end(),
-                                        0,
-                                        cleanEndOffset,
-                                        epochs))));
+        return by.round(topic, TableSettings.of("t", settings), this::logs);
+    }
+
+    Map<Integer, LeaderLog> logs() {
+        return topics.ranges(topic, topic.partitions()).stream()
+                .collect(Collectors.toMap(
+                        OffsetRange::partition,
+                        range -> new LeaderLog(
+                                range.partition(),
+                                0,
+                                range.start(),
+                                range.end(),
+                                range.end(),
+                                0,
+                                cleanEndOffset,
+                                epochs)));
     }
 
     TableVersion version() {

@@ -1,12 +1,18 @@
 package io.chronik.iceberg.call;
 
+import io.chronik.admin.scan.OffsetRange;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.sql.copies.query.IcebergFiles;
 import io.chronik.sql.protocol.QueryLimits;
+import io.chronik.sql.table.IcebergUse;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /// A node starts a job, and then makes the job's calls to the store until it ends.
 public sealed interface ChildCall {
@@ -28,6 +34,16 @@ public sealed interface ChildCall {
     record Surveyed(Decoding decoding) implements Reply {}
 
     record AtVersion(TableVersion version) implements Reply {}
+
+    /// @param sizesBytes of the files, by their keys
+    /// @param ranges no other file has rows in them
+    record FilesListed(Map<String, Long> sizesBytes, List<OffsetRange> ranges) implements Reply {}
+
+    /// @param spans for each partition, from its first row to its last
+    /// @param inexact they include all rows that a query could read differently from the log
+    record FileInspected(
+            List<IcebergFiles.CoveredRange> spans, List<OffsetRange> inexact, Set<IcebergUse.WriterSchema> schemas)
+            implements Reply {}
 
     record Failed(String reason, boolean stopsTable) implements Reply {}
 }

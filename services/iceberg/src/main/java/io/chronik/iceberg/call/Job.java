@@ -1,5 +1,7 @@
 package io.chronik.iceberg.call;
 
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
@@ -18,6 +20,15 @@ public sealed interface Job {
     ///
     /// @param isSample whether the first records are enough
     record Survey(Write write, Decoding decoding, boolean isSample) implements Job {}
+
+    /// Chooses the newest data files of a version that have rows in `ranges`, up to `maxBytes`.
+    ///
+    /// @param ranges at most one for each partition
+    record ListFiles(TableKeys keys, SourceTopic topic, TableVersion version, List<OffsetRange> ranges, long maxBytes)
+            implements Job {}
+
+    /// Finds which records a data file on the node's disk has.
+    record InspectFile(TableKeys keys, String path) implements Job {}
 
     /// @param base the last version that the node knows; empty if the table is to be created
     /// @param nowMs the time for retention

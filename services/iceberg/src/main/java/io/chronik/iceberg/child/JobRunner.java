@@ -7,9 +7,11 @@ import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.files.ColumnSurvey;
 import io.chronik.iceberg.files.FileWriter;
+import io.chronik.iceberg.files.Inspection;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableKeys;
+import io.chronik.iceberg.table.FileListing;
 import io.chronik.iceberg.table.TableJob;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
@@ -32,6 +34,9 @@ public record JobRunner(Path directory, TopicSource source, QueryLimits limits, 
                         write.keys(),
                         workspace ->
                                 new ChildCall.Surveyed(new ColumnSurvey(workspace, write, decoding, isSample).run()));
+            case Job.ListFiles list -> in(list.keys(), workspace -> new FileListing(list, workspace).run());
+            case Job.InspectFile(TableKeys keys, String path) ->
+                in(keys, workspace -> new Inspection(workspace).ofFile(Path.of(path)));
             case Job.OnTable table ->
                 in(
                         table.keys(),

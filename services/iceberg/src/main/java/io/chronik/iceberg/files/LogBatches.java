@@ -85,7 +85,7 @@ final class LogBatches implements Batches {
                 : part.isCompacted();
     }
 
-    private static int checksum(RecordCursor record, CRC32C crc) {
+    static int checksum(RecordCursor record, CRC32C crc) {
         crc.reset();
         if (record.keyLength() > 0) crc.update(record.array(), record.keyStart(), record.keyLength());
         if (record.valueLength() > 0) crc.update(record.array(), record.valueStart(), record.valueLength());

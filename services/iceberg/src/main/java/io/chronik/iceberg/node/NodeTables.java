@@ -3,6 +3,7 @@ package io.chronik.iceberg.node;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.api.ServiceCluster;
+import io.chronik.base.Lazy;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.message.IcebergRequest;
@@ -44,6 +45,7 @@ public final class NodeTables implements AutoCloseable {
     private final NodeCommitContext node;
     private final TableLogs leaders;
     private final TableHolds holds;
+    private final Lazy<TableCaches> caches;
 
     /// By topic id. Changed under this object's monitor.
     private final Map<Uuid, TableTask> tasks = new ConcurrentHashMap<>();
@@ -58,6 +60,7 @@ public final class NodeTables implements AutoCloseable {
         node = new NodeCommitContext(cluster, processes);
         leaders = new TableLogs(new ClusterLeadership(cluster, isServing), cluster.metadata()::image);
         holds = new TableHolds(node, leaders);
+        caches = new Lazy<>(() -> new TableCaches(cluster, node, leaders));
     }
 
     /// Starts the tables of `topicIds` that have come to this node. The others end by themselves.
@@ -190,6 +193,11 @@ public final class NodeTables implements AutoCloseable {
         return node.findCatalog();
     }
 
+    /// The first call deletes the cached files of an earlier run.
+    public TableCaches caches() {
+        return caches.get();
+    }
+
     public TableHolds holds() {
         return holds;
     }
@@ -214,5 +222,6 @@ public final class NodeTables implements AutoCloseable {
     public void close() {
         isClosed = true;
         processes.close();
+        caches.close();
     }
 }

@@ -89,7 +89,8 @@ public final class SqlChild implements ChildServer.Handler<QueryCall, SqlPage> {
     private RunningQuery startEngine(QueryCall.Start start, SqlQuery sql) {
         end();
         var inputs = new QueryInputs(
-                new ClusterSource(start.access().clientProperties()), new QueryCopies(sqlDirectory, start.access()));
+                new ClusterSource(start.access().clientProperties()),
+                new QueryCopies(sqlDirectory, start.access(), start.icebergTopics()));
         try {
             RunningQuery started = new EngineQuery(spare.get(), inputs, sql, start.limits(), temporary);
             query = started;

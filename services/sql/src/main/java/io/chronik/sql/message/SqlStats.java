@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 ///
 /// @param offsetsPlanned the offsets that its scans cover after pruning; with `offsetsDone`, this gives the progress
 /// @param bytesRead from the log, including what was read to find the columns
-/// @param parquetRecords the part of `recordsRead` that came from Parquet copies
+/// @param parquetRecords the part of `recordsRead` that came from Parquet copies, or from an Iceberg table's files
 public record SqlStats(
         long elapsedMs,
         long offsetsPlanned,

@@ -11,6 +11,8 @@ import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.FairQueue;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.sql.copies.node.ParquetCopies;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
@@ -31,6 +33,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.resource.ResourceType;
@@ -161,8 +164,10 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                                 text.length() > MAX_LOGGED_CHARS ? text.substring(0, MAX_LOGGED_CHARS) + "..." : text));
         String clientId = caller.clientId().isEmpty() ? NAME : caller.clientId();
         Optional<SqlError> error = run.run(turn, limits -> {
-            reading.put(slot, namedTopics(caller, text));
-            return new QueryCall.Start(ClusterAccess.of(cluster.client(), caller, clientId), submitted, limits);
+            List<String> topics = namedTopics(caller, text);
+            reading.put(slot, topics);
+            return new QueryCall.Start(
+                    ClusterAccess.of(cluster.client(), caller, clientId), submitted, limits, icebergTopics(topics));
         });
         reading.remove(slot);
         SqlStats stats = slot.stats();
@@ -180,6 +185,15 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
                         .map(each -> ended.with("reason", each.message()))
                         .orElse(ended));
         run.awaitReader();
+    }
+
+    private Set<Uuid> icebergTopics(List<String> topics) {
+        ClusterImage image = cluster.metadata().image();
+        return topics.stream()
+                .filter(name -> ParquetCopies.usesIceberg(image, name))
+                .flatMap(name -> image.topic(name).stream())
+                .map(TopicImage::id)
+                .collect(Collectors.toSet());
     }
 
     private List<String> namedTopics(Caller caller, String text) {

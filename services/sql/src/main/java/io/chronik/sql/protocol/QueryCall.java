@@ -4,6 +4,8 @@ import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.sql.message.SqlPage;
 import java.time.Duration;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
 
 /// A request to a child, which runs one query at a time. The response is the query's next page, or only its
 /// progress if there is none within [#WAIT].
@@ -12,7 +14,9 @@ public sealed interface QueryCall {
 
     Duration WAIT = Duration.ofMillis(100);
 
-    record Start(ClusterAccess access, SubmittedQuery submitted, QueryLimits limits) implements QueryCall {}
+    /// @param icebergTopics the ids of the topics for which the query asks for the files of an Iceberg table
+    record Start(ClusterAccess access, SubmittedQuery submitted, QueryLimits limits, Set<Uuid> icebergTopics)
+            implements QueryCall {}
 
     record Next() implements QueryCall {}
 

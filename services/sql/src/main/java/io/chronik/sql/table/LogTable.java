@@ -152,8 +152,7 @@ final class LogTable implements TopicTable {
     /// Whether JSON that the query has read has a fraction which a double would round.
     boolean hasReadLongFraction() {
         return scanColumns().stream()
-                .anyMatch(column -> column.type() != DataType.Scalar.LONG
-                        && column.type() != DataType.Scalar.DOUBLE
+                .anyMatch(column -> SqlTypes.transport(column.type()) == SqlTypes.Transport.VARCHAR
                         && counters.beyondDoubleColumns.contains(column.name()));
     }
 
@@ -361,7 +360,10 @@ final class LogTable implements TopicTable {
                     .toList();
             var use = new TableCopies.Use(
                     describe(needed), isMentioned, layout().table().has(ScanColumn.Origin.FIELD), sample::isCurrent);
-            for (TableCopies.Replacement replacement : context.copies().replace(topic, stable, use)) {
+            List<TableCopies.Replacement> replacements = context.copies().replace(topic, stable, use);
+            if (replacements.isEmpty() && use.hasFields())
+                replacements = context.copies().replaceFromIceberg(topic, stable, icebergUse(sample, needed));
+            for (TableCopies.Replacement replacement : replacements) {
                 sql.add("(" + replacement.sql() + ")");
                 for (TableCopies.Part part : replacement.parts()) {
                     copied.add(part.range());
@@ -372,6 +374,18 @@ final class LogTable implements TopicTable {
         List<OffsetRange> rest = OffsetRange.without(ranges, copied);
         if (!rest.isEmpty() || copied.isEmpty()) sql.add(scan(sample, rest, needed, true));
         return sql.toString();
+    }
+
+    private IcebergUse icebergUse(SampledTopic sample, List<ScanColumn> needed) {
+        List<String> known = ScanColumn.fieldNames(layout().table().all());
+        return new IcebergUse(
+                needed,
+                field -> (layout().isNew(field) || context.isNamed(field)) && !known.contains(field),
+                (schemas, bases) ->
+                        schemas.stream().allMatch(each -> sample.fits(each.id(), each.messagePath(), layout()))
+                                && (schemas.isEmpty()
+                                        || (bases.containsAll(sample.bases())
+                                                && bases.stream().allMatch(sample::isCurrent))));
     }
 
     private void count(TableCopies.Part part, List<ScanColumn> needed) {

@@ -15,6 +15,11 @@ public interface TableCopies {
     /// @param ranges the offsets that the query needs; a partition can have several ranges
     List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, Use use);
 
+    /// The same with the files of the topic's Iceberg table.
+    default List<Replacement> replaceFromIceberg(SourceTopic topic, List<OffsetRange> ranges, IcebergUse use) {
+        return List.of();
+    }
+
     /// @param columns what the query may need; never empty. It can include [TableColumn#TOMBSTONE].
     /// @param isMentioned whether the query would use a column of this name, if the table had it
     /// @param hasFields see [ColumnFacts]

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
+import io.chronik.sql.copies.query.IcebergFiles;
 import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlPage;
@@ -58,9 +59,15 @@ public record TestEngine(TopicSource source, Path temporary, QueryLimits limits)
     }
 
     public RunningQuery start(SqlQuery query) {
-        return start(query, new QueryCopies(temporary.resolve("sql"), temporary, _ -> {
-            throw new Failure("there are no copies");
-        }));
+        return start(
+                query,
+                new QueryCopies(
+                        temporary.resolve("sql"),
+                        temporary,
+                        _ -> {
+                            throw new Failure("there are no copies");
+                        },
+                        _ -> IcebergFiles.NONE));
     }
 
     public RunningQuery start(SqlQuery query, QueryCopies copies) {

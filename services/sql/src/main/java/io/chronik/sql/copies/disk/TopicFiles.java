@@ -6,7 +6,6 @@ import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -154,12 +153,7 @@ public final class TopicFiles {
     }
 
     public static boolean isUnchanged(Path path, CopyFile file, long modifiedNs) {
-        try {
-            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
-            return found.size() == file.sizeBytes() && found.lastModifiedTime().to(TimeUnit.NANOSECONDS) == modifiedNs;
-        } catch (IOException _) {
-            return false;
-        }
+        return new VerifiedFile(path, file.sizeBytes(), file.crc32c(), modifiedNs).isUnchanged();
     }
 
     /// Reads the whole file, and deletes it if it is damaged.

@@ -3,18 +3,12 @@ package io.chronik.sql.copies.node;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
-import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
-import io.chronik.metadata.TopicImage;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.copies.query.CopiesRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import org.apache.kafka.common.errors.UnknownTopicIdException;
-import org.apache.kafka.common.resource.ResourceType;
 
 /// Tells the child of a query which files it may read. That needs READ on the topic, like a fetch.
 record CopiesService(ServiceCluster cluster, Supplier<Optional<NodeCopies>> copies)
@@ -26,16 +20,7 @@ record CopiesService(ServiceCluster cluster, Supplier<Optional<NodeCopies>> copi
 
     @Override
     public void authorize(CopiesRequest request, ClientPermissions permissions) {
-        TopicImage topic = cluster.metadata()
-                .image()
-                .topic(request.topicId())
-                .orElseThrow(
-                        () -> new UnknownTopicIdException("There is no topic with the id " + request.topicId() + "."));
-        // The usual denial would reveal the topic's name.
-        if (!permissions.authorize(
-                Permission.of(ResourceType.TOPIC, AclOperation.READ).on(topic.name())))
-            throw new TopicAuthorizationException(
-                    permissions.principal() + " is not authorized to read the topic with the id " + topic.id() + ".");
+        ParquetCopies.requireRead(cluster.metadata().image(), request.topicId(), permissions);
     }
 
     @Override

@@ -232,7 +232,7 @@ final class NodeCopies implements AutoCloseable {
         return true;
     }
 
-    private static long cacheBytes(NodeSettings settings, Path dataDirectory) {
+    static long cacheBytes(NodeSettings settings, Path dataDirectory) {
         return settings.text(CACHE_BYTES).isPresent()
                 ? settings.longNumber(CACHE_BYTES)
                 : defaultCacheBytes(dataDirectory);

@@ -5,18 +5,31 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServiceNode;
 import io.chronik.api.ServingNode;
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
+import io.chronik.host.config.NodeConfig;
 import io.chronik.http.Route;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TopicImage;
+import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.process.EngineProcesses;
+import java.io.File;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.errors.UnknownTopicIdException;
+import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /// Adds Parquet copies to a node, in the phases of a feature. Nothing else is loaded until a topic enables them.
@@ -83,6 +96,39 @@ public final class ParquetCopies {
                         != delta.after().topic(id).isPresent())
                 .flatMap(id -> delta.before().topic(id).or(() -> delta.after().topic(id)).stream())
                 .anyMatch(topic -> isEnabled(delta.before(), topic.name()) || isEnabled(delta.after(), topic.name()));
+    }
+
+    /// Whether queries look for the files of an Iceberg table. Copies serve more queries, so a topic needs only those.
+    public static boolean usesIceberg(ClusterImage image, String topic) {
+        Map<String, String> settings = image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic));
+        return Boolean.parseBoolean(
+                        settings.getOrDefault("chronik.iceberg.enable", "").strip())
+                && !isEnabled(image, topic);
+    }
+
+    /// The part of the cache's limit that the copies do not use. Blocks.
+    public static long unusedCacheBytes(NodeConfig config) {
+        Path data = config.storage().directory();
+        return NodeCopies.cacheBytes(config.settings(), data)
+                - sizeBytes(TopicFiles.root(data.resolve("sql")).toFile());
+    }
+
+    private static long sizeBytes(File file) {
+        File[] children = file.listFiles();
+        return children == null
+                ? file.length()
+                : Stream.of(children).mapToLong(ParquetCopies::sizeBytes).sum();
+    }
+
+    /// Throws unless the client may read the topic, and so its files.
+    public static void requireRead(ClusterImage image, Uuid topicId, ClientPermissions permissions) {
+        TopicImage topic = image.topic(topicId)
+                .orElseThrow(() -> new UnknownTopicIdException("There is no topic with the id " + topicId + "."));
+        // The usual denial would reveal the topic's name.
+        if (!permissions.authorize(
+                Permission.of(ResourceType.TOPIC, AclOperation.READ).on(topic.name())))
+            throw new TopicAuthorizationException(
+                    permissions.principal() + " is not authorized to read the topic with the id " + topicId + ".");
     }
 
     /// The topics that have copies, by name.

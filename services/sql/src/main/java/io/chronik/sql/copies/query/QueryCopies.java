@@ -5,17 +5,21 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.storage.StorageStatus.Use;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.Extension;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.disk.TopicFiles;
+import io.chronik.sql.copies.disk.VerifiedFile;
 import io.chronik.sql.copies.plan.CopyFile;
+import io.chronik.sql.table.IcebergUse;
 import io.chronik.sql.table.TableCopies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -40,38 +44,38 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     private final Path sqlDirectory;
     private final Path directory;
     private final Function<CopiesRequest, CopiesRequest.Found> node;
+    private final Function<IcebergFiles.Request, IcebergFiles> iceberg;
 
     // Guarded by this object's monitor.
     private final Map<Path, Borrowed> borrowed = new HashMap<>();
+    private final Map<Path, VerifiedFile> links = new HashMap<>();
     private final Set<Uuid> reported = new HashSet<>();
     private int linkCount;
     private boolean isClosed;
 
-    private record Borrowed(Path link, CopiesRequest.Entry entry, FileContents contents) {
-        boolean isIntact() {
-            try {
-                // Another query may only have suspected it.
-                return TopicFiles.isUnchanged(link, entry.file(), entry.modifiedNs())
-                        || Checksums.crc32c(link) == entry.file().crc32c();
-            } catch (IOException _) {
-                return false;
-            }
-        }
-    }
+    private record Borrowed(Path link, FileContents contents) {}
 
     /// Does no I/O.
     ///
     /// @param sqlDirectory the node's `sql/`
-    public QueryCopies(Path sqlDirectory, ClusterAccess access) {
-        this(sqlDirectory, Path.of(System.getProperty("java.io.tmpdir")), request -> {
-            try (var client = new ExtensionClient(access.clientProperties(), TIMEOUT_MS)) {
-                return client.send(CopiesRequest.EXTENSION, request);
-            }
-        });
+    /// @param icebergTopics the ids of the query's topics that have an Iceberg table
+    public QueryCopies(Path sqlDirectory, ClusterAccess access, Set<Uuid> icebergTopics) {
+        this(
+                sqlDirectory,
+                Path.of(System.getProperty("java.io.tmpdir")),
+                request -> send(access, CopiesRequest.EXTENSION, request),
+                request -> icebergTopics.contains(request.topicId())
+                        ? send(access, IcebergFiles.EXTENSION, request)
+                        : IcebergFiles.NONE);
     }
 
     /// @param temporary a directory on the file system of `sqlDirectory`
-    public QueryCopies(Path sqlDirectory, Path temporary, Function<CopiesRequest, CopiesRequest.Found> node) {
+    public QueryCopies(
+            Path sqlDirectory,
+            Path temporary,
+            Function<CopiesRequest, CopiesRequest.Found> node,
+            Function<IcebergFiles.Request, IcebergFiles> iceberg) {
+        this.iceberg = iceberg;
         this.sqlDirectory = sqlDirectory;
         this.node = node;
         directory = temporary
@@ -112,15 +116,36 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
         return reads.replacements();
     }
 
+    @Override
+    public List<Replacement> replaceFromIceberg(SourceTopic topic, List<OffsetRange> ranges, IcebergUse use) {
+        if (ranges.isEmpty() || !IcebergReads.isPossible(use)) return List.of();
+        IcebergFiles table = ask(iceberg, new IcebergFiles.Request(topic.id(), ranges), IcebergFiles.NONE);
+        IcebergReads reads = new IcebergReads(use, table);
+        if (!reads.isUsable()) return List.of();
+        Path cache = sqlDirectory
+                .resolveSibling(IcebergFiles.DIRECTORY)
+                .resolve(topic.id().toString());
+        List<Path> whole = new ArrayList<>();
+        List<Path> others = new ArrayList<>();
+        for (IcebergFiles.CachedFile file : table.files()) {
+            Optional<Path> link = link(
+                    new VerifiedFile(cache.resolve(file.name()), file.sizeBytes(), file.crc32c(), file.modifiedNs()));
+            // Any range can have rows in this file.
+            if (link.isEmpty()) return List.of();
+            (file.isWhole() ? whole : others).add(link.get());
+        }
+        return List.of(reads.replacement(whole, others));
+    }
+
     /// @throws Failure if a file has changed since the query took it
     public synchronized void requireIntact() {
-        if (!borrowed.values().stream().allMatch(Borrowed::isIntact))
+        if (links.values().stream().anyMatch(link -> link.ifIntact().isEmpty()))
             throw new Failure("a Parquet copy was damaged while the query read it; run the query again");
     }
 
     /// Makes the node verify the files before any query reads them again. Call it if DuckDB could not read one.
     public synchronized void suspect() {
-        borrowed.values().forEach(each -> touch(each.link()));
+        links.values().forEach(link -> touch(link.path()));
     }
 
     @Override
@@ -134,11 +159,21 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
     }
 
     private List<CopiesRequest.Entry> ask(CopiesRequest request) {
+        return ask(node, request, CopiesRequest.Found.NONE).files();
+    }
+
+    private static <Q, A> A ask(Function<Q, A> service, Q request, A fallback) {
         try {
-            return node.apply(request).files();
+            return service.apply(request);
         } catch (Failure e) {
             LOG.atWarn().addKeyValue("reason", e.getMessage()).log("a query reads the log instead of Parquet copies");
-            return List.of();
+            return fallback;
+        }
+    }
+
+    private static <Q, A> A send(ClusterAccess access, Extension<Q, A> extension, Q request) {
+        try (var client = new ExtensionClient(access.clientProperties(), TIMEOUT_MS)) {
+            return client.send(extension, request);
         }
     }
 
@@ -148,11 +183,28 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
 
     private synchronized Optional<Borrowed> borrow(Path path, CopiesRequest.Entry entry) {
         Borrowed known = borrowed.get(path);
-        if (known != null || isClosed) return Optional.ofNullable(known);
+        if (known != null) return Optional.of(known);
+        Optional<Path> link = link(
+                new VerifiedFile(path, entry.file().sizeBytes(), entry.file().crc32c(), entry.modifiedNs()));
+        if (link.isEmpty()) return Optional.empty();
+        try {
+            Borrowed added = new Borrowed(link.get(), FileContents.beside(path));
+            borrowed.put(path, added);
+            return Optional.of(added);
+        } catch (IOException damagedOrReplaced) {
+            links.remove(path);
+            touch(link.get());
+            return Optional.empty();
+        }
+    }
+
+    private synchronized Optional<Path> link(VerifiedFile file) {
+        VerifiedFile known = links.get(file.path());
+        if (known != null || isClosed) return Optional.ofNullable(known).map(VerifiedFile::path);
         Path link = directory.resolve(linkCount++ + ".parquet");
         try {
             if (linkCount == 1) Files.createDirectories(directory);
-            Files.createLink(link, path);
+            Files.createLink(link, file.path());
         } catch (NoSuchFileException replacedMeanwhile) {
             return Optional.empty();
         } catch (IOException e) {
@@ -162,15 +214,15 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
                         .log("cannot create a hard link to a Parquet copy; reading the log");
             return Optional.empty();
         }
-        if (!TopicFiles.isUnchanged(link, entry.file(), entry.modifiedNs())) return Optional.empty();
+        var linked = new VerifiedFile(link, file.sizeBytes(), file.crc32c(), file.modifiedNs());
+        if (!linked.isUnchanged()) return Optional.empty();
         try {
             // A disk changes no attribute when it rots, so whatever has to come from there is verified again.
-            if (!Checksums.isCached(link)
-                    && Checksums.crc32c(link) != entry.file().crc32c()) throw new IOException("wrong checksum");
-            Borrowed added = new Borrowed(link, entry, FileContents.beside(path));
-            borrowed.put(path, added);
-            return Optional.of(added);
-        } catch (IOException damagedOrReplaced) {
+            if (!Checksums.isCached(link) && Checksums.crc32c(link) != file.crc32c())
+                throw new IOException("wrong checksum");
+            links.put(file.path(), linked);
+            return Optional.of(link);
+        } catch (IOException damaged) {
             touch(link);
             return Optional.empty();
         }

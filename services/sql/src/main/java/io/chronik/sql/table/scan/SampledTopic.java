@@ -4,6 +4,9 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.base.Cap;
+import io.chronik.protocol.Failure;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.wire.SchemaId;
 import io.chronik.sql.table.columns.TopicShape;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -82,6 +85,19 @@ public final class SampledTopic {
     /// See [TopicSchemas#isCurrent(LaterVersions.Basis)].
     public boolean isCurrent(LaterVersions.Basis basis) {
         return schemas.isCurrent(basis);
+    }
+
+    /// Whether the principal may read the schema, and it declares nothing that the layout would need. Its basis is then
+    /// among the [#bases].
+    public boolean fits(int schemaId, List<Integer> messagePath, ScanLayout layout) {
+        try {
+            return layout.fits(schemas.reader(new SchemaId.Id(schemaId), messagePath)
+                            .schema())
+                    && mayUseSchemas();
+        } catch (InvalidPayloadException | Failure _) {
+            // The scan reports it, if it meets such a record.
+            return false;
+        }
     }
 
     /// An estimate.

@@ -14,6 +14,7 @@ import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.CopiesRequest;
+import io.chronik.sql.copies.query.IcebergFiles;
 import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.engine.TestEngine;
 import io.chronik.sql.message.SqlQuery;
@@ -381,12 +382,16 @@ class CopiedTablesTest {
     }
 
     private QueryCopies copies() {
-        return new QueryCopies(directory, directory, request -> {
-            if (request instanceof CopiesRequest.FindCopies find)
-                return new CopiesRequest.Found(copier.find(find.ranges()));
-            copier.doubtColumns();
-            return CopiesRequest.Found.NONE;
-        });
+        return new QueryCopies(
+                directory,
+                directory,
+                request -> {
+                    if (request instanceof CopiesRequest.FindCopies find)
+                        return new CopiesRequest.Found(copier.find(find.ranges()));
+                    copier.doubtColumns();
+                    return CopiesRequest.Found.NONE;
+                },
+                _ -> IcebergFiles.NONE);
     }
 
     private static DuckDBConnection connect() throws SQLException {
