@@ -149,7 +149,8 @@ final class QueryBinder {
         targets.forEach((use, target) -> {
             if (!(target instanceof TopicNames.OfTopic topic)) return;
             var _ = columnsOf(use.table(), topic);
-            fields.add(new QuotedFields.Table(use.alias(), topic.table().columnsByField()));
+            fields.add(new QuotedFields.Table(
+                    use.alias(), use.table().path(), topic.table().columnsByField()));
         });
         return fields;
     }

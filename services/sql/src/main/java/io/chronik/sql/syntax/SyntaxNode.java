@@ -161,6 +161,13 @@ public final class SyntaxNode {
                         value instanceof String text && SqlNames.fold(text).contains(name));
     }
 
+    /// Whether this node has the name in this spelling, other than as its alias.
+    public boolean mentions(String name) {
+        return fields.keySet().stream()
+                .anyMatch(field -> !field.equals("alias")
+                        && (text(field).equals(name) || texts(field).contains(name)));
+    }
+
     private static void collect(Object value, List<SyntaxNode> into) {
         if (value instanceof SyntaxNode node) into.add(node);
         else if (value instanceof List<?> items) items.forEach(item -> collect(item, into));
