@@ -72,6 +72,7 @@ class LoadTest {
         ,p,p/,min,max/0,1,2              @ {'index':0,'p_min':1,'p_max':2}
         ,p,q/,min,max/city,,/x,1,2       @ {'city':'x','p_min':1,'q_max':2}
         ,p,p/year,2025,2026/city,,/x,1,  @ {'city':'x','p_2025':1,'p_2026':null}
+        ,p,p/,q,q/,r,r/,a,b/0,1,2        @ {'index':0,'p_q_r_a':1,'p_q_r_b':2}
         a/x|y/z/w                        @ {'a':'x|y'} {'a':'z'} {'a':'w'}
         """)
     void tablesLoadWithTheirValues(String csv, String records) throws IOException {
@@ -91,6 +92,9 @@ class LoadTest {
         a,b,a/1,2,3              @ two columns are named 'a'
         a,,b/0,1,2               @ line 2, column 2 has a value but no name
         ,p,q/,min,max/0,1,2      @ line 3, column 1 has a value but no name
+        ,p,p/,q,q/,r,r/,s,s/,a,b/0,1,2      @ two columns are named 'p'
+        ,p,o/,q,q/,r,r/,s,s/,a,b/id,,/0,1,2 @ column 1 has a value but no name
+        ,p,p/k,q,q/l,r,r/m,s,s/n,a,b/id,,/0,1,2 @ two columns are named 'p'
         ,,Sales/a,b,c/1,2,3      @ --header-line 2
         ,5,x/1,6,y               @ line 1 does not look like a header
         a,b/1.5,'1,2'            @ column 'b': '1,2' is ambiguous, because line 2, column 'a' has '1.5'

@@ -3,6 +3,7 @@ package io.chronik.schemas.change;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.schemas.DataType;
 import io.chronik.schemas.FormChange;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
@@ -13,12 +14,14 @@ import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.formats.SchemaParser;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// In the tables, `>` separates the fields of one version from those of the next. Avro's have no quotes.
 class FormChangeTest {
@@ -94,6 +97,41 @@ class FormChangeTest {
                     List.of("", "{", "[1]", "{\"a\":1.50,\"z\":[null]}", "{\"a\":1E+999999999}", "{\"a\":{}}"))
                 assertThat(reader.changeSince(reader).apply(json)).isEqualTo(json);
         }
+    }
+
+    @Test
+    void aNumberThatIsTooLongToConvertKeepsItsDigits() throws Exception {
+        List<ParsedSchema> versions = parse("{name:a,type:long} > {name:b,aliases:[a],type:double}");
+        FormChange change = reader(versions).changeSince(reader(versions.subList(0, 1)));
+        String digits = "7".repeat(ColumnValues.MAX_DIGITS);
+
+        for (String number : List.of(digits, "\"7" + digits + "\"", "1E-" + (ColumnValues.MAX_DIGITS + 1)))
+            assertThat(change.apply("{\"a\":" + number + "}")).isEqualTo("{\"b\":" + number + "}");
+        // No reader writes this one.
+        assertThat(change.apply("{\"a\":7" + digits + "}")).contains("7" + digits);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {900, 901, 12_001})
+    void aDecimalOfAnyScaleIsRenamedWithItsValue(int scale) throws Exception {
+        String type = "type:{type:bytes,logicalType:decimal,precision:20000,scale:" + scale + "}}";
+        List<ParsedSchema> versions = parse("{name:a," + type + " > {name:b,aliases:[a]," + type);
+
+        new ChangeAssertions(new Random(1))
+                .check(reader(versions.subList(0, 1)), reader(versions), ByteBuffer.wrap(new byte[] {2, 7}));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"499000, NONE", "501000, VALUES"})
+    void aChangeThatIsTooLargeToInspectIsAssumedToChangeValues(int parts, FormChange.Extent extent) throws Exception {
+        List<ParsedSchema> versions = parse("{name:a,type:int} > {name:a,type:long}");
+        var part = (ConvertingChange) reader(versions).changeSince(reader(versions.subList(0, 1)));
+
+        FormChange change = ConvertingChange.of(
+                new Conversion.Union(Collections.nCopies(parts, part.root())), DataType.Scalar.UNKNOWN);
+
+        assertThat(change.extent()).isEqualTo(extent);
+        assertThat(change.apply("{\"a\":5}")).isEqualTo("{\"a\":5}");
     }
 
     @Test

@@ -87,6 +87,23 @@ class JsonScannerTest {
         }
     }
 
+    @Test
+    void namesAndWhiteSpaceThatAreTooLongToRememberAreStillRead() {
+        for (int length : List.of(1, 123, 124, 125, 126, 1_000)) {
+            String name = "n".repeat(length);
+            MemberPositions found = new MemberPositions(List.of(name, "b"));
+            for (String first : List.of("a", name, name, name.substring(1) + "x", "a", name)) {
+                byte[] in = ("{\"" + first + "\":1," + " ".repeat(length) + "\"b\":2}").getBytes(UTF_8);
+
+                assertThat(JsonScanner.object(in, 0, in.length, found)).isEqualTo(in.length);
+
+                assertThat(found.has(0)).isEqualTo(first.equals(name));
+                if (found.has(0)) assertThat(in[found.start(0)]).isEqualTo((byte) '1');
+                assertThat(in[found.start(1)]).isEqualTo((byte) '2');
+            }
+        }
+    }
+
     private static void check(byte[] in, int end) {
         String text = new String(in, 0, end, UTF_8);
         int start = JsonScanner.space(in, 0, end);
