@@ -123,6 +123,8 @@ def snapshots(name, committed_file):
         at = records["_kafka_partition"].to_numpy(), records["_offset"].to_numpy()
         wrong = number_at[at] != records["n"].to_numpy()
         assert not wrong.any(), f"rows that were not committed: {records.filter(wrong)[:5].to_pylist()}"
+        wrong = records["w"].to_numpy() != number_at[at] + records["half"].to_numpy() / 2
+        assert not wrong.any(), f"rows that were converted wrongly: {records.filter(wrong)[:5].to_pylist()}"
         return at
 
     def compare(what, counts, expected):
@@ -130,7 +132,7 @@ def snapshots(name, committed_file):
         assert not wrong.any(), f"{what} has {numpy.argwhere(wrong)[:5].tolist()} {counts[wrong][:5]} times"
 
     # Files never change, so only those that a snapshot adds or removes are read.
-    columns = ["_kafka_partition", "_offset", "n"]
+    columns = ["_kafka_partition", "_offset", "n", "w", "half"]
     counts = numpy.zeros(number_at.shape, numpy.int16)
     files, ends, parent = Counter(), {}, None
     for snapshot in sorted(table.snapshots(), key=lambda each: each.sequence_number):

@@ -10,12 +10,14 @@ import io.chronik.it.cluster.load.Pace;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Pages;
 import io.chronik.it.node.Ports;
 import io.chronik.it.node.Prerequisites;
 import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
 import io.chronik.objectstore.s3.SeaweedFs;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -33,11 +35,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /// Three nodes write two tables to SeaweedFS under faults. One keeps all snapshots, of a topic whose retention is a
-/// second. The other has the latest rows of a compacted topic, and its snapshots expire. A failure keeps the files.
+/// second. The other has the latest rows of a compacted topic, and its snapshots expire. Both are converted
+/// to a wider type meanwhile, one file in each step. A failure keeps the files.
 @Tag("chaos")
 class IcebergChaosTest {
     private static final int RECORDS = Soak.length(100_000, 5_000_000);
     private static final int KILLS = Soak.length(3, 50);
+
+    /// Enough files that the conversion is seen in progress.
+    private static final int SNAPSHOTS_TO_CONVERT = 3;
 
     private enum Fault {
         NODE,
@@ -90,6 +96,7 @@ class IcebergChaosTest {
                     load.aimAt((i + 1L) * RECORDS / faults.size());
                     Pace.park(random.nextLong(1_500_000_000));
                     inject(faults.get(i));
+                    if (i == 1) killDuringConversion(load);
                     System.out.printf(
                             "chaos: iceberg fault %d, %s, took %d ms%n",
                             i + 1, faults.get(i), System.currentTimeMillis() - startMs);
@@ -103,6 +110,7 @@ class IcebergChaosTest {
                         status -> TableReader.isCaughtUp(status)
                                 && status.path("rows").asLong() >= records);
                 JsonNode snapshots = reader(2).checkSnapshots(EVENTS, committed);
+                await("the wider type").until(() -> isConverted(2));
                 awaitStatus(1, STATES, TableReader::isCaughtUp);
                 await("the latest rows")
                         .untilAsserted(() -> assertThat(states()).isEqualTo(load.states()));
@@ -125,6 +133,7 @@ class IcebergChaosTest {
         configs.put("segment.ms", "2000");
         configs.put("chronik.iceberg.enable", "true");
         configs.put("chronik.iceberg.commit.interval.ms", "200");
+        configs.put("chronik.iceberg.rewrite.max.bytes", "1");
         Clients.get(cluster.admin()
                 .createTopics(List.of(new NewTopic(topic, TableLoad.PARTITIONS, (short) 3).configs(configs)))
                 .all());
@@ -163,6 +172,30 @@ class IcebergChaosTest {
         cluster.awaitHealthy(3);
     }
 
+    /// Kills the committing node when it has recorded some steps, so that another one has to continue.
+    private void killDuringConversion(TableLoad load) {
+        awaitStatus(1, EVENTS, status -> status.path("snapshots").asInt() >= SNAPSHOTS_TO_CONVERT);
+        int id = cluster.leaderOf(EVENTS, 0);
+        TableReader reader = reader(id);
+        load.writeFractions();
+        // On a stalled host, the whole conversion can pass between two polls.
+        String notes = await("a step of the conversion")
+                .pollInterval(Duration.ofMillis(50))
+                .ignoreExceptionsInstanceOf(AssertionError.class)
+                .until(
+                        () -> reader.status(EVENTS).path("notes").toString(),
+                        text -> text.matches(".*converted: [1-9].*") || isConverted(id));
+        cluster.node(id).kill();
+        System.out.printf("chaos: iceberg killed the committing node at %s%n", notes);
+        cluster.start().awaitHealthy(3);
+    }
+
+    private boolean isConverted(int node) {
+        return Pages.get(cluster.node(node).httpAddress(), "/iceberg/v1/namespaces/chronik/tables/" + EVENTS)
+                .body()
+                .contains("\"type\":\"double\"");
+    }
+
     private boolean killChildren(int node) {
         List<ProcessHandle> children = ProcessHandle.of(cluster.node(node).pid())
                 .orElseThrow()
@@ -188,12 +221,15 @@ class IcebergChaosTest {
         });
     }
 
-    /// Fails if a key has two rows.
+    /// Fails if a key has two rows, or a value was converted wrongly.
     private Map<String, String> states() {
         return reader(3)
                 .rows(STATES)
                 .path(STATES)
                 .valueStream()
+                .peek(row -> assertThat(row.path("w").asDouble(-1))
+                        .isEqualTo(row.path("n").asLong()
+                                + (row.path("half").asText().equals("True") ? 0.5 : 0)))
                 .collect(Collectors.toMap(
                         row -> row.path("_key").asText(),
                         row -> row.path("_value").asText()));

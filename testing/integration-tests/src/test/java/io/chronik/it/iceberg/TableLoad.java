@@ -33,6 +33,7 @@ final class TableLoad implements AutoCloseable {
     private final Map<String, String> states = new HashMap<>();
     private final FutureTask<Long> task;
     private volatile long target;
+    private volatile boolean hasFractions;
     private volatile boolean isEnding;
 
     /// @param committed the file for [TableReader#checkSnapshots]
@@ -47,6 +48,11 @@ final class TableLoad implements AutoCloseable {
     void aimAt(long records) throws ExecutionException, InterruptedException {
         if (task.isDone()) task.get();
         target = records;
+    }
+
+    /// From now on, the field `w` is `n` and a half instead of `n`, so that both tables need a conversion.
+    void writeFractions() {
+        hasFractions = true;
     }
 
     /// Returns the number of committed records in [#EVENTS], once that has reached the target.
@@ -100,7 +106,7 @@ final class TableLoad implements AutoCloseable {
         aborting.beginTransaction();
         for (long n = first; n < first + count; n++) {
             int partition = (int) (n % PARTITIONS);
-            String value = "{\"n\":" + n + "}";
+            String value = "{\"n\":" + n + ",\"w\":" + n + (hasFractions ? ".5,\"half\":true}" : ",\"half\":false}");
             sent.add(committing.send(new ProducerRecord<>(EVENTS, partition, null, value)));
             if (n % 5 == 0) aborting.send(new ProducerRecord<>(EVENTS, partition, null, "{\"n\":-2}"));
             if (n % 50 != 0) continue;
