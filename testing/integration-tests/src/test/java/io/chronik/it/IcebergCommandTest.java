@@ -7,6 +7,7 @@ import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Pages;
 import io.chronik.it.node.PseudoTerminal;
 import io.chronik.it.node.TempDirs;
 import java.io.IOException;
@@ -15,7 +16,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -64,8 +67,54 @@ class IcebergCommandTest {
         // Then
         awaitStatus("dropped", "disabled +6 ");
         assertThat(outputOf("iceberg status dropped")).contains("stored in file:", "/iceberg/tables/dropped");
-        outputOf("iceberg drop dropped --yes");
+        assertThat(run("iceberg drop dropped --yes").expectSuccess().err()).contains("only copy");
         assertThat(outputOf("iceberg status")).doesNotContain("dropped");
+    }
+
+    @Test
+    void aDropWarnsOnlyIfTheTopicCannotGiveTheRowsBack() {
+        // Given
+        createTable("complete");
+        createTable("trimmed");
+
+        // When
+        try (var admin = Clients.admin(NODE)) {
+            Clients.get(admin.deleteRecords(Map.of(new TopicPartition("trimmed", 0), RecordsToDelete.beforeOffset(1)))
+                    .all());
+        }
+
+        // Then
+        assertThat(run("iceberg drop -y complete").expectSuccess().err()).doesNotContain("only copy");
+        assertThat(run("iceberg drop -y trimmed").expectSuccess().err()).contains("only copy");
+    }
+
+    @Test
+    void theCatalogFindsADottedNameWhereverAClientSplitsIt() {
+        createTable("shop.public.items");
+
+        for (String path : List.of(
+                "chronik/tables/shop.public.items",
+                "chronik%1Fshop%1Fpublic/tables/items",
+                "chronik.shop.public/tables/items"))
+            assertThat(fromCatalog(path)).contains("metadata-location", "/iceberg/tables/shop.public.items/");
+        assertThat(fromCatalog("chronik/tables")).contains("\"shop.public.items\"");
+        for (String path : List.of("chronik%1Fshop.public.items/tables/snapshots", "shop%1Fpublic/tables/items"))
+            assertThat(fromCatalog(path)).contains("404", "NoSuchTableException");
+    }
+
+    @Test
+    void aTopicThatIsUndeletedUnderAnotherNameGetsItsOwnTable() {
+        // Given
+        createTable("first");
+        outputOf("topic alter first -c chronik.iceberg.table.name=first");
+        outputOf("topic delete first");
+
+        // When
+        outputOf("topic restore first --as second");
+
+        // Then
+        awaitStatus("second", "active +6 ");
+        awaitStatus("first", "disabled +6 ");
     }
 
     @Test
@@ -96,6 +145,10 @@ class IcebergCommandTest {
         await(table)
                 .untilAsserted(
                         () -> assertThat(outputOf("iceberg status " + table)).containsPattern(pattern));
+    }
+
+    private static String fromCatalog(String path) {
+        return Pages.get(NODE.httpAddress(), "/iceberg/v1/namespaces/" + path).body();
     }
 
     private static void decline(String line) throws IOException {

@@ -240,6 +240,24 @@ class MistakesTest {
     }
 
     @Test
+    void onlyATopicThatKeepsItsNameKeepsTheNameOfItsTable() {
+        // Given
+        Map<String, String> named = Map.of("chronik.iceberg.table.name", "lake");
+        node.createTopic("tabled", named);
+        send("tabled", "a");
+        node.output("backup now");
+        node.output("topic delete tabled");
+
+        // When
+        node.output("topic restore tabled --backup --as tabled-copy");
+        node.output("topic restore tabled --backup");
+
+        // Then
+        assertThat(configs(node, "tabled-copy")).isEmpty();
+        assertThat(configs(node, "tabled")).isEqualTo(named);
+    }
+
+    @Test
     void aReusedNameMeansTheTopicThatHadItAtTheTime() {
         backedUp("users", "old");
         Instant first = between();
