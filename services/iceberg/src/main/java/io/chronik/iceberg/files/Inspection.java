@@ -15,7 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
-import java.util.zip.CRC32C;
+
 
 /// Finds whether a table's rows can stand in for the records of the log.
 public record Inspection(Workspace workspace) {
@@ -64,8 +64,7 @@ public record Inspection(Workspace workspace) {
                 .filter(last -> {
                     RecordCursor cursor = workspace.source().read(topic, range.from(last.offset()), 1);
                     return cursor.next()
-                            && cursor.offset() == last.offset()
-                            && LogBatches.checksum(cursor, new CRC32C()) == last.crc32c();
+                            && LogBatches.fingerprintOf(cursor).equals(last);
                 })
                 .isPresent();
     }

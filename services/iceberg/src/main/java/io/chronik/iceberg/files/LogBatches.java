@@ -11,6 +11,7 @@ import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.state.Position;
 import io.chronik.protocol.Failure;
+import io.chronik.sql.table.scan.LogReads;
 import io.chronik.sql.table.scan.RecordTexts;
 import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.ArrayDeque;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.zip.CRC32C;
@@ -31,6 +33,7 @@ final class LogBatches implements Batches {
     private static final Cap FETCH_BYTES = Cap.of("iceberg.fetch.bytes", 1 << 20, 1);
 
     private final TopicSource source;
+    private final LogReads reads;
     private final Write write;
     private final long maxBytes;
     private final BooleanSupplier isLate;
@@ -43,8 +46,12 @@ final class LogBatches implements Batches {
     private final List<Integer> truncated = new ArrayList<>();
     private @Nullable String problem;
 
+    /// The response for the first of `unread`. It is dropped if the file ends before it.
+    private @Nullable Future<RecordCursor> ahead;
+
     LogBatches(TopicSource source, Write write, long maxBytes, BooleanSupplier isLate) {
         this.source = source;
+        reads = new LogReads(source);
         this.write = write;
         this.maxBytes = maxBytes;
         this.isLate = isLate;
@@ -60,13 +67,15 @@ final class LogBatches implements Batches {
                     truncated.add(part.range().partition());
                     continue;
                 }
-                RecordCursor cursor = source.read(write.topic(), part.range(), FETCH_BYTES.value());
+                RecordCursor cursor = fetch(part.range());
                 ends.put(cursor.partition(), cursor.nextOffset());
                 OffsetRange rest = part.range().from(cursor.nextOffset());
                 if (!rest.isEmpty()) {
                     FETCH_BYTES.noteReached();
                     unread.add(new Write.Part(rest, Optional.empty(), part.isCompacted()));
                 }
+                // Two batches beyond the limit may not fit into the heap.
+                if (cursor.sizeBytes() <= FETCH_BYTES.value()) readAhead();
                 return new Fetched(cursor);
             } catch (Failure e) {
                 problem = e.getMessage();
@@ -75,21 +84,31 @@ final class LogBatches implements Batches {
         return null;
     }
 
+    private RecordCursor fetch(OffsetRange range) {
+        Future<RecordCursor> response = ahead;
+        ahead = null;
+        return response == null ? source.read(write.topic(), range, FETCH_BYTES.value()) : reads.await(response);
+    }
+
+    /// Only in a backlog, and never before a part's last record has been checked.
+    private void readAhead() {
+        Write.Part part = unread.peek();
+        if (part != null && part.last().isEmpty() && decodedBytes.get() >= FETCH_BYTES.value())
+            ahead = reads.readAhead(write.topic(), part.range(), FETCH_BYTES.value());
+    }
+
     private boolean hasLast(Write.Part part) {
         if (part.last().isEmpty()) return true;
         long offset = part.last().get().offset();
         RecordCursor cursor =
                 source.read(write.topic(), new OffsetRange(part.range().partition(), offset, offset + 1), 1);
-        return cursor.next()
-                ? checksum(cursor, new CRC32C()) == part.last().get().crc32c()
-                : part.isCompacted();
+        return cursor.next() ? fingerprintOf(cursor).equals(part.last().get()) : part.isCompacted();
     }
 
-    static int checksum(RecordCursor record, CRC32C crc) {
-        crc.reset();
-        if (record.keyLength() > 0) crc.update(record.array(), record.keyStart(), record.keyLength());
-        if (record.valueLength() > 0) crc.update(record.array(), record.valueStart(), record.valueLength());
-        return (int) crc.getValue() ^ Long.hashCode(record.timestampMs());
+    static Position.Fingerprint fingerprintOf(RecordCursor record) {
+        LastRecord found = new LastRecord();
+        found.set(record);
+        return found.fingerprint();
     }
 
     /// Call it when all batches have been read.
@@ -116,11 +135,37 @@ final class LogBatches implements Batches {
         if (problem != null) throw new Failure(problem);
     }
 
+    /// Keeps a record after its cursor has moved on, so that only the last one of a response needs a checksum.
+    private static final class LastRecord {
+        private byte[] array = {};
+        private long offset = -1;
+        private long timestampMs;
+        private int keyStart;
+        private int keyLength;
+        private int valueStart;
+        private int valueLength;
+
+        void set(RecordCursor record) {
+            array = record.array();
+            offset = record.offset();
+            timestampMs = record.timestampMs();
+            keyStart = record.keyStart();
+            keyLength = record.keyLength();
+            valueStart = record.valueStart();
+            valueLength = record.valueLength();
+        }
+
+        Position.Fingerprint fingerprint() {
+            CRC32C crc = new CRC32C();
+            if (keyLength > 0) crc.update(array, keyStart, keyLength);
+            if (valueLength > 0) crc.update(array, valueStart, valueLength);
+            return new Position.Fingerprint(offset, (int) crc.getValue() ^ Long.hashCode(timestampMs));
+        }
+    }
+
     private final class Fetched implements Batch {
         private final RecordCursor cursor;
-        private final CRC32C crc = new CRC32C();
-        private long lastOffset = -1;
-        private int lastChecksum;
+        private final LastRecord last = new LastRecord();
         private long bytes;
 
         Fetched(RecordCursor cursor) {
@@ -130,16 +175,15 @@ final class LogBatches implements Batches {
         @Override
         public boolean next() {
             while (cursor.next()) {
-                lastOffset = cursor.offset();
-                lastChecksum = checksum(cursor, crc);
+                last.set(cursor);
                 bytes += Long.BYTES + cursor.keyLength() + cursor.valueLength();
                 if (cursor.keyLength() >= 0 || !write.needsKeys()) return true;
             }
             decodedBytes.addAndGet(Math.max(bytes, cursor.sizeBytes()));
-            if (lastOffset >= 0)
+            if (last.offset >= 0)
                 lasts.merge(
                         cursor.partition(),
-                        new Position.Fingerprint(lastOffset, lastChecksum),
+                        last.fingerprint(),
                         (one, other) -> one.offset() > other.offset() ? one : other);
             return false;
         }

@@ -54,14 +54,14 @@ public final class LogReads {
     }
 
     /// Reads on another thread.
-    Future<RecordCursor> readAhead(SourceTopic topic, OffsetRange range, long maxBytes) {
+    public Future<RecordCursor> readAhead(SourceTopic topic, OffsetRange range, long maxBytes) {
         FutureTask<RecordCursor> response = new FutureTask<>(() -> read(topic, range, maxBytes));
         FETCHERS.execute(response);
         return response;
     }
 
     /// Fails as [#read] would.
-    RecordCursor await(Future<RecordCursor> response) {
+    public RecordCursor await(Future<RecordCursor> response) {
         try {
             return response.get();
         } catch (InterruptedException e) {
