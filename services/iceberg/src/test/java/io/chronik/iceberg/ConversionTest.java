@@ -180,6 +180,14 @@ class ConversionTest {
     }
 
     @Test
+    void halfOfASurrogatePairInANameKeepsTheRawValue() {
+        String half = "{'a\\ud83d':1,'s':'some more text'}";
+        t.commit("{'o':{'b\\ud83d':1}}", half, half, "{'\\u0073':'x'}");
+
+        assertThat(t.rows("_value IS NULL")).containsExactly("false", "false", "false", "true");
+    }
+
+    @Test
     void aStructThatBeganWithANullAndANumberOf17DigitsAreConverted() {
         for (String value : List.of(
                 "{'s':{'a':null},'n':12345678.123456789}",

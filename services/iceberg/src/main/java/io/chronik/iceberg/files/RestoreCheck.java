@@ -14,6 +14,7 @@ import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.json.TextBuffer;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,8 +28,7 @@ final class RestoreCheck {
     private final StringBuilder path = new StringBuilder();
     private @Nullable FieldNode wholeValue;
     private @Nullable TextBuffer nulls;
-    private boolean isJson;
-    private boolean isBinary;
+    private ValueFormat format = ValueFormat.JSON;
     private boolean isRestorable;
 
     RestoreCheck(Columns table, Evolution evolution) {
@@ -40,14 +40,23 @@ final class RestoreCheck {
         }
     }
 
-    /// @param members of the value, in the order of the columns; null if it is in one column
-    boolean isRestorable(ValueFormat format, @Nullable MemberPositions members, byte[] in, int start, int end) {
-        isJson = format.isJson();
-        isBinary = !isJson && format.isBinary();
+    /// @param members of the value, in the order of the columns, if it has fields
+    /// @param converted the members to check. The columns have the others as they are.
+    boolean isRestorable(Batches.TypedValue value, MemberPositions members, BitSet converted) {
+        byte[] in = value.json();
+        format = value.format();
         nulls = null;
-        isRestorable = in[start] != 'n' && isUnicode(in, start, end);
-        if (members != null) checkMembers(fields, members, in);
-        else check(requireNonNull(wholeValue), "", in, start, end);
+        if (!value.hasFields()) {
+            isRestorable = in[value.start()] != 'n' && isUnicode(in, value.start(), value.end());
+            check(requireNonNull(wholeValue), "", in, value.start(), value.end());
+            return isRestorable;
+        }
+        isRestorable =
+                !members.hasRepeated() && (!members.hasSeenEscapedName() || isUnicode(in, value.start(), value.end()));
+        for (int i = converted.nextSetBit(0); i >= 0; i = converted.nextSetBit(i + 1)) {
+            isRestorable &= isUnicode(in, members.start(i), members.end(i));
+            checkMember(fields.get(i), in, members.start(i), members.end(i));
+        }
         return isRestorable;
     }
 
@@ -58,9 +67,8 @@ final class RestoreCheck {
 
     /// JSON can escape half of a surrogate pair, which no column holds.
     private static boolean isUnicode(byte[] in, int start, int end) {
-        int at = start;
-        while (at < end && in[at] != '\\') at++;
-        if (at == end) return true;
+        int at = JsonScanner.backslash(in, start, end);
+        if (at >= end) return true;
         TextBuffer copy = new TextBuffer(end - at);
         JsonStrings.copyValue(in, at, end, copy);
         return copy.toArray().length == end - at;
@@ -69,15 +77,17 @@ final class RestoreCheck {
     private void checkMembers(List<FieldNode> nodes, MemberPositions members, byte[] in) {
         isRestorable &= !members.hasRepeated();
         for (int i = 0; i < nodes.size(); i++) {
-            if (!members.has(i)) continue;
-            FieldNode node = nodes.get(i);
-            if (in[members.start(i)] != 'n') {
-                check(node, node.step(), in, members.start(i), members.end(i));
-            } else if (!isBinary) {
-                if (nulls == null) nulls = new TextBuffer(32).append('[');
-                JsonStrings.quote((path + node.step()).getBytes(UTF_8), nulls);
-                nulls.append(',');
-            }
+            if (members.has(i)) checkMember(nodes.get(i), in, members.start(i), members.end(i));
+        }
+    }
+
+    private void checkMember(FieldNode node, byte[] in, int start, int end) {
+        if (in[start] != 'n') {
+            check(node, node.step(), in, start, end);
+        } else if (!format.isBinary()) {
+            if (nulls == null) nulls = new TextBuffer(32).append('[');
+            JsonStrings.quote((path + node.step()).getBytes(UTF_8), nulls);
+            nulls.append(',');
         }
     }
 
@@ -117,7 +127,7 @@ final class RestoreCheck {
             case DOUBLE -> isQuoted ? !JsonNumbers.isFinite(in, end - 1) : isShortestDouble(in, start, end);
             case MIXED -> isQuoted;
             case LOCAL_TIMESTAMP, TIMESTAMP ->
-                isJson
+                format.isJson()
                         ? hasNotation(node, in, start + 1, end - 1)
                         : scalar == DataType.Scalar.LOCAL_TIMESTAMP || in[end - 2] == 'Z';
             default -> true;

@@ -21,12 +21,12 @@ import io.chronik.sql.table.scan.ScanCounters;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.BitSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBTableFunctionState;
@@ -44,8 +44,6 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final String NO_COLUMNS = "The value has fields that are not columns.";
     private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
     static final String UNDECODABLE = "The value cannot be decoded: ";
-    private static final byte[] TRUE = "true".getBytes(UTF_8);
-    private static final byte[] FALSE = "false".getBytes(UTF_8);
     private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
 
     // Indexes of the fixed columns.
@@ -67,7 +65,10 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private final int firstTyped;
     private final @Nullable RestoreCheck restoreCheck;
     private final MemberPositions members;
-    private final int[] memberIndexes;
+
+    /// Those of the `members` that their columns did not take as they are.
+    private final BitSet converted = new BitSet();
+
     private final Findings findings;
     private final List<ScanColumn> columns;
     private final ColumnWriter[] writers;
@@ -94,13 +95,10 @@ final class RowDecoder implements DuckDBTableFunctionState {
         this.findings = findings;
         List<String> names = ScanColumn.fieldNames(columns.subList(firstTyped, columns.size()));
         members = new MemberPositions(names, List.of(), _ -> true);
-        memberIndexes = columns.stream()
-                .mapToInt(column -> names.indexOf(column.member().name()))
-                .toArray();
         json = new RecordJson(findings.schemas(), members);
         declared = new RecordJson(findings.schemas(), new MemberPositions(List.of()));
-        writers = IntStream.range(0, columns.size())
-                .mapToObj(i -> new ColumnWriter(columns.get(i), memberIndexes[i], nested))
+        writers = columns.stream()
+                .map(column -> new ColumnWriter(column, names.indexOf(column.member().name()), nested))
                 .toArray(ColumnWriter[]::new);
     }
 
@@ -176,10 +174,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         Batches.TypedValue value = stored != null && stored.hasFormerColumns() ? null : read(record);
         boolean isTombstone =
                 value != null ? json.isDelete() : stored != null ? stored.isTombstone() : record.valueLength() < 0;
-        if (restoreCheck != null) {
-            byte[] flag = isTombstone ? TRUE : FALSE;
-            writers[TOMBSTONE].set(row, record, flag, 0, flag.length);
-        }
+        if (restoreCheck != null) writers[TOMBSTONE].setBoolean(row, isTombstone);
         if (isTombstone && rules.isLatest()) return writeUntyped(row, record, null);
         if (value != null) return writeDecoded(row, from, value);
         Batches.Restored restored = stored == null ? null : stored.restore();
@@ -233,9 +228,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     }
 
     private boolean isRestorable(Batches.TypedValue value) {
-        return restoreCheck != null
-                && restoreCheck.isRestorable(
-                        value.format(), value.hasFields() ? members : null, value.json(), value.start(), value.end());
+        return restoreCheck != null && restoreCheck.isRestorable(value, members, converted);
     }
 
     private void writeOrigin(int row, byte[] formatName, boolean wasChecked) {
@@ -278,16 +271,18 @@ final class RowDecoder implements DuckDBTableFunctionState {
         boolean hasFields = value.hasFields();
         boolean hasColumns = hasFields && !members.hasNew();
         boolean fits = true;
+        converted.clear();
         for (int i = firstTyped; i < writers.length; i++) {
             ColumnWriter writer = writers[i];
-            int member = memberIndexes[i];
-            if (hasFields != (writer.origin() == ScanColumn.Origin.FIELD) || (hasFields && !members.has(member))) {
+            if (hasFields != (writer.origin() == ScanColumn.Origin.FIELD)) {
                 writer.setNull(row);
                 continue;
             }
-            hasColumns |= !hasFields;
+            if (hasFields && writer.copyMember(row, members, value.json())) continue;
+            if (hasFields) converted.set(writer.memberIndex());
+            else hasColumns = true;
             if (hasFields
-                    ? writer.set(row, record, value.json(), members.start(member), members.end(member))
+                    ? writer.convertMember(row, record, members, value.json())
                     : writer.set(row, record, value.json(), value.start(), value.end())) continue;
             fits = false;
             addError(misfit(columns.get(i).name()));

@@ -195,7 +195,7 @@ public final class JsonScanner {
     }
 
     /// The position of the next backslash. If there is none, the result is `end` or beyond.
-    static int backslash(byte[] in, int at, int end) {
+    public static int backslash(byte[] in, int at, int end) {
         while (at < end && at <= in.length - Long.BYTES) {
             long word = word(in, at) ^ ('\\' * ONES);
             long zeros = (word - ONES) & ~word & HIGH_BITS;

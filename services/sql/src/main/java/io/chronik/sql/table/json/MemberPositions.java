@@ -81,6 +81,7 @@ public final class MemberPositions {
     private boolean mayDelete;
     private boolean hasNew;
     private boolean hasRepeated;
+    private boolean hasSeenEscapedName;
 
     /// The names must be distinct.
     public MemberPositions(List<String> wanted) {
@@ -135,6 +136,11 @@ public final class MemberPositions {
         return hasRepeated;
     }
 
+    /// Whether a name had an escape, in this object or in an earlier one.
+    public boolean hasSeenEscapedName() {
+        return hasSeenEscapedName;
+    }
+
     /// False if the object is certainly not a [delete][ConnectDeletes].
     public boolean mayDelete() {
         return mayDelete;
@@ -182,6 +188,7 @@ public final class MemberPositions {
         int nameEnd = JsonScanner.name(in, quote, end);
         int valueStart = JsonScanner.afterColon(in, nameEnd, end);
         if (valueStart < 0 || valueStart >= end) return null;
+        hasSeenEscapedName |= JsonScanner.backslash(in, quote, nameEnd) < nameEnd;
         Label label = labelOf(JsonStrings.unquote(in, quote, nameEnd), in, start, valueStart);
         if (member < labels.length && label.length <= MAX_LABEL_BYTES) labels[member] = label;
         return label;

@@ -53,6 +53,10 @@ public final class ColumnWriter {
         return column.origin();
     }
 
+    public int memberIndex() {
+        return memberIndex;
+    }
+
     public void begin(DuckDBWritableVector target) {
         vector = new ChronikVector(target);
     }
@@ -65,7 +69,7 @@ public final class ColumnWriter {
         vector().setLong(row, value);
     }
 
-    void setBoolean(int row, boolean value) {
+    public void setBoolean(int row, boolean value) {
         vector().setBoolean(row, value);
     }
 
@@ -74,16 +78,23 @@ public final class ColumnWriter {
     }
 
     /// Returns false if the value does not fit.
-    public boolean setMember(int row, RecordCursor record, RecordJson json) {
-        MemberPositions members = json.members();
+    boolean setMember(int row, RecordCursor record, MemberPositions members, byte[] in) {
+        return copyMember(row, members, in) || convertMember(row, record, members, in);
+    }
+
+    /// Sets a member that is absent, or [plain][MemberPositions#isPlain] and of the column's type. Returns false for
+    /// any other, which needs [#convertMember].
+    public boolean copyMember(int row, MemberPositions members, byte[] in) {
         if (!members.has(memberIndex)) {
             setNull(row);
             return true;
         }
-        int start = members.start(memberIndex);
-        int end = members.end(memberIndex);
-        return (members.isPlain(memberIndex) && setPlain(row, json.array(), start, end))
-                || set(row, record, json.array(), start, end);
+        return members.isPlain(memberIndex) && setPlain(row, in, members.start(memberIndex), members.end(memberIndex));
+    }
+
+    /// Returns false if the value does not fit.
+    public boolean convertMember(int row, RecordCursor record, MemberPositions members, byte[] in) {
+        return set(row, record, in, members.start(memberIndex), members.end(memberIndex));
     }
 
     /// Returns false if the value needs a conversion.

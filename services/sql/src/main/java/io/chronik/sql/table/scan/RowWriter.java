@@ -82,7 +82,7 @@ final class RowWriter {
         boolean fits = !isJson || hasKnownShape(isObject);
         for (ColumnWriter column : columns) {
             if (isObject && column.origin() == ScanColumn.Origin.FIELD) {
-                fits &= column.setMember(count, record, json);
+                fits &= column.setMember(count, record, json.members(), json.array());
                 continue;
             }
             switch (column.origin()) {
