@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Tells for each table name in a statement whether it means a CTE or something outside of the statement.
@@ -105,10 +106,22 @@ public final class TableReferences {
     public Optional<Set<String>> columnsOf(Use use) {
         if (use.table().has("column_name_alias") || possibleRows.contains(use.alias())) return Optional.empty();
         for (SyntaxNode node : use.query().withoutSubqueries()) {
+            if (isOrderByAll(node, use.query())) continue;
             if (Set.of("STAR", "POSITIONAL_REFERENCE").contains(node.expressionClass())
                     || node.type().equals("PIVOT")
                     || node.text("ref_type").equals("NATURAL")) return Optional.empty();
         }
         return Optional.of(mentioned);
+    }
+
+    /// DuckDB parses the `ALL` as `COLUMNS(*)`, but there it means the columns of the result.
+    private static boolean isOrderByAll(SyntaxNode node, SyntaxNode query) {
+        return node.expressionClass().equals("STAR")
+                && node.isSet("columns")
+                && node.parts().isEmpty()
+                && Stream.of("exclude_list", "qualified_exclude_list", "relation_name").noneMatch(node::has)
+                && query.list("modifiers").stream()
+                        .map(modifier -> modifier.list("orders"))
+                        .anyMatch(orders -> orders.size() == 1 && orders.getFirst().child("expression").equals(node));
     }
 }

@@ -44,6 +44,9 @@ class TopicQueriesTest {
             /* é; */ SELECT DISTINCT $$;$$, name.upper() FROM orders; -- ; => ;|ORDERS
             SELECT max FROM (SUMMARIZE orders) WHERE column_name = 'id' => 3
             SELECT DISTINCT data_type FROM information_schema.columns WHERE table_name = 'a.b' AND column_name = 'tags' => BIGINT[]
+            SELECT -id FROM orders ORDER BY ALL => -3 -2 -1 0
+            SELECT -id FROM orders ORDER BY COLUMNS(*) => -3 -2 -1 0
+            SELECT _key FROM orders ORDER BY COLUMNS('^id') DESC => k0 k2 k1 k0
             SHOW TABLES => Twin a.b my-topic orders twin
             """)
     void queryHasItsUsualResult(String query, String rows) {
