@@ -60,8 +60,11 @@ public record IcebergMeasurement(QueriedNode node, int records) {
                 own.add(Timing.seconds(() -> tables.add(
                         IcebergTable.enable(node, topic, SHORT_INTERVAL).awaitReadable(records))));
                 node.awaitIdleChildren();
+                long tableBytes = tables.getLast().sizeBytes();
+                // Otherwise the next turn would only change the name, which a running table notices at its next poll.
+                tables.getLast().disable();
                 peer.add(Timing.seconds(() -> statement.execute(convert)));
-                sizeRatio = (double) tables.getLast().sizeBytes() / Files.size(parquet);
+                sizeRatio = (double) tableBytes / Files.size(parquet);
                 Files.delete(parquet);
             }
         } finally {
