@@ -7,11 +7,12 @@ import java.util.stream.Stream;
 
 /// The result of a [Write].
 ///
-/// @param file has the rows that are not `partitioned`
+/// @param file the first one that is not partitioned
 /// @param parts what the files cover, each with its last record
 /// @param needsColumns whether the records would change the columns
 /// @param problem why some ranges could not be read
 /// @param truncated the partitions that have another record in place of their last one
+/// @param partitioned all other files. An earlier release, whose request has no options, would ignore them.
 public record Written(
         Optional<NewFile> file,
         List<Write.Part> parts,

@@ -18,6 +18,7 @@ import org.duckdb.DuckDBConnection;
 import org.duckdb.DuckDBDriver;
 import org.duckdb.DuckDBFunctions;
 import org.duckdb.DuckDBTableFunctionBuilder;
+import org.jspecify.annotations.Nullable;
 
 /// A DuckDB database in memory. It may use all the memory of the process, so jobs take turns to have one. A thread may
 /// open a second one for a small query. Not thread-safe.
@@ -36,6 +37,7 @@ final class Database implements AutoCloseable {
 
     private final DuckDBConnection connection;
     private final QueryLimits limits;
+    private @Nullable RowFunction registered;
 
     Database(QueryLimits limits, Path spill) {
         this.limits = limits;
@@ -82,7 +84,8 @@ final class Database implements AutoCloseable {
 
     LocalFile write(RowFunction rows, List<Field> fields, Path path) {
         try (DuckDBTableFunctionBuilder builder = DuckDBFunctions.tableFunction()) {
-            builder.withName(RowFunction.NAME).withFunction(rows).register(connection);
+            if (!rows.equals(registered)) builder.withName(RowFunction.NAME).withFunction(rows).register(connection);
+            registered = rows;
             return write(rows.select(), fields, path);
         } catch (SQLException | Failure e) {
             throw rows.failure().orElseGet(() -> failure(e));

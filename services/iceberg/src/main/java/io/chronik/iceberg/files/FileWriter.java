@@ -11,7 +11,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /// Writes data files, from the log or from other data files.
 public record FileWriter(Workspace workspace) {
@@ -21,28 +26,54 @@ public record FileWriter(Workspace workspace) {
     private static final long MAX_READ_NS = TimeUnit.SECONDS.toNanos(20);
 
     public Written write(Write write) {
+        return write(write, MAX_LOG_BYTES);
+    }
+
+    Written write(Write write, long maxLogBytes) {
         Columns columns = write.columns();
         Write.Options options = write.options().orElse(new Write.Options(false, List.of()));
         Findings findings =
                 new Findings(workspace.schemas(write.topic().name(), Optional.empty()), new Evolution(columns));
+        BooleanSupplier needsColumns = () -> !findings.evolution().redeclared(false).equals(columns);
         LogBatches batches;
-        Map<List<PartitionFile.Value>, Database.LocalFile> written;
-        try (Database database = workspace.openDatabase()) {
+        List<CompletableFuture<List<PartitionFile>>> uploads = new ArrayList<>();
+        // The uploads are awaited after the database is closed, so that another job can have its turn.
+        try (ExecutorService uploader = Executors.newSingleThreadExecutor();
+                Database database = workspace.openDatabase()) {
             long startNs = System.nanoTime();
-            batches = new LogBatches(
-                    workspace.source(), write, MAX_LOG_BYTES, () -> System.nanoTime() - startNs > MAX_READ_NS);
+            batches = new LogBatches(workspace.source(), write, 0, () -> System.nanoTime() - startNs > MAX_READ_NS);
             RowFunction rows =
                     new RowFunction(batches, new RowRules(columns, write.needsKeys(), options.keepsRaw()), findings);
-            written = new Partitioner(workspace, database, columns, options.partitioning())
-                    .split(database.write(rows, columns.all(), workspace.newPath()));
+            do {
+                batches.startFile(maxLogBytes);
+                var written = new Partitioner(workspace, database, columns, options.partitioning())
+                        .split(database.write(rows, columns.all(), workspace.newPath()));
+                uploads.add(CompletableFuture.supplyAsync(() -> upload(written), uploader));
+            } while (uploads.size() < maxFiles(write) && batches.hasMore() && !needsColumns.getAsBoolean());
         }
+        return batches.result(filesOf(uploads), needsColumns.getAsBoolean(), findings.schemas().bases());
+    }
+
+    /// A second file is written during the upload of the first. An earlier release, which sends no options, takes only
+    /// one. With keys or partitions, it would double what the commit holds in memory.
+    private static int maxFiles(Write write) {
+        boolean isPlain = write.options().filter(options -> options.partitioning().isEmpty()).isPresent();
+        return isPlain && !write.needsKeys() ? 2 : 1;
+    }
+
+    private List<PartitionFile> upload(Map<List<PartitionFile.Value>, Database.LocalFile> written) {
         List<PartitionFile> files = new ArrayList<>();
         written.forEach((values, file) ->
                 workspace.upload(file).ifPresent(stored -> files.add(new PartitionFile(stored, values))));
-        return batches.result(
-                files,
-                !findings.evolution().redeclared(false).equals(columns),
-                findings.schemas().bases());
+        return files;
+    }
+
+    private static List<PartitionFile> filesOf(List<CompletableFuture<List<PartitionFile>>> uploads) {
+        try {
+            return uploads.stream().flatMap(upload -> upload.join().stream()).toList();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
+        }
     }
 
     /// Copies the rows that are not deleted and meet `condition`, which is on the fixed columns.

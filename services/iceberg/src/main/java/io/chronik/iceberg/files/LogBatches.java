@@ -5,7 +5,6 @@ import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.base.Cap;
-import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.call.PartitionFile;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
@@ -35,7 +34,6 @@ final class LogBatches implements Batches {
     private final TopicSource source;
     private final LogReads reads;
     private final Write write;
-    private final long maxBytes;
     private final BooleanSupplier isLate;
     private final AtomicLong decodedBytes = new AtomicLong();
     private final Map<Integer, Position.Fingerprint> lasts = new ConcurrentHashMap<>();
@@ -44,6 +42,7 @@ final class LogBatches implements Batches {
     private final Queue<Write.Part> unread;
     private final Map<Integer, Long> ends = new HashMap<>();
     private final List<Integer> truncated = new ArrayList<>();
+    private long maxBytes;
     private @Nullable String problem;
 
     /// The response for the first of `unread`. It is dropped if the file ends before it.
@@ -60,7 +59,7 @@ final class LogBatches implements Batches {
 
     @Override
     public synchronized @Nullable Batch next() {
-        while (!unread.isEmpty() && decodedBytes.get() < maxBytes && !isLate.getAsBoolean()) {
+        while (hasMore() && decodedBytes.get() < maxBytes) {
             Write.Part part = unread.remove();
             try {
                 if (!hasLast(part)) {
@@ -82,6 +81,16 @@ final class LogBatches implements Batches {
             }
         }
         return null;
+    }
+
+    /// Whether there are records and time for another file.
+    synchronized boolean hasMore() {
+        return !unread.isEmpty() && !isLate.getAsBoolean();
+    }
+
+    /// Call it when all batches of the last file have been read.
+    synchronized void startFile(long maxFileBytes) {
+        maxBytes = decodedBytes.get() + maxFileBytes;
     }
 
     private RecordCursor fetch(OffsetRange range) {
@@ -121,14 +130,10 @@ final class LogBatches implements Batches {
                 parts.add(new Write.Part(
                         part.range().before(end), Optional.ofNullable(lasts.get(partition)), part.isCompacted()));
         }
-        Optional<NewFile> rest = files.stream()
-                .filter(each -> each.values().isEmpty())
-                .map(PartitionFile::file)
-                .findFirst();
-        var partitioned = Optional.of(
-                        files.stream().filter(each -> !each.values().isEmpty()).toList())
-                .filter(some -> !some.isEmpty());
-        return new Written(rest, parts, needsColumns, bases, Optional.ofNullable(problem), truncated, partitioned);
+        Optional<PartitionFile> first = files.stream().filter(each -> each.values().isEmpty()).findFirst();
+        List<PartitionFile> others = new ArrayList<>(files);
+        first.ifPresent(others::remove);
+        return new Written(first.map(PartitionFile::file), parts, needsColumns, bases, Optional.ofNullable(problem), truncated, Optional.of(others).filter(some -> !some.isEmpty()));
     }
 
     synchronized void requireNoProblem() {
