@@ -84,7 +84,8 @@ final class Database implements AutoCloseable {
 
     LocalFile write(RowFunction rows, List<Field> fields, Path path) {
         try (DuckDBTableFunctionBuilder builder = DuckDBFunctions.tableFunction()) {
-            if (!rows.equals(registered)) builder.withName(RowFunction.NAME).withFunction(rows).register(connection);
+            if (!rows.equals(registered))
+                builder.withName(RowFunction.NAME).withFunction(rows).register(connection);
             registered = rows;
             return write(rows.select(), fields, path);
         } catch (SQLException | Failure e) {

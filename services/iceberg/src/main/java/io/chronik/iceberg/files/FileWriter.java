@@ -34,7 +34,8 @@ public record FileWriter(Workspace workspace) {
         Write.Options options = write.options().orElse(new Write.Options(false, List.of()));
         Findings findings =
                 new Findings(workspace.schemas(write.topic().name(), Optional.empty()), new Evolution(columns));
-        BooleanSupplier needsColumns = () -> !findings.evolution().redeclared(false).equals(columns);
+        BooleanSupplier needsColumns =
+                () -> !findings.evolution().redeclared(false).equals(columns);
         LogBatches batches;
         List<CompletableFuture<List<PartitionFile>>> uploads = new ArrayList<>();
         // The uploads are awaited after the database is closed, so that another job can have its turn.
@@ -51,13 +52,18 @@ public record FileWriter(Workspace workspace) {
                 uploads.add(CompletableFuture.supplyAsync(() -> upload(written), uploader));
             } while (uploads.size() < maxFiles(write) && batches.hasMore() && !needsColumns.getAsBoolean());
         }
-        return batches.result(filesOf(uploads), needsColumns.getAsBoolean(), findings.schemas().bases());
+        return batches.result(
+                filesOf(uploads),
+                needsColumns.getAsBoolean(),
+                findings.schemas().bases());
     }
 
     /// A second file is written during the upload of the first. An earlier release, which sends no options, takes only
     /// one. With keys or partitions, it would double what the commit holds in memory.
     private static int maxFiles(Write write) {
-        boolean isPlain = write.options().filter(options -> options.partitioning().isEmpty()).isPresent();
+        boolean isPlain = write.options()
+                .filter(options -> options.partitioning().isEmpty())
+                .isPresent();
         return isPlain && !write.needsKeys() ? 2 : 1;
     }
 

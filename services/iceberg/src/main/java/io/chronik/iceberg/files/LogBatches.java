@@ -130,10 +130,18 @@ final class LogBatches implements Batches {
                 parts.add(new Write.Part(
                         part.range().before(end), Optional.ofNullable(lasts.get(partition)), part.isCompacted()));
         }
-        Optional<PartitionFile> first = files.stream().filter(each -> each.values().isEmpty()).findFirst();
+        Optional<PartitionFile> first =
+                files.stream().filter(each -> each.values().isEmpty()).findFirst();
         List<PartitionFile> others = new ArrayList<>(files);
         first.ifPresent(others::remove);
-        return new Written(first.map(PartitionFile::file), parts, needsColumns, bases, Optional.ofNullable(problem), truncated, Optional.of(others).filter(some -> !some.isEmpty()));
+        return new Written(
+                first.map(PartitionFile::file),
+                parts,
+                needsColumns,
+                bases,
+                Optional.ofNullable(problem),
+                truncated,
+                Optional.of(others).filter(some -> !some.isEmpty()));
     }
 
     synchronized void requireNoProblem() {

@@ -98,7 +98,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
         json = new RecordJson(findings.schemas(), members);
         declared = new RecordJson(findings.schemas(), new MemberPositions(List.of()));
         writers = columns.stream()
-                .map(column -> new ColumnWriter(column, names.indexOf(column.member().name()), nested))
+                .map(column ->
+                        new ColumnWriter(column, names.indexOf(column.member().name()), nested))
                 .toArray(ColumnWriter[]::new);
     }
 

@@ -38,7 +38,8 @@ class FileWriterTest {
 
     FileWriterTest(@TempDir Path directory) {
         var limits = new QueryLimits(1, 200 << 20, 0);
-        writer = new FileWriter(new Workspace(keys, new NodeStore(() -> Optional.of(store)), topics, limits, directory));
+        writer =
+                new FileWriter(new Workspace(keys, new NodeStore(() -> Optional.of(store)), topics, limits, directory));
     }
 
     @Test
@@ -47,7 +48,8 @@ class FileWriterTest {
 
         assertThat(written.parts()).extracting(part -> part.range().partition()).containsExactly(0, 1);
         assertThat(written.files().map(each -> each.file().records())).containsExactly(1L, 1L);
-        assertThat(written.files().map(each -> each.file().key())).containsExactlyInAnyOrderElementsOf(store.objects().keySet());
+        assertThat(written.files().map(each -> each.file().key()))
+                .containsExactlyInAnyOrderElementsOf(store.objects().keySet());
     }
 
     @Test

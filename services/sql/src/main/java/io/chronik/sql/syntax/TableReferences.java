@@ -119,9 +119,11 @@ public final class TableReferences {
         return node.expressionClass().equals("STAR")
                 && node.isSet("columns")
                 && node.parts().isEmpty()
-                && Stream.of("exclude_list", "qualified_exclude_list", "relation_name").noneMatch(node::has)
+                && Stream.of("exclude_list", "qualified_exclude_list", "relation_name")
+                        .noneMatch(node::has)
                 && query.list("modifiers").stream()
                         .map(modifier -> modifier.list("orders"))
-                        .anyMatch(orders -> orders.size() == 1 && orders.getFirst().child("expression").equals(node));
+                        .anyMatch(orders -> orders.size() == 1
+                                && orders.getFirst().child("expression").equals(node));
     }
 }

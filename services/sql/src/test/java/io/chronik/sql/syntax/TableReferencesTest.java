@@ -18,18 +18,20 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TableReferencesTest {
     @Test
     void orderByAllNeedsOnlyTheColumnsOfTheResult() throws Exception {
-        assertThat(columnsOf("SELECT a, count(*), sum(b) FROM t GROUP BY ALL ORDER BY ALL")).contains(Set.of("a", "b"));
+        assertThat(columnsOf("SELECT a, count(*), sum(b) FROM t GROUP BY ALL ORDER BY ALL"))
+                .contains(Set.of("a", "b"));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {
-        "FROM t ORDER BY ALL",
-        "SELECT COLUMNS(*) FROM t ORDER BY ALL",
-        "SELECT a FROM t ORDER BY COLUMNS(*), a",
-        "SELECT a FROM t ORDER BY COLUMNS('b')",
-        "SELECT a FROM t ORDER BY COLUMNS(* EXCLUDE (b))",
-        "SELECT list(a ORDER BY COLUMNS(*)) FROM t"
-    })
+    @ValueSource(
+            strings = {
+                "FROM t ORDER BY ALL",
+                "SELECT COLUMNS(*) FROM t ORDER BY ALL",
+                "SELECT a FROM t ORDER BY COLUMNS(*), a",
+                "SELECT a FROM t ORDER BY COLUMNS('b')",
+                "SELECT a FROM t ORDER BY COLUMNS(* EXCLUDE (b))",
+                "SELECT list(a ORDER BY COLUMNS(*)) FROM t"
+            })
     void anyOtherStarMayNeedAllColumns(String query) throws Exception {
         assertThat(columnsOf(query)).isEmpty();
     }
