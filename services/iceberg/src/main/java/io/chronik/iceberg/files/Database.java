@@ -27,6 +27,9 @@ final class Database implements AutoCloseable {
 
     private static final long ROW_GROUP_VALUES = 2_000_000;
 
+    /// The limit on bytes ends a group at about this size, and DuckDB sizes its dictionaries by it.
+    private static final long ROW_GROUP_ROWS = 40_960;
+
     /// What a thread needs for the vectors of one field, and for its row group.
     private static final long FIELD_BYTES = 192 << 10;
 
@@ -99,7 +102,7 @@ final class Database implements AutoCloseable {
         long fieldCount = fields.stream().flatMap(Field::all).count();
         execute("SET threads = "
                 + Math.clamp(limits.memoryBytes() / (THREAD_BYTES + fieldCount * FIELD_BYTES), 1, limits.threads()));
-        long rowGroup = Math.clamp(ROW_GROUP_VALUES / fieldCount, 2_048, 122_880);
+        long rowGroup = Math.clamp(ROW_GROUP_VALUES / fieldCount, 2_048, ROW_GROUP_ROWS);
         String copy = "COPY (" + select + ") TO " + SqlNames.literal(path.toString())
                 + " (FORMAT parquet, COMPRESSION zstd, COMPRESSION_LEVEL 1, PARQUET_VERSION 'V1', USE_TMP_FILE false,"
                 + " ROW_GROUP_SIZE_BYTES '16MB', ROW_GROUP_SIZE " + rowGroup + ", FIELD_IDS {"
