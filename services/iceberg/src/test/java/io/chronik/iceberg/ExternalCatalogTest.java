@@ -21,7 +21,6 @@ import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.expressions.Expressions;
 import org.apache.iceberg.types.Types;
-import org.apache.iceberg.expressions.Expressions;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,15 +66,18 @@ class ExternalCatalogTest {
     @Test
     void anOutageIsNoReasonToUnregisterTheTable() {
         catalog.close();
-        assertThatThrownBy(() -> t.commit("{'n':1}")).hasMessageContaining("catalog").hasMessageNotContaining("unregister");
+        assertThatThrownBy(() -> t.commit("{'n':1}"))
+                .hasMessageContaining("catalog")
+                .hasMessageNotContaining("unregister");
     }
 
     @Test
     void anotherEngineMayCompactAndExpire() throws IOException {
         t.topics.append("t", 0, 1_000, "gone", "{\"n\":0.5}");
         t.round();
-        try (var tasks = t.table().newScan().filter(Expressions.equal("_key", "gone")).planFiles()) {
- DataFile old = tasks.iterator().next().file();
+        try (var tasks =
+                t.table().newScan().filter(Expressions.equal("_key", "gone")).planFiles()) {
+            DataFile old = tasks.iterator().next().file();
             String url = t.table().location() + "/data/compacted.parquet";
             t.store.objects().put(MemoryFiles.keyOf(url), t.store.objects().get(MemoryFiles.keyOf(old.location())));
             t.table()

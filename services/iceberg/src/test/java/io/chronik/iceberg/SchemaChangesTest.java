@@ -149,7 +149,6 @@ class SchemaChangesTest {
     }
 
     @Test
-    
     void olderRowsGetADefaultInStepsWhileCommitsGoOn() throws Exception {
         // Given
         t.settings.put(TableSettings.MAX_REWRITE, "0");
@@ -224,11 +223,16 @@ class SchemaChangesTest {
     private void loseVersion2(String versions) {
         t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
                 ? RegistryResponse.ok(versions)
-                : request.path().contains("2") ? RegistryResponse.error(40403, "Schema not found") : subject.respond(request));
+                : request.path().contains("2")
+                        ? RegistryResponse.error(40403, "Schema not found")
+                        : subject.respond(request));
     }
 
     @ParameterizedTest
-    @CsvSource(delimiter = '|', quoteCharacter = '"', value = {
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
                 "[1] | a | 'type':'long'",
                 "[1,3] | b | 'type':'double','aliases':['a']",
                 "[1,3] | b | 'type':'long','default':0",
@@ -248,7 +252,10 @@ class SchemaChangesTest {
     void aRestoreCanLoseTheVersionThatAConversionLeadsTo() throws Exception {
         t.settings.put(TableSettings.MAX_REWRITE, "0");
         for (int i = 0; i < 4; i++) commitRecord("{'name':'a','type':'long'}", "{'a':1}");
-        append(SchemaType.AVRO, "{'type':'record','name':'R','fields':[{'name':'b','type':'double','aliases':['a']},{'name':'n','type':'int','default':1}]}", "{'b':2.5,'n':2}");
+        append(
+                SchemaType.AVRO,
+                "{'type':'record','name':'R','fields':[{'name':'b','type':'double','aliases':['a']},{'name':'n','type':'int','default':1}]}",
+                "{'b':2.5,'n':2}");
         assertThat(t.step(t.committer)).isInstanceOf(RoundOutcome.Converting.class);
 
         loseVersion2("[1]");
@@ -267,7 +274,9 @@ class SchemaChangesTest {
         commitRecord("{'name':'a','type':'long'}", "{'a':1}");
         commitRecord("{'name':'a','type':'int'}", "{'a':2}");
         loseVersion2("[1,3]");
-        commitRecord("{'name':'b','type':'double','aliases':['a']},{'name':'n','type':'int','default':1}", "{'b':3.5,'n':2}");
+        commitRecord(
+                "{'name':'b','type':'double','aliases':['a']},{'name':'n','type':'int','default':1}",
+                "{'b':3.5,'n':2}");
 
         assertThat(t.rows("b")).containsExactly("1.0", "2.0", "3.5");
     }

@@ -43,8 +43,8 @@ class TableRestoreTest {
         t.topics.create("t", 2);
         produce(values);
         t.clusterId = to;
-        t.restore = Optional.of(
-                new LogOrigin.Restore(++restores, restores, from, false, List.of((long) values.length, 0L), List.of(completeMs, completeMs)));
+        t.restore = Optional.of(new LogOrigin.Restore(
+                ++restores, restores, from, false, List.of((long) values.length, 0L), List.of(completeMs, completeMs)));
     }
 
     private void assertRows(Integer... values) {

@@ -141,7 +141,8 @@ class OlderDiskTest {
     void aNodeTakesNoSnapshotFromAMajorityThatHasForgottenWhatItCommitted(int forgottenCount) throws Exception {
         try (RaftCluster cluster = RaftCluster.of(root, 3, new RaftSettings.Sizes(20, 16 << 20, 1))) {
             // Given that only node 1 remembers some changes, and the others have replaced their logs by snapshots
-            cluster.commit(leader -> leader.propose(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES)));
+            cluster.commit(leader ->
+                    leader.propose(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES)));
             cluster.awaitEqualDigests();
             cluster.stop(2);
             cluster.stop(3);
@@ -149,8 +150,7 @@ class OlderDiskTest {
             copy(root.resolve("node-3"), root.resolve("backup"));
             cluster.restart(1);
             cluster.restart(3);
-            for (int i = 0; i < forgottenCount; i++)
-                cluster.set("forgotten", "value-" + i);
+            for (int i = 0; i < forgottenCount; i++) cluster.set("forgotten", "value-" + i);
             cluster.awaitEqualDigests();
             cluster.stop(3);
             Member knowing = cluster.member(1);
@@ -159,8 +159,7 @@ class OlderDiskTest {
             copy(root.resolve("backup"), root.resolve("node-3"));
             for (int id = 2; id <= 3; id++) cluster.restart(id);
             while (cluster.leader().epoch() <= knowing.epoch() + 1) restartTheMajority(cluster);
-            for (int i = 0; i < 100; i++)
-                cluster.set("key", "value-" + i);
+            for (int i = 0; i < 100; i++) cluster.set("key", "value-" + i);
             cluster.awaitEqualDigests();
             restartTheMajority(cluster);
 

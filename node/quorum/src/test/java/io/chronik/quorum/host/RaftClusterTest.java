@@ -202,8 +202,7 @@ class RaftClusterTest {
 
             // When
             cluster.followers().getFirst().host.onLeaderGone(leader);
-            for (int i = 0; i < 20; i++)
-                cluster.set("key", String.valueOf(i));
+            for (int i = 0; i < 20; i++) cluster.set("key", String.valueOf(i));
 
             // Then
             for (Member member : cluster.members())
@@ -231,8 +230,7 @@ class RaftClusterTest {
     void whatIsCommittedSurvivesTheEndOfAllNodes() {
         try (RaftCluster cluster = RaftCluster.of(root, 3)) {
             // Given
-            for (int i = 0; i < 50; i++)
-                cluster.set("key-" + i, "value");
+            for (int i = 0; i < 50; i++) cluster.set("key-" + i, "value");
             int epoch = cluster.leader().epoch();
 
             // When

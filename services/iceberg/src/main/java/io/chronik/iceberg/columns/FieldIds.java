@@ -37,9 +37,7 @@ final class FieldIds {
 
     private Field renew(Field old, Field next) {
         if (old.id() != next.id() || TypeChanges.isReadable(old, next)) return next;
-        return TypeChanges.haveSameShape(old, next) 
-                ? next.with(renew(old.children(), next.children()))
-                : fresh(next);
+        return TypeChanges.haveSameShape(old, next) ? next.with(renew(old.children(), next.children())) : fresh(next);
     }
 
     private Field fresh(Field field) {

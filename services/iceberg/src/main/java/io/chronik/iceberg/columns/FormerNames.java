@@ -43,12 +43,14 @@ public record FormerNames(Map<String, Set<String>> byName) {
         for (Field field : fields) {
             Field next = field.member().stream()
                     .flatMap(name -> of(name).stream())
-                    .filter(name -> !taken.contains(name) && isLost.test(path(parent, name), path(parent, field.name())))
+                    .filter(name ->
+                            !taken.contains(name) && isLost.test(path(parent, name), path(parent, field.name())))
                     .findFirst()
                     .map(name -> Renaming.named(field, name))
                     .orElse(field);
             taken.add(next.name());
-            undone.add(next.with(undo(next.children(), path(parent, next.member().orElse(FormChange.ELEMENTS)), isLost)));
+            undone.add(next.with(
+                    undo(next.children(), path(parent, next.member().orElse(FormChange.ELEMENTS)), isLost)));
         }
         return undone;
     }

@@ -36,10 +36,7 @@ public final class Renaming {
             Field next = field.with(renamed(field.children(), path, false));
             String name = names.get(path);
             kept.add(next);
-            renamed.add(
-                    name == null
-                            ? next
-                            : named(next, name));
+            renamed.add(name == null ? next : named(next, name));
         }
         if (renamed.stream().map(Field::member).distinct().count() == fields.size()) return renamed;
         movesValues = true;

@@ -25,7 +25,9 @@ public record TypeChanges(Columns from, Columns to) {
     }
 
     private static boolean isCast(Field old, Field next) {
-        return old.isUnknown() ? !next.isNested() : old.dataType() == DataType.Scalar.LONG && next.dataType() == DataType.Scalar.DOUBLE;
+        return old.isUnknown()
+                ? !next.isNested()
+                : old.dataType() == DataType.Scalar.LONG && next.dataType() == DataType.Scalar.DOUBLE;
     }
 
     /// The former columns that need new files.
@@ -38,8 +40,7 @@ public record TypeChanges(Columns from, Columns to) {
 
     static boolean isReadable(Field old, Field next) {
         if (old.id() != next.id()) return false;
-        if (haveSameShape(old, next))
-            return allPairs(old.children(), next.children(), TypeChanges::isReadable);
+        if (haveSameShape(old, next)) return allPairs(old.children(), next.children(), TypeChanges::isReadable);
         if (old.dataType() instanceof DataType.Decimal narrow && next.dataType() instanceof DataType.Decimal wide)
             return narrow.scale() == wide.scale() && narrow.precision() <= wide.precision();
         // As JSON, a string has quotes.
@@ -53,8 +54,6 @@ public record TypeChanges(Columns from, Columns to) {
                 && !old.children().isEmpty()
                 && old.children().size() <= next.children().size();
     }
-
-    
 
     /// Readers reject another physical type, but take an integer for a time, and ignore a file's decimal scale.
     private static boolean isNoticed(Field old, Field next) {
@@ -72,7 +71,7 @@ public record TypeChanges(Columns from, Columns to) {
         if (isReadable(old, next)) return true;
         if (old.id() != next.id()) return false;
         if (!haveSameShape(old, next)) return test.test(old, next);
-        return  allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
+        return allPairs(old.children(), next.children(), (was, is) -> allLeaves(was, is, test));
     }
 
     private static boolean allPairs(List<Field> old, List<Field> next, BiPredicate<Field, Field> test) {

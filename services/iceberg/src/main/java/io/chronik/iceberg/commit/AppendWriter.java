@@ -79,7 +79,9 @@ record AppendWriter(
     private Decoding known() {
         if (!node.allowsFormat2()) return state.decoding();
         Decoding upgraded = state.upgradedDecoding();
-        return state.reads(node.originOf(topic.id())) ? upgraded : upgraded.afterRestore(state.source().isLatest());
+        return state.reads(node.originOf(topic.id()))
+                ? upgraded
+                : upgraded.afterRestore(state.source().isLatest());
     }
 
     /// Whether the leaders have read the records by the same schema versions as the table's other rows.
@@ -103,7 +105,9 @@ record AppendWriter(
                 files.stream().mapToLong(each -> each.file().errorRecords()).sum();
         return new Result(
                 files,
-                advanced.isEmpty() ? start : start.with(advanced).readAt(node.clock().nowMs()),
+                advanced.isEmpty()
+                        ? start
+                        : start.with(advanced).readAt(node.clock().nowMs()),
                 decoding.withErrorRecords(decoding.errorRecords() + errors),
                 problem.or(() -> problemIn(written)));
     }

@@ -97,7 +97,8 @@ public final class Committer {
             TableState state = table.open(settings).state();
             ResumePlan plan = planner.apply(state);
             if (!plan.effects().isEmpty())
-                version = table.apply(settings, new Job.Append(List.of(), plan.progress(), state.upgradedDecoding(), false));
+                version = table.apply(
+                        settings, new Job.Append(List.of(), plan.progress(), state.upgradedDecoding(), false));
             return plan.effects();
         });
     }

@@ -63,7 +63,8 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
 
     private Decoding withoutLostRenames(SchemaChanges changes, List<ValueFormat> formats) {
         return known.formerNames()
-                .map(names -> known.with(names.undo(known.columns(), (from, to) -> changes.lacksRename(formats, from, to))))
+                .map(names ->
+                        known.with(names.undo(known.columns(), (from, to) -> changes.lacksRename(formats, from, to))))
                 .orElse(known);
     }
 

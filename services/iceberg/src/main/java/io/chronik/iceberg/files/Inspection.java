@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-
 /// Finds whether a table's rows can stand in for the records of the log.
 public record Inspection(Workspace workspace) {
     /// The [ValueFormat]s whose schema a query can look up by its id, or that have none.
@@ -63,8 +62,7 @@ public record Inspection(Workspace workspace) {
                 .filter(last -> last.offset() >= range.start())
                 .filter(last -> {
                     RecordCursor cursor = workspace.source().read(topic, range.from(last.offset()), 1);
-                    return cursor.next()
-                            && LogBatches.fingerprintOf(cursor).equals(last);
+                    return cursor.next() && LogBatches.fingerprintOf(cursor).equals(last);
                 })
                 .isPresent();
     }

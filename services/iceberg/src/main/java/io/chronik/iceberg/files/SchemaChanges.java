@@ -72,8 +72,8 @@ final class SchemaChanges {
                                         .isPresent()));
     }
 
-    /// Whether the rows' schemas have a field at `from`, although the table has renamed it to `to`. A later version that
-    /// has `to` without the rename is taken to mean the same field.
+    /// Whether the rows' schemas have a field at `from`, although the table has renamed it to `to`. A later version
+    /// that has `to` without the rename is taken to mean the same field.
     boolean lacksRename(List<ValueFormat> formats, List<String> from, List<String> to) {
         return formats.stream().allMatch(ValueFormat::isBinary)
                 && declare(formats, former, from)
@@ -82,7 +82,9 @@ final class SchemaChanges {
     }
 
     private static boolean declare(List<ValueFormat> formats, TopicSchemas view, List<String> path) {
-        return formats.stream().flatMap(format -> format.readerIn(view).stream()).anyMatch(reader -> has(reader.schema().type(), path));
+        return formats.stream()
+                .flatMap(format -> format.readerIn(view).stream())
+                .anyMatch(reader -> has(reader.schema().type(), path));
     }
 
     /// What changes besides the [#renames].

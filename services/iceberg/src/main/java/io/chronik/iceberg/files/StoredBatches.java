@@ -191,7 +191,7 @@ final class StoredBatches implements Batches {
                 if (change.get().losesValues(former, changed)) lost = Optional.of(former);
                 json = changed.getBytes(UTF_8);
             } else if (format.isBinary() || (format.equals(ValueFormat.JSON) && row.shown() != null)) {
- // Without its schema, each value stays in its column. An earlier release has recorded no formats.
+                // Without its schema, each value stays in its column. An earlier release has recorded no formats.
                 json = renamed.restore(row.typed().getBytes(UTF_8), null, false);
             }
             ValueSchema schema = change.map(SchemaChanges.Change::schema).orElse(ValueSchema.NONE);

@@ -35,7 +35,7 @@ final class TableTask {
     private record Problem(String reason, boolean stopsTable, long sinceMs) {}
 
     private final CommitContext node;
-private final Committer committer;
+    private final Committer committer;
     private final TableLogs leaders;
     private final LongAdder failures = new LongAdder();
     private final AtomicBoolean isResumed = new AtomicBoolean();
@@ -48,7 +48,7 @@ private final Committer committer;
     TableTask(Assignment assignment, CommitContext node, TableLogs leaders) {
         this.assignment = assignment;
         this.node = node;
- committer = new Committer(node);
+        committer = new Committer(node);
         this.leaders = leaders;
     }
 

@@ -18,8 +18,10 @@ public record Decoding(
         Set<LaterVersions.Basis> bases,
         long errorRecords,
         Optional<String> obstacle,
-        Optional<Conversion> conversion, Optional<FormerNames> formerNames) {
-    public static final Decoding NONE = new Decoding(Columns.NONE, Set.of(), 0, Optional.empty(), Optional.empty(), Optional.empty());
+        Optional<Conversion> conversion,
+        Optional<FormerNames> formerNames) {
+    public static final Decoding NONE =
+            new Decoding(Columns.NONE, Set.of(), 0, Optional.empty(), Optional.empty(), Optional.empty());
 
     public Decoding with(Columns next, Set<LaterVersions.Basis> nextBases) {
         return new Decoding(next, nextBases, errorRecords, Optional.empty(), conversion, formerNames);
@@ -40,12 +42,23 @@ public record Decoding(
     /// The result needs format 2, unless there are no renames.
     public Decoding remembering(Map<List<String>, String> renames) {
         if (renames.isEmpty()) return this;
-        return new Decoding(columns, bases, errorRecords, obstacle, conversion, Optional.of(formerNames.orElse(FormerNames.NONE).plus(renames)));
+        return new Decoding(
+                columns,
+                bases,
+                errorRecords,
+                obstacle,
+                conversion,
+                Optional.of(formerNames.orElse(FormerNames.NONE).plus(renames)));
     }
 
     /// A restore may have lost the schema versions that a conversion leads to. The next records plan it again.
     public Decoding afterRestore(boolean isLatest) {
-        return conversion.flatMap(Conversion::target).filter(target -> !target.bases().equals(bases)).isPresent() ? refilling(isLatest) : this;
+        return conversion
+                        .flatMap(Conversion::target)
+                        .filter(target -> !target.bases().equals(bases))
+                        .isPresent()
+                ? refilling(isLatest)
+                : this;
     }
 
     /// Whether new records must wait for a conversion.

@@ -14,7 +14,11 @@ import org.apache.kafka.common.Uuid;
 /// @param earlier by cluster id and partition
 /// @param readMs when the table last read from this log
 public record Lineage(
-        Uuid topicId, String clusterId, Optional<Long> restoredMs, Map<String, Map<Integer, EarlierLog>> earlier, Optional<Long> readMs) {
+        Uuid topicId,
+        String clusterId,
+        Optional<Long> restoredMs,
+        Map<String, Map<Integer, EarlierLog>> earlier,
+        Optional<Long> readMs) {
 
     /// @param readEnd the table has its records below this offset
     /// @param sharedEnd below this offset, the present log has the same records
@@ -46,10 +50,10 @@ public record Lineage(
             long end = restore.endOffset(partition);
             Map<String, EarlierLog> logs = logsOf(partition, position);
             EarlierLog source = logs.getOrDefault(sourceId, EarlierLog.NONE);
-            if (sourceId.equals(clusterId) && (wasTruncated(restore, partition, position) || isInDoubt(origin, partition, position, leaders)))
+            if (sourceId.equals(clusterId)
+                    && (wasTruncated(restore, partition, position) || isInDoubt(origin, partition, position, leaders)))
                 moved.put(partition, position.diverged());
-            else if (sourceId.equals(clusterId))
-                moved.put(partition, position.cutAt(end));
+            else if (sourceId.equals(clusterId)) moved.put(partition, position.cutAt(end));
             else if (logs.containsKey(sourceId))
                 moved.put(partition, position.movedTo(Math.min(source.readEnd(), end)));
             // The table has missed a restore, which may have ended anywhere.
@@ -67,7 +71,8 @@ public record Lineage(
     private boolean wasTruncated(LogOrigin.Restore restore, int partition, Position position) {
         return position.isStopped()
                 || (position.endOffset() > restore.endOffset(partition)
-                        && readMs.filter(timeMs -> restore.isCompleteAt(partition, timeMs)).isPresent());
+                        && readMs.filter(timeMs -> restore.isCompleteAt(partition, timeMs))
+                                .isPresent());
     }
 
     /// A cluster can keep its id through a restore. The backup may then be of an earlier log than the table's, or of a

@@ -19,7 +19,12 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
     /// @param endOffsets by partition. The records from there on are new.
     /// @param completeMs by partition. It has all records that were stable at this time, which is -1 if unknown.
     public record Restore(
-            long timeMs, long pointMs, String sourceClusterId, boolean isOfOneTopic, List<Long> endOffsets, List<Long> completeMs) {
+            long timeMs,
+            long pointMs,
+            String sourceClusterId,
+            boolean isOfOneTopic,
+            List<Long> endOffsets,
+            List<Long> completeMs) {
         boolean isCompleteAt(int partition, long atMs) {
             return partition < completeMs.size() && completeMs.get(partition) > atMs;
         }
@@ -47,7 +52,8 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
                 topic.pointMs(),
                 cause.map(ClusterRestore::sourceClusterId).orElse(clusterId),
                 cause.isEmpty() && !isRecovery,
-                topic.partitions().stream().map(TopicOrigin.Range::endOffset).toList(), topic.partitions().stream().map(TopicOrigin.Range::completeMs).toList());
+                topic.partitions().stream().map(TopicOrigin.Range::endOffset).toList(),
+                topic.partitions().stream().map(TopicOrigin.Range::completeMs).toList());
     }
 
     Optional<Long> restoredMs() {

@@ -38,7 +38,9 @@ public record Position(
 
     /// Remembers a truncation that the leader epochs show, because a restore hides them.
     Position noting(LeaderLog log) {
-        return !isStopped() && isReplacedIn(log) ? new Position(endOffset, TRUNCATED, originEpoch, last, compactedEnd) : this;
+        return !isStopped() && isReplacedIn(log)
+                ? new Position(endOffset, TRUNCATED, originEpoch, last, compactedEnd)
+                : this;
     }
 
     boolean isStopped() {

@@ -51,7 +51,8 @@ public record TableState(int format, Source source, long commit, long records, P
                 || newProgress.rewoundMs().isPresent()
                 || newProgress.exactStarts().isPresent()
                 || newDecoding.columns().origins().isPresent()
-                || newDecoding.conversion().isPresent() || newDecoding.formerNames().isPresent();
+                || newDecoding.conversion().isPresent()
+                || newDecoding.formerNames().isPresent();
         return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
     }
 
@@ -60,7 +61,8 @@ public record TableState(int format, Source source, long commit, long records, P
         if (!progress.hasBegun() && decoding.equals(Decoding.NONE)) return decoding.with(Columns.NONE_WITHOUT_RAW);
         // It has written Debezium's deletes as rows.
         boolean mayHaveDeletes = source.isLatest() && format == 1 && records > 0;
-        return (mayHaveDeletes || decoding.columns().needsRepair()) && decoding.conversion().isEmpty()
+        return (mayHaveDeletes || decoding.columns().needsRepair())
+                        && decoding.conversion().isEmpty()
                 ? decoding.refilling(source.isLatest())
                 : decoding;
     }

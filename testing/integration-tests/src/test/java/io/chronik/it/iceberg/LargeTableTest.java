@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
+import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Soak;
 import io.chronik.it.node.TempDirs;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import io.chronik.it.node.Command;
 
 /// A table takes a rename, new fields and a wider type under load, and then a restore. It has 5 GB in a nightly run.
 @Tag("cluster")
@@ -45,9 +45,14 @@ class LargeTableTest {
         try (ClusterProcess source = cluster("source", Map.of())) {
             source.start().awaitHealthy(3);
             Map<String, String> configs = Map.of(
-                    "chronik.iceberg.enable", "true",
-                    "chronik.iceberg.commit.interval.ms", Soak.NIGHTLY ? "5000" : "500");
-            source.admin().createTopics(List.of(new NewTopic(TOPIC, 3, (short) 1).configs(configs))).all().get();
+                    "chronik.iceberg.enable",
+                    "true",
+                    "chronik.iceberg.commit.interval.ms",
+                    Soak.NIGHTLY ? "5000" : "500");
+            source.admin()
+                    .createTopics(List.of(new NewTopic(TOPIC, 3, (short) 1).configs(configs)))
+                    .all()
+                    .get();
             write(source, 0, 0, ROWS);
             renamedEnd = write(source, 1, ROWS, FEW_ROWS);
             end = write(source, 2, renamedEnd, FEW_ROWS);
@@ -92,6 +97,8 @@ class LargeTableTest {
 
     private static int run(ClusterProcess cluster, Object... arguments) {
         List<String> texts = Stream.of(arguments).map(String::valueOf).toList();
-        return Integer.parseInt(new TableReader(cluster.node(1)).run("iceberg_large.py", Map.of(), texts).strip());
+        return Integer.parseInt(new TableReader(cluster.node(1))
+                .run("iceberg_large.py", Map.of(), texts)
+                .strip());
     }
 }
