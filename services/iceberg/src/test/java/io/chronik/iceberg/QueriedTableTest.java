@@ -11,6 +11,7 @@ import io.chronik.iceberg.state.TableSettings;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.copies.query.IcebergFiles;
@@ -28,6 +29,8 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Each query runs with and without the table's files.
 @Tag("slow")
@@ -217,6 +220,25 @@ class QueriedTableTest {
             subject.status = status;
             assertUses(0, ROWS);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"[1,3,4] | [1,2,3,4] | 0", "[1,3,4] | [1,3,4] | 0", "[1,2,4] | [1,2,3,4] | 4"})
+    void aDeletedVersionMattersIfRecordsWereResolvedThroughIt(String live, String all, int records) throws Exception {
+        for (String field : List.of("'m'", "'n','aliases':['m']", "'n'", "'n','default':0")) {
+            String schema = "{'type':'record','name':'R','fields':[{'type':'long','name':" + field + "}]}";
+            append(subject.encode(SchemaType.AVRO, schema, "{" + field.substring(0, 3) + ":100}"));
+        }
+        commit();
+        assertUses(4, ROWS);
+
+        t.topics.useRegistry(request -> request.path().equals(List.of("subjects", "t-value", "versions"))
+                ? RegistryResponse.ok(request.query().containsKey("deleted") ? all : live)
+                : subject.respond(request));
+
+        assertUses(records, ROWS);
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.chronik.admin.schema;
 
 import io.chronik.protocol.Failure;
+import io.chronik.schemas.FormChange;
+import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
@@ -19,7 +21,7 @@ import java.util.stream.Stream;
 /// subject of one of the three naming strategies. It asks the registry once for each subject and version, so an object
 /// is one view of the registry. Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
 public final class LaterVersions {
-    /// The typed form of a schema's records changes only when this does.
+    /// The typed form of a schema's records changes only with this, or by [LaterVersions#dependsOnDeleted].
     ///
     /// @param latestId of the subject's latest version
     public record Basis(String subject, int latestId) {}
@@ -55,11 +57,10 @@ public final class LaterVersions {
         if (own.isEmpty()) return Found.NONE;
         String subject = own.get().subject();
         List<Integer> live = numbers(subject);
-        List<ParsedSchema> versions = live.stream()
-                .filter(number -> number > own.get().version())
-                .flatMap(number -> version(subject, number).schema.stream())
-                .filter(version -> version.type() == schema.type())
-                .toList();
+        List<ParsedSchema> versions = like(
+                schema,
+                subject,
+                live.stream().filter(number -> number > own.get().version()));
         return new Found(
                 versions, Optional.of(new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id)));
     }
@@ -122,6 +123,44 @@ public final class LaterVersions {
     /// Whether the subject's latest version is still the same.
     public static boolean isCurrent(RegistryClient client, Basis basis) {
         return client.findLatest(basis.subject).map(SchemaVersion::id).orElse(0) == basis.latestId;
+    }
+
+    /// Whether records may have read differently before a version between theirs and the latest was deleted.
+    public boolean dependsOnDeleted(String subject) {
+        List<Integer> live = numbers(subject);
+        if (live.isEmpty() || live.size() == live.getLast()) return false;
+        List<Integer> all = listed(subject, true).stream()
+                .filter(number -> number <= live.getLast())
+                .toList();
+        // Nothing is known about a version that was deleted permanently.
+        if (all.isEmpty() || all.size() <= live.getLast() - all.getFirst()) return true;
+        for (int i = 0; i < all.size(); i++) {
+            List<Integer> later = all.subList(i + 1, all.size());
+            Optional<ParsedSchema> schema = version(subject, all.get(i)).schema;
+            if (live.containsAll(later)) return false;
+            List<Integer> left = later.stream().filter(live::contains).toList();
+            if (schema.isPresent() && !readsAlike(schema.get(), subject, later, left)) return true;
+        }
+        return false;
+    }
+
+    /// False for Protobuf, whose records can be any of its messages.
+    private boolean readsAlike(ParsedSchema schema, String subject, List<Integer> some, List<Integer> others) {
+        if (schema.type() != SchemaType.AVRO) return schema.type() == SchemaType.JSON;
+        try {
+            FormChange change = schema.typedReader(List.of(), like(schema, subject, others.stream()))
+                    .changeSince(schema.typedReader(List.of(), like(schema, subject, some.stream())));
+            return change.renames().isEmpty() && change.extent() == FormChange.Extent.NONE;
+        } catch (InvalidPayloadException _) {
+            return false;
+        }
+    }
+
+    /// Those of the versions that have the format of `schema`.
+    private List<ParsedSchema> like(ParsedSchema schema, String subject, Stream<Integer> versions) {
+        return versions.flatMap(number -> version(subject, number).schema.stream())
+                .filter(version -> version.type() == schema.type())
+                .toList();
     }
 
     private Parsed version(String subject, int number) {

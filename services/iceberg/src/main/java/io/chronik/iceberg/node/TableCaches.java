@@ -43,6 +43,9 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
     private static final long MIN_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 60_000;
 
+    /// Then the files go, because the table may have been purged meanwhile.
+    private static final int MAX_FAILURES = 30;
+
     /// The caches leave this much to the logs, or a fifth of a smaller disk.
     private static final long RESERVED_BYTES = 2L << 30;
 
@@ -182,6 +185,7 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
                             .addKeyValue("table", name)
                             .addKeyValue("reason", Causes.describe(e))
                             .log("cannot cache the files of an Iceberg table; queries read the log instead");
+                if (failures == MAX_FAILURES) Utils.closeQuietly(table::clear, "the cached files of an Iceberg table");
             } finally {
                 turn.unlock();
             }

@@ -159,10 +159,13 @@ public final class TopicSchemas {
                 .toList();
     }
 
-    /// Whether the principal may read the subject, and it has the same latest version.
+    /// Whether the principal may read the subject, and it resolves records as it did on this basis.
     boolean isCurrent(LaterVersions.Basis basis) {
         return checkedBases.computeIfAbsent(
-                basis, _ -> ask(() -> LaterVersions.isCurrent(registry, basis)).orElse(false));
+                basis,
+                _ -> ask(() -> LaterVersions.isCurrent(registry, basis)
+                                && !laterVersions.dependsOnDeleted(basis.subject()))
+                        .orElse(false));
     }
 
     /// Whether records of this schema, which an earlier query has read, still have the same type for this principal.
