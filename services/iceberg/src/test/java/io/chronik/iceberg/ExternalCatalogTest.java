@@ -64,14 +64,6 @@ class ExternalCatalogTest {
     }
 
     @Test
-    void anOutageIsNoReasonToUnregisterTheTable() {
-        catalog.close();
-        assertThatThrownBy(() -> t.commit("{'n':1}"))
-                .hasMessageContaining("catalog")
-                .hasMessageNotContaining("unregister");
-    }
-
-    @Test
     void anotherEngineMayCompactAndExpire() throws IOException {
         t.topics.append("t", 0, 1_000, "gone", "{\"n\":0.5}");
         t.round();

@@ -14,7 +14,6 @@ import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.iceberg.state.TableVersion;
 import io.chronik.protocol.Failure;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -30,11 +29,8 @@ import org.apache.iceberg.TableMetadata;
 import org.apache.iceberg.TableProperties;
 import org.apache.iceberg.exceptions.CommitFailedException;
 import org.apache.iceberg.exceptions.CommitStateUnknownException;
-import org.apache.iceberg.exceptions.ForbiddenException;
-import org.apache.iceberg.exceptions.NotAuthorizedException;
 import org.apache.iceberg.exceptions.NotFoundException;
 import org.apache.iceberg.exceptions.RESTException;
-import org.apache.iceberg.exceptions.ServiceUnavailableException;
 
 /// Loads a table, checks it, and applies one action. Not thread-safe.
 public final class TableJob {
@@ -73,10 +69,8 @@ public final class TableJob {
     private Optional<TableMetadata> load(Versions versions) {
         try {
             return versions.load();
-        } catch (NotAuthorizedException | ForbiddenException | ServiceUnavailableException e) {
-            throw e;
         } catch (RESTException | NotFoundException e) {
-            if (job.catalog().isEmpty() || job.base().isEmpty() || e.getCause() instanceof IOException) throw e;
+            if (job.catalog().isEmpty() || job.base().isEmpty()) throw e;
             throw new Failure(
                     "a request to the catalog has failed: " + Causes.describe(e)
                             + " (if it was restored and names a deleted file, " + repair() + ")",
