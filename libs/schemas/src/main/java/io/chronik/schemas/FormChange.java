@@ -2,6 +2,7 @@ package io.chronik.schemas;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// How the typed form of one schema's payloads changes when the schema's later versions do. It lets a program that has
 /// kept only the typed form follow them. Safe to share between threads.
@@ -23,6 +24,12 @@ public interface FormChange {
     Map<List<String>, String> renames();
 
     Extent extent();
+
+    /// The JSON of each top-level field that the payloads lack and that is not null, by its new name. Empty if
+    /// [#apply] can also change a value or add a nested default. It can still name an enum's number.
+    default Optional<Map<String, String>> topLevelDefaults() {
+        return Optional.empty();
+    }
 
     /// Turns the former typed form into the new one. Fields that the payloads lack get their new defaults, whatever
     /// `json` has for them. It also takes the form as columns of wider types give it back: in another order,

@@ -280,4 +280,39 @@ class SchemaChangesTest {
 
         assertThat(t.rows("b")).containsExactly("1.0", "2.0", "3.5");
     }
+
+    /// SQL adds the first four, and the others need the decoder.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '"',
+            value = {
+                "'string' | 'l\\u0027é' | l'é",
+                "'long' | -7 | -7",
+                "'float' | 0.1 | 0.1",
+                "'boolean' | true | true",
+                "'string' | 'a\\u0022b' | a\"b",
+                "{'type':'int','logicalType':'date'} | 1 | 1970-01-02",
+                "{'type':'array','items':'int'} | [1] | [1]"
+            })
+    void onlyRowsOfEarlierVersionsGetADefault(String type, String json, String expected) throws Exception {
+        t.commit("{'n':0}");
+        commitRecord("{'name':'n','type':'int'}", "{'n':1}");
+        String added = "{'name':'d','type':[" + type + ",'null'],'default':" + json + "}";
+
+        commitRecord("{'name':'n','type':'int'}," + added, "{'n':2,'d':null}");
+        commitRecord(
+                "{'name':'n','type':'double'}," + added + ",{'name':'e','type':'int','default':1}",
+                "{'n':3.5,'d':null,'e':2}");
+
+        assertThat(t.rows("n, d, e")).containsExactly("0.0|-|-", "1.0|" + expected + "|1", "2.0|-|1", "3.5|-|2");
+    }
+
+    @Test
+    void olderRowsGetANestedDefault() throws Exception {
+        String field = "{'name':'s','type':{'type':'record','name':'S','fields':[{'name':'a','type':'int'}$]}}";
+        commitRecord(field.replace("$", ""), "{'s':{'a':1}}");
+        commitRecord(field.replace("$", ",{'name':'b','type':'int','default':7}"), "{'s':{'a':2,'b':3}}");
+        assertThat(t.rows("s.a, s.b")).containsExactly("1|7", "2|3");
+    }
 }

@@ -19,6 +19,7 @@ import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 
 /// The change that a [Conversion] makes.
 public record ConvertingChange(Conversion root, Map<List<String>, String> renames, FormChange.Extent extent)
@@ -38,6 +39,11 @@ public record ConvertingChange(Conversion root, Map<List<String>, String> rename
     public static FormChange of(Conversion root, DataType formerType) {
         Differences differences = new Differences(root, formerType);
         return new ConvertingChange(root, differences.renames(), differences.extent());
+    }
+
+    @Override
+    public Optional<Map<String, String>> topLevelDefaults() {
+        return extent == Extent.VALUES ? Optional.empty() : Differences.topLevelDefaults(root);
     }
 
     @Override

@@ -17,8 +17,10 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +49,20 @@ final class Differences {
 
     Extent extent() {
         return extent;
+    }
+
+    /// Empty if there are nested ones too.
+    static Optional<Map<String, String>> topLevelDefaults(Conversion root) {
+        return reaches(root.parts(), part -> !defaultsOf(part).isEmpty())
+                ? Optional.empty()
+                : Optional.of(defaultsOf(root));
+    }
+
+    private static Map<String, String> defaultsOf(Conversion conversion) {
+        if (!(conversion instanceof Conversion.Struct struct)) return Map.of();
+        return struct.fields().defaults().stream()
+                .filter(field -> !valueOf(field).isNull())
+                .collect(Collectors.toMap(Default::name, field -> String.valueOf(field.json())));
     }
 
     /// The branches of a union share their path, so they are visited together.

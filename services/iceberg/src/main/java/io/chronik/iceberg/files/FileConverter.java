@@ -27,7 +27,7 @@ public final class FileConverter {
     private final Workspace workspace;
     private final boolean isLatest;
     private final Columns from;
-    private final boolean changesValues;
+    private final Conversion.Target target;
     private final TopicSchemas schemas;
     private final SchemaChanges changes;
 
@@ -35,7 +35,7 @@ public final class FileConverter {
         this.workspace = workspace;
         isLatest = table.source().isLatest();
         from = table.decoding().columns();
-        changesValues = target.changesValues();
+        this.target = target;
         String topic = table.source().topic();
         schemas = workspace.schemas(topic, Optional.of(target.bases()));
         changes = new SchemaChanges(
@@ -49,8 +49,10 @@ public final class FileConverter {
         List<PartitionFile.Value> partition;
         try (LocalCopies local = new LocalCopies(workspace, List.of(file));
                 Database database = workspace.openDatabase()) {
-            copy = canCast(local, database, to)
-                    ? database.write(rows(local, to), to.all(), workspace.newPath())
+            Optional<String> list = target.changesValues() ? SimpleDefaults.selectList(to, changes) : Optional.of("*");
+            copy = list.isPresent() && canCast(local, database, to)
+                    ? database.write(
+                            "SELECT " + list.get() + " FROM (" + rows(local, to) + ")", to.all(), workspace.newPath())
                     : decode(local, database, to, evolution);
             boolean applies = terms.stream()
                     .allMatch(term ->
@@ -77,12 +79,13 @@ public final class FileConverter {
     /// DuckDB alone is several times as fast. A double holds every integer of 15 digits.
     private boolean canCast(LocalCopies local, Database database, Columns to) {
         TypeChanges types = new TypeChanges(from, to);
-        if (changesValues || !types.areCasts()) return false;
+        if (target.movesValues() || !types.areCasts()) return false;
         String isLong = types.retyped().stream()
                 .map(field -> " OR regexp_matches(" + SqlNames.quoted(field.label()) + "::VARCHAR, '[0-9]{16}')")
                 .collect(Collectors.joining());
+        String isRaw = target.changesValues() ? " OR _value IS NOT NULL" : "";
         return !database.query(
-                "SELECT 1 FROM (" + rows(local, from) + ") WHERE _error IS NOT NULL" + isLong + " LIMIT 1",
+                "SELECT 1 FROM (" + rows(local, from) + ") WHERE _error IS NOT NULL" + isLong + isRaw + " LIMIT 1",
                 ResultSet::next);
     }
 

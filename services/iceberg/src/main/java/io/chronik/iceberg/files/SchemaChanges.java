@@ -21,7 +21,8 @@ final class SchemaChanges {
         /// False if the row was read by other versions than the registry now shows, as after one was deleted. The
         /// change would then take some of its values for defaults.
         boolean appliesTo(String row) {
-            return ColumnValues.areIn(ConvertingChange.parse(row), ConvertingChange.parse(same.apply(row)));
+            String typed = same.apply(row);
+            return typed.equals(row) || ColumnValues.areIn(ConvertingChange.parse(row), ConvertingChange.parse(typed));
         }
 
         /// Such as a symbol that a later enum replaces with its default.
