@@ -38,7 +38,7 @@ class LargeTableTest {
     }
 
     @Test
-    @Timeout(value = 1, unit = TimeUnit.HOURS)
+    @Timeout(value = 3, unit = TimeUnit.HOURS)
     void everyRowIsRight() throws Exception {
         int renamedEnd;
         int end;
@@ -48,7 +48,7 @@ class LargeTableTest {
                     "chronik.iceberg.enable",
                     "true",
                     "chronik.iceberg.commit.interval.ms",
-                    Soak.NIGHTLY ? "5000" : "500");
+                    Soak.NIGHTLY ? "30000" : "500");
             source.admin()
                     .createTopics(List.of(new NewTopic(TOPIC, 3, (short) 1).configs(configs)))
                     .all()

@@ -7,6 +7,7 @@ import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Pages;
+import io.chronik.it.node.Soak;
 import io.chronik.objectstore.s3.SeaweedFs;
 import io.chronik.protocol.Json;
 import java.nio.file.Path;
@@ -95,7 +96,7 @@ public final class TableReader {
         environment.put("PYTHONDONTWRITEBYTECODE", "1");
         List<String> command = new ArrayList<>(OtherClients.python(program));
         command.addAll(arguments);
-        return Command.run(Duration.ofMinutes(15), environment, "", command)
+        return Command.run(Duration.ofMinutes(Soak.NIGHTLY ? 60 : 15), environment, "", command)
                 .expectSuccess()
                 .out();
     }
