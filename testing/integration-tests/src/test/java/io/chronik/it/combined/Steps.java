@@ -276,12 +276,12 @@ final class Steps {
         }
         producer.close(Duration.ZERO);
         site.loseAllDisksAndRestore();
-        tables.onRewound(Topic.values());
         var offsets = Model.offsetsIn(site.admin());
         model = history.stream()
                 .filter(state -> state.offsets.equals(offsets))
                 .findFirst()
                 .orElseThrow(() -> new AssertionError("no transaction has committed " + offsets));
+        tables.onRestored(history.getLast(), model);
     }
 
     /// One partition has no replica on the survivor, and comes from the store.

@@ -10,6 +10,7 @@ import java.time.OffsetDateTime;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -27,6 +28,12 @@ final class Tables {
 
     /// The records that only the tables still have.
     private final Model deleted = new Model();
+
+    /// The committed records that a restore has just lost. A table can have any of them.
+    private final Map<Topic, List<Row>> lost = new HashMap<>();
+
+    /// Those that it had, and must keep.
+    private final Map<Topic, Set<Row>> kept = new HashMap<>();
 
     Tables(Site site) {
         this.site = site;
@@ -53,6 +60,19 @@ final class Tables {
         mayStop.addAll(List.of(topics));
     }
 
+    void onRestored(Model before, Model after) {
+        onRewound(Topic.values());
+        for (Topic topic : TOPICS) {
+            List<Row> rows = records(before, topic);
+            rows.removeAll(records(after, topic));
+            lost.put(topic, rows);
+        }
+    }
+
+    private Set<Row> kept(Topic topic) {
+        return kept.computeIfAbsent(topic, _ -> new HashSet<>());
+    }
+
     void check(Model model) {
         TableReader reader = site.tableReader();
         Site.await("the tables").untilAsserted(() -> {
@@ -67,21 +87,29 @@ final class Tables {
             for (Topic topic : TOPICS) {
                 List<Row> actual =
                         tables.path(topic.id()).valueStream().map(Tables::row).toList();
+                actual.stream()
+                        .filter(lost.getOrDefault(topic, List.of())::contains)
+                        .forEach(kept(topic)::add);
                 if (topic == Topic.COMPACTED) checkLatest(actual, records(model, topic));
                 else assertThat(actual).as(topic.id()).containsExactlyInAnyOrderElementsOf(records(model, topic));
             }
         });
         mayStop.clear();
+        if (!lost.isEmpty())
+            System.out.printf(
+                    "chaos: a table keeps %d lost records%n", kept(Topic.LEDGER).size());
+        lost.clear();
     }
 
     private void drop(Topic topic) {
         site.chronik("iceberg drop --yes " + topic.id());
         mayStop.remove(topic);
         deleted.forget(topic);
+        kept.remove(topic);
     }
 
     private List<Row> records(Model model, Topic topic) {
-        List<Row> rows = new ArrayList<>();
+        List<Row> rows = new ArrayList<>(kept(topic));
         for (int index = 0; index < Model.PARTITIONS; index++) {
             Map<Long, Entry> log = new TreeMap<>(deleted.log(topic.partition(index)));
             log.putAll(model.log(topic.partition(index)));
@@ -90,8 +118,10 @@ final class Tables {
         return rows;
     }
 
-    /// If a key's last records in two partitions have the same timestamp, either is right.
-    private static void checkLatest(List<Row> actual, List<Row> records) {
+    /// If a key's last records in two partitions have the same timestamp, either is right. The offsets of lost
+    /// records are used again.
+    private void checkLatest(List<Row> actual, List<Row> records) {
+        Set<Row> unordered = kept(Topic.COMPACTED);
         assertThat(actual.stream().map(row -> row.entry.key()))
                 .containsExactlyInAnyOrderElementsOf(
                         records.stream().map(row -> row.entry.key()).distinct().toList());
@@ -100,9 +130,10 @@ final class Tables {
             assertThat(records)
                     .filteredOn(other -> other.entry.key().equals(row.entry.key()))
                     .as("records that replace %s", row)
-                    .noneMatch(other -> other.partition == row.partition
-                            ? other.offset > row.offset
-                            : other.entry.timestampMs() > row.entry.timestampMs());
+                    .noneMatch(other ->
+                            other.partition == row.partition && !unordered.contains(row) && !unordered.contains(other)
+                                    ? other.offset > row.offset
+                                    : other.entry.timestampMs() > row.entry.timestampMs());
         }
     }
 
