@@ -131,7 +131,7 @@ final class Tables {
                     .filteredOn(other -> other.entry.key().equals(row.entry.key()))
                     .as("records that replace %s", row)
                     .noneMatch(other ->
-                            other.partition == row.partition && !unordered.contains(row) && !unordered.contains(other)
+                            (other.partition == row.partition && !unordered.contains(row) && !unordered.contains(other))
                                     ? other.offset > row.offset
                                     : other.entry.timestampMs() > row.entry.timestampMs());
         }
