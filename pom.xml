@@ -44,6 +44,7 @@
     <module>broker/links</module>
     <module>broker/queues</module>
     <module>broker/telemetry</module>
+    <module>broker/kubernetes</module>
     <module>broker/tiers</module>
     <module>services/sql</module>
     <module>services/iceberg</module>
@@ -133,6 +134,7 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-telemetry</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.chronik</groupId><artifactId>chronik-kubernetes</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><version>${project.version}</version></dependency>

@@ -30,6 +30,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-telemetry</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-kubernetes</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>

@@ -5,7 +5,9 @@ HelmChartTest runs this with the tools of install.sh on the PATH.
 
 import json
 import re
+import shutil
 import subprocess
+import tempfile
 import unittest
 from pathlib import Path
 
@@ -46,9 +48,9 @@ def helm(values: dict, *arguments: str) -> subprocess.CompletedProcess:
     return subprocess.run(command, input=json.dumps(values), capture_output=True, text=True, check=False)
 
 
-def render(values: dict) -> dict[str, dict]:
+def render(values: dict, version: str = NEWEST_KUBERNETES) -> dict[str, dict]:
     """The objects, by kind and name."""
-    done = helm(values, "template", "chronik")
+    done = helm(values, "template", "chronik", f"--kube-version={version}.0")
     assert done.returncode == 0, done.stderr
     return {f"{each['kind']}/{each['metadata']['name']}": each for each in yaml.safe_load_all(done.stdout) if each}
 
@@ -62,8 +64,10 @@ def settings_at_start(objects: dict, ordinal: int) -> dict[str, str]:
     fields = {"POD_NAME": f"chronik-{ordinal}", "POD_ZONE": "zone-a", "EXTERNAL_HOSTS": "fd00::1"}
     declared = pod_of(objects)["spec"]["containers"][0]["env"]
     variables = {each["name"]: each.get("value") or fields[each["name"]] for each in declared}
-    script = objects["ConfigMap/chronik"]["data"]["start.sh"].replace("/etc/kafka/docker/run", "/usr/bin/env")
-    output = subprocess.run(["bash", "-c", script], env=variables, capture_output=True, text=True, check=True).stdout
+    with tempfile.TemporaryDirectory() as mount:
+        for name, text in objects["ConfigMap/chronik"]["data"].items():
+            Path(mount, name).write_text(text.replace("/etc/kafka/docker/run", "/usr/bin/env"))
+        output = subprocess.check_output(["bash", f"{mount}/start.sh"], env=variables, text=True)
     return dict(line.split("=", 1) for line in output.splitlines())
 
 
@@ -76,8 +80,8 @@ class ChartTest(unittest.TestCase):
         node_ports = {"replicas": 1, "antiAffinity": "none", "external": {"enabled": True, "type": "NodePort"}}
         sets = [({}, OLDEST_KUBERNETES), (EVERYTHING, NEWEST_KUBERNETES), (SECURED | node_ports, NEWEST_KUBERNETES)]
         for values, version in sets:
-            for name, each in render(values).items():
-                if each["kind"] != "ServiceMonitor":  # packaging/test/helm checks it against the operator's schema.
+            for name, each in render(values, version).items():
+                if "coreos" not in each["apiVersion"]:  # packaging/test/helm has the operator's schemas.
                     with self.subTest(name):
                         kubernetes_validate.validate(each, version, strict=True)
 
@@ -98,7 +102,51 @@ class ChartTest(unittest.TestCase):
     def test_a_setting_restarts_the_pods_and_scaling_does_not(self) -> None:
         pod = pod_of(render({}))
         self.assertEqual(pod, pod_of(render({"replicas": 5})))
+        self.assertEqual(pod, pod_of(render({"replicas": 1, "safety": {"restartUnreplicated": True}})))
         self.assertNotEqual(pod, pod_of(render({"config": {"num.partitions": 6}})))
+
+    def test_kubernetes_restarts_no_pod_unless_safety_is_off(self) -> None:
+        def guards(objects: dict) -> tuple[str, bool, bool]:
+            strategy = objects["StatefulSet/chronik"]["spec"]["updateStrategy"]["type"]
+            has_token = pod_of(objects)["spec"]["automountServiceAccountToken"]
+            return strategy, "ValidatingAdmissionPolicyBinding/chronik.shop.pods" in objects, has_token
+
+        self.assertEqual(("RollingUpdate", True, True), guards(render({})))
+        self.assertEqual(("RollingUpdate", True, True), guards(render({"safety": None})))
+        self.assertEqual(("OnDelete", False, True), guards(render({}, OLDEST_KUBERNETES)))
+        self.assertEqual(("OnDelete", False, True), guards(render({"safety": {"admissionPolicy": False}})))
+        self.assertEqual(("RollingUpdate", False, False), guards(render({"safety": {"enabled": False}})))
+
+    def test_each_port_that_a_setting_opens_is_reachable(self) -> None:
+        tables = "".join(each.read_text() for each in CHART.parents[2].glob("*/*/src/main/resources/**/broker.tsv"))
+        settings = re.findall(r"^(\S+)\tSTRING\toff\t.*host:port", tables, re.MULTILINE)
+        self.assertIn("chronik.sql.postgres.listener", settings)
+        cases = [({"config": {name: "0.0.0.0:7000"}}, True) for name in settings] + [
+            ({"config": {"chronik.registry.listener": "https://[::]:7000"}}, True),
+            ({"config": {"chronik.registry.listener": "127.0.0.1:7000"}}, False),
+            ({"config": {"chronik.registry.listener": "off"}}, False),
+            ({"extraEnv": [{"name": "KAFKA_CHRONIK_REGISTRY_LISTENER", "value": ":7000"}]}, True),
+            ({"extraPorts": {"jmx": 7000}}, True),
+        ]
+        for values, is_open in cases:
+            objects = render(values)
+            ingress = objects["NetworkPolicy/chronik"]["spec"]["ingress"][1]
+            for part in [ingress, objects["Service/chronik"]["spec"], pod_of(objects)["spec"]["containers"][0]]:
+                self.assertEqual(is_open, any(7000 in port.values() for port in part["ports"]), values)
+
+    def test_the_chart_is_a_dependency_under_two_aliases(self) -> None:
+        aliases = ["east", "west", "unused"]
+        uses = [{"name": "chronik", "version": "*", "alias": each, "condition": f"{each}.enabled"} for each in aliases]
+        values = {each: {"enabled": each != "unused", "nameOverride": each} for each in aliases}
+        with tempfile.TemporaryDirectory() as parent:
+            shutil.copytree(CHART, f"{parent}/charts/chronik")
+            chart = {"apiVersion": "v2", "name": "app", "version": "1.0.0", "dependencies": uses}
+            Path(parent, "Chart.yaml").write_text(json.dumps(chart))
+            Path(parent, "values.yaml").write_text(json.dumps(values))
+            objects = yaml.safe_load_all(subprocess.check_output(["helm", "template", "app", parent]))
+        east, west = [each for each in objects if each and each["kind"] == "StatefulSet"]
+        self.assertEqual(["app-east", "app-west"], [east["metadata"]["name"], west["metadata"]["name"]])
+        self.assertNotEqual(east["spec"]["selector"], west["spec"]["selector"])
 
     def test_settings_arrive_as_written(self) -> None:
         config = {"log.retention.ms": 604800000, "super.users": "User:CN=a\\,b\nx=y", "delete.topic.enable": False}
@@ -142,6 +190,8 @@ class ChartTest(unittest.TestCase):
     def test_mistakes_are_rejected_with_the_name_of_the_value(self) -> None:
         mistakes = [
             ({"replicas": 2}, "use 1, or 3 and more"),
+            ({"enabled": False}, "condition"),
+            ({"config": {"chronik.registry.listener": ":8080"}}, "the port registry (8080)"),
             ({"replica": 3}, "replica"),
             ({"replicas": 4, "drainedNodes": [3]}, "drainedNodes lists node 3"),
             ({"storage": {"size": "20GB"}}, "size"),

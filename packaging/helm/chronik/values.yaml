@@ -2,8 +2,17 @@
 
 # The number of nodes: 1, or 3 and more. A node's id is its pod's ordinal.
 replicas: 3
-# To lower `replicas`, first drain the nodes that go away, then list their ids here.
+# `helm upgrade` lowers `replicas` only if this lists the ids of the nodes that go away.
 drainedNodes: []
+
+safety:
+  # Updates, scale-downs and evictions wait until the cluster can do without a pod. The pods get a role for that.
+  enabled: true
+  # Needs Kubernetes 1.30, and the permission to create a ValidatingAdmissionPolicy. Without the policy, updates and
+  # evictions still wait, but you must drain nodes yourself before you lower `replicas`.
+  admissionPolicy: true
+  # Also restart a pod if that interrupts a topic with one replica, or one whose min.insync.replicas needs all replicas.
+  restartUnreplicated: false
 
 image:
   # No image is published. Build it with `packaging/build image`, and push it to your registry.
@@ -16,6 +25,8 @@ image:
 
 # More lines of server.properties, such as `num.partitions: 6`. A change restarts the pods one at a time.
 config: {}
+# More ports for the services and the network policy, such as `jmx: 9999`. Those that `config` opens are added already.
+extraPorts: {}
 # JVM flags. By default the heap is a quarter of the memory limit. A larger heap leaves less for SQL and search.
 heapOptions: ""
 jvmOptions: ""
@@ -80,10 +91,19 @@ serviceMonitor:
   # With auth.secretName: a secret with the `username` and `password` of a user who may describe the cluster.
   basicAuthSecretName: ""
 
+prometheusRule:
+  # The alerts of docs/alerts.md. Needs the Prometheus Operator, and the ServiceMonitor.
+  enabled: false
+  labels: {}
+  # The address of your copy of that page.
+  runbookUrl: ""
+  # The names of the alerts to leave out.
+  disabled: []
+
 # Lets only the release's own pods reach the port between nodes.
 networkPolicy:
   enabled: true
-# Lets Kubernetes evict only one pod at a time.
+# Lets Kubernetes evict only one pod at a time, and none that the cluster needs.
 podDisruptionBudget:
   enabled: true
 
@@ -108,6 +128,8 @@ securityContext:
 
 # An existing service account, such as one that is bound to a cloud role with access to `chronik.storage.url`.
 serviceAccountName: ""
+# Replaces `chronik` in names and labels. Set it when one release has the chart twice, under aliases.
+nameOverride: ""
 fullnameOverride: ""
 clusterDomain: cluster.local
 podAnnotations: {}

@@ -50,6 +50,7 @@ class Container:
             "status.hostIP": self.host_ip,
             "metadata.labels['topology.kubernetes.io/zone']": zone,
         }
+        found |= {"KUBERNETES_SERVICE_HOST": "10.244.0.1", "KUBERNETES_SERVICE_PORT": "6443"}
         for each in self.spec["env"]:
             if "valueFrom" in each:
                 found[each["name"]] = fields[each["valueFrom"]["fieldRef"]["fieldPath"]]
@@ -91,6 +92,10 @@ class Container:
         elif source := volume.get("secret"):
             data = api(f"/api/v1/namespaces/default/secrets/{source['secretName']}")["data"]
             files = {name: base64.b64decode(text) for name, text in data.items()}
+        elif source := volume.get("projected"):
+            token = run("kubectl", "create", "token", self.pod["spec"]["serviceAccountName"])
+            authority = Path("certificates/apiserver.crt").read_bytes()
+            files = {"token": token.encode(), "ca.crt": authority, "namespace": b"default"}
         for name, content in files.items():
             (directory / name).write_bytes(content)
             (directory / name).chmod(source["defaultMode"])

@@ -1,6 +1,6 @@
-"""Kubernetes' own etcd, API server, controller manager and scheduler, on loopback, with three machines in three zones.
+"""Kubernetes' own etcd, API server, controller manager and scheduler, with three machines in three zones.
 
-Their files and logs go into the current directory. The processes end with the test's PID namespace.
+Their files and logs go into the current directory. The processes run in the test's own network, and end with it.
 """
 
 import json
@@ -67,14 +67,14 @@ def start() -> None:
     background("etcd", "--data-dir=/run/etcd")
     background(
         "kube-apiserver",
-        """--etcd-servers=http://127.0.0.1:2379 --cert-dir=certificates --bind-address=127.0.0.1
+        """--etcd-servers=http://127.0.0.1:2379 --cert-dir=certificates --authorization-mode=RBAC
         --advertise-address=10.244.0.1 --token-auth-file=tokens.csv --service-cluster-ip-range=10.96.0.0/16
         --service-account-key-file=accounts.key --service-account-signing-key-file=accounts.key
         --service-account-issuer=test --disable-admission-plugins=TaintNodesByCondition""",
     )
     wait_for("the API server", lambda: api("/api/v1/namespaces/default"))
     client = f"--kubeconfig={config} --leader-elect=false --secure-port=0"
-    background("kube-controller-manager", f"{client} --controllers={CONTROLLERS}")
+    background("kube-controller-manager", f"{client} --controllers={CONTROLLERS} --use-service-account-credentials")
     background("kube-scheduler", client)
     for name in MACHINES:
         labels = {"kubernetes.io/hostname": name, "topology.kubernetes.io/zone": f"zone-{name[-1]}"}

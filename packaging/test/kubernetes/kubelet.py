@@ -14,6 +14,8 @@ PODS = "/api/v1/namespaces/default/pods"
 containers: dict[str, Container] = {}
 # Each is called with a pod's name just before the pod gets SIGTERM.
 before_stop: list[Callable[[str], None]] = []
+# The names of the pods whose containers are killed, and cannot start.
+broken: set[str] = set()
 
 
 def serve() -> None:
@@ -46,21 +48,38 @@ def provision(claim: dict) -> None:
 
 
 def live(pod: dict) -> None:
-    container = containers[pod["metadata"]["name"]] = Container(pod)
-    path = f"{PODS}/{container.name}"
+    name = pod["metadata"]["name"]
+    while not is_deleted(name):
+        if name in broken:
+            time.sleep(0.3)
+        else:
+            containers[name] = Container(pod)
+            supervise(containers[name])
+            run("ip", "netns", "delete", containers[name].ip)
+    api(f"{PODS}/{name}?gracePeriodSeconds=0", "DELETE")
+
+
+def is_deleted(name: str) -> bool:
+    return "deletionTimestamp" in api(f"{PODS}/{name}")["metadata"]
+
+
+def supervise(container: Container) -> None:
     report(container, ready=False)
     probes = Probes(container)
-    while "deletionTimestamp" not in api(path)["metadata"]:
+    while not is_deleted(container.name):
+        if container.name in broken:
+            os.kill(container.pid(), signal.SIGKILL)
+            container.process.wait()
+            report(container, ready=False)
+            return
         assert container.process.poll() is None, f"{container.name} has exited"
         probes.run_those_due()
         time.sleep(0.3)
     for listener in before_stop:
         listener(container.name)
     os.kill(container.pid(), signal.SIGTERM)
-    code = container.process.wait(pod["spec"]["terminationGracePeriodSeconds"])
+    code = container.process.wait(container.pod["spec"]["terminationGracePeriodSeconds"])
     assert code == 0, f"{container.name} has stopped with exit code {code}"
-    run("ip", "netns", "delete", container.ip)
-    api(f"{path}?gracePeriodSeconds=0", "DELETE")
 
 
 class Probes:
@@ -100,8 +119,10 @@ def report(container: Container, ready: bool) -> None:
     now = time.strftime("%Y-%m-%dT%H:%M:%SZ", time.gmtime())
     condition = {"type": "Ready", "status": str(ready), "lastTransitionTime": now}
     addresses = {"podIP": container.ip, "podIPs": [{"ip": container.ip}], "hostIP": container.host_ip}
+    state = {"running" if container.process.poll() is None else "waiting": {}}
+    statuses = [{"name": container.spec["name"], "ready": ready, "state": state}]
     api(
         f"{PODS}/{container.name}/status",
         "PATCH",
-        {"status": {"phase": "Running", "conditions": [condition], **addresses}},
+        {"status": {"phase": "Running", "conditions": [condition], "containerStatuses": statuses, **addresses}},
     )

@@ -50,8 +50,38 @@ def nodes(pod: str = "chronik-0") -> list[dict]:
     return json.loads(chronik("node list -o json", pod=pod))
 
 
-def helm(release: str, values: str) -> None:
+def change(release: str, values: str) -> None:
     run("helm", "upgrade", "--install", "--reuse-values", release, CHART, "--set", values)
+
+
+def apply_rendered(release: str, values: str) -> None:
+    """As Argo CD does, without `lookup` and hooks."""
+    current = run("helm", "get", "values", release, "-o", "yaml")
+    manifests = run("helm", "template", release, CHART, "--values=-", "--set", values, text=current)
+    run("kubectl", "apply", "--server-side", "--field-manager=helm", "-f", "-", text=manifests)
+
+
+def await_status(text: str, release: str = "chronik") -> None:
+    path = f"/api/v1/namespaces/default/configmaps/{release}-rollout"
+    wait_for(f"the status {text}", lambda: text in api(path)["data"].get("status", ""))
+
+
+def await_hold(pod: str, hold: str | None) -> None:
+    path = f"{kubelet.PODS}/{pod}"
+    wait_for(f"the hold {hold} on {pod}", lambda: api(path)["metadata"]["labels"].get("chronik/hold") == hold)
+
+
+def running() -> list[str]:
+    alive = [name for name, container in kubelet.containers.items() if container.process.poll() is None]
+    return sorted(name for name in alive if not kubelet.is_deleted(name))
+
+
+def services() -> list[str]:
+    return [each["metadata"]["name"] for each in api("/api/v1/namespaces/default/services")["items"]]
+
+
+def helm(release: str, values: str) -> None:
+    change(release, values)
     await_rollout(release)
 
 
@@ -106,10 +136,11 @@ def metadata() -> dict:
 
 
 class Load:
-    """An idempotent producer outside of Kubernetes."""
+    """An idempotent producer outside of Kubernetes, whose writes fail after 30 s."""
 
     def __init__(self) -> None:
         producer = [*ANN, "-P", "-E", "-t", "records", "-K:", "-X", "enable.idempotence=true"]
+        producer += ["-X", "message.timeout.ms=30000"]
         with Path("producer.out").open("w") as log:
             self.kcat = subprocess.Popen(producer, stdin=subprocess.PIPE, stderr=log, text=True)
         self.count = 0
@@ -127,6 +158,9 @@ class Load:
         self.ended.set()
         self.thread.join()
         expect("every record is acknowledged", 0, self.kcat.wait(120))
+        expect("no write has failed", False, "Delivery failed" in Path("producer.out").read_text())
+
+    def verify(self) -> None:
         keys = sorted(map(int, run(*ANN, "-C", "-e", "-q", "-t", "records", "-f", "%k\n").split()))
         expect(f"each of {self.count} records exists once", True, keys == list(range(self.count)))
 
@@ -148,11 +182,11 @@ def evict(pod: str) -> None:
     api(f"{kubelet.PODS}/{pod}/eviction", "POST", eviction)
 
 
-def await_replacement(pods: list[str], action: Callable[[], object]) -> None:
+def await_replacement(pods: list[str], action: Callable[[], object], release: str = "chronik") -> None:
     before = [kubelet.containers[pod] for pod in pods]
     action()
     wait_for("new pods", lambda: all(kubelet.containers[old.name] is not old for old in before))
-    await_rollout("chronik")
+    await_rollout(release)
 
 
 def evict_two() -> None:
@@ -162,8 +196,72 @@ def evict_two() -> None:
     expect("a second eviction is rejected", True, "429" in failure_of(lambda: evict("chronik-2")))
 
 
-def scale() -> None:
+def update_with_a_pod_down() -> None:
     before = dict(kubelet.containers)
+    kubelet.broken.add("chronik-0")
+    wait_for("the kill", lambda: "chronik-0" not in running())
+    await_hold("chronik-2", "needed")
+    old = api(f"{kubelet.PODS}/chronik-0")["metadata"]["uid"]
+    change("chronik", "config.num\\.partitions=5")
+    await_status("the restart of chronik-2 waits: chronik-0 is not available")
+    wait_for("a new pod", lambda: api(f"{kubelet.PODS}/chronik-0")["metadata"]["uid"] != old)
+    expect("an update waits while a pod is down", (before, ["chronik-1", "chronik-2"]), (kubelet.containers, running()))
+    expect("so does an eviction", True, "429" in failure_of(lambda: evict("chronik-2")))
+    kubelet.broken.clear()
+    await_rollout("chronik")
+
+
+def update_with_a_single_replica() -> None:
+    chronik("topic create lone -p 3 -r 1")
+    await_hold("chronik-2", "needed")
+    expect("a partition's only replica is not evicted", True, "429" in failure_of(lambda: evict("chronik-2")))
+    before = dict(kubelet.containers)
+    change("chronik", "config.num\\.partitions=6")
+    await_status("would have no leader")
+    expect("nor is it restarted", before, kubelet.containers)
+    helm("chronik", "safety.restartUnreplicated=true")
+
+
+def await_three_nodes(what: str) -> None:
+    await_rollout("chronik")
+    await_status("up to date")
+    expect(what, [0, 1, 2], [node["id"] for node in nodes()])
+    expect("their services are gone", False, "chronik-external-3" in services())
+
+
+def roll_back_a_scale_up() -> None:
+    helm("chronik", "replicas=6")
+    chronik("topic create spread -p 12 -r 1")
+    lines = [str(number) for number in range(300)]
+    admin = [*KCAT, "-X", "sasl.mechanism=PLAIN", "-X", "sasl.username=admin", "-X", f"sasl.password={PASSWORD}"]
+    run(*admin, "-P", "-t", "spread", "-K:", text="".join(f"{line}:{line}\n" for line in lines))
+    wait_for("the load to move", lambda: any(each["leader"] > 2 for each in metadata()["topics"][0]["partitions"]))
+    chronik("node add-voter 4")
+    run("helm", "rollback", "chronik")
+    await_three_nodes("a rollback drains and removes three nodes, one of them a voter")
+    kept = run(*admin, "-C", "-e", "-q", "-t", "spread").split()
+    expect("partitions with one replica keep their records", sorted(lines), sorted(kept))
+
+
+def scale_down_by_manifests() -> None:
+    """The new pods find the volumes of the removed ones."""
+    apply_rendered("chronik", "replicas=5")
+    await_rollout("chronik")
+    chronik("topic create everywhere -p 1 -r 5")
+    apply_rendered("chronik", "replicas=3")
+    await_status("lower the replication factor of topic everywhere")
+    expect("a scale-down waits for replicas that cannot move", 5, len(running()))
+    rejections = [failure_of(lambda pod=pod: evict(pod)) for pod in running()]
+    expect("no pod is evicted meanwhile", False, "no failure" in rejections)
+    chronik("topic alter everywhere --replication-factor 3")
+    await_three_nodes("rendered manifests drain and remove two nodes")
+    expect("they cannot go below three", True, "at least 3" in failure_of(lambda: apply_rendered("chronik", "replicas=1")))
+    apply_rendered("chronik", "replicas=3")
+
+
+def scale() -> None:
+    """With a drain by hand."""
+    before = {name: kubelet.containers[name] for name in running()}
     helm("chronik", "replicas=4")
     expect("a fourth node joins", [0, 1, 2, 3], [node["id"] for node in nodes()])
     chronik("topic create wide -p 8")
@@ -197,8 +295,11 @@ def grow_a_single_node() -> None:
     helm("small-chronik", f"replicas=1,{QUICK}")
     wait_for("the pod's name", lambda: pod in network.HOSTS.read_text())
     chronik("produce kept", "a record\n", pod)
+    await_replacement([pod], lambda: change("small-chronik", "config.num\\.partitions=2"), "small-chronik")
+    first = kubelet.containers[pod]
     helm("small-chronik", "replicas=3")
     chronik("cluster upgrade check --max-wait 60", pod=pod)
+    expect("growing restarts no pod", first, kubelet.containers[pod])
     expect("a single node grows to three", [0, 1, 2], [node["id"] for node in nodes(pod)])
     expect("one node is too few again", True, "at least 3" in failure_of(lambda: helm("small-chronik", "replicas=1")))
     create_tls_secret("small", "DNS:*.small-chronik-nodes.default.svc.cluster.local")
@@ -206,6 +307,12 @@ def grow_a_single_node() -> None:
     run("kubectl", "delete", "pods", "--all", "--wait=false")
     await_rollout("small-chronik")
     expect("it changes to TLS, and keeps its records", True, "a record" in chronik("consume kept -e", pod=pod))
+
+
+def update_without_the_policy() -> None:
+    values = "safety.admissionPolicy=false,safety.restartUnreplicated=true,config.num\\.partitions=3"
+    await_replacement(running(), lambda: change("small-chronik", values), "small-chronik")
+    expect("pods are updated without the admission policy", "", run("kubectl", "get", "validatingadmissionpolicies"))
 
 
 def main() -> None:
@@ -217,13 +324,24 @@ def main() -> None:
     load = Load()
     restart_one_by_one()
     await_replacement(["chronik-1"], evict_two)
+    update_with_a_pod_down()
+    update_with_a_single_replica()
+    roll_back_a_scale_up()
+    scale_down_by_manifests()
     scale()
     lose_a_volume()
-    restart_all()
     load.finish()
-    run("helm", "uninstall", "chronik")
+    restart_all()
+    load.verify()
+    change("chronik", "replicas=4,drainedNodes=null")
+    service = "/api/v1/namespaces/default/services/chronik-external-3"
+    wait_for("the service's owner", lambda: "ownerReferences" in api(service)["metadata"])
+    run("kubectl", "scale", "statefulset/chronik", "--replicas=0")
     wait_for("the pods to stop", lambda: not api(kubelet.PODS)["items"])
+    run("helm", "uninstall", "chronik")
+    wait_for("the services to go", lambda: services() == ["kubernetes"])
     grow_a_single_node()
+    update_without_the_policy()
 
 
 def fail(failure: BaseException) -> None:

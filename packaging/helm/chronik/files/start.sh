@@ -12,9 +12,10 @@ fail() {
 }
 
 # The first pods bootstrap the cluster together, and later ones join it.
-read -ra founders <<<"$INITIAL_VOTERS"
+voters=$(<"${0%/*}/initial-voters")
+read -ra founders <<<"$voters"
 if [ "$id" -lt ${#founders[@]} ]; then
-  export KAFKA_CONTROLLER_QUORUM_VOTERS=${INITIAL_VOTERS// /,}
+  export KAFKA_CONTROLLER_QUORUM_VOTERS=${voters// /,}
 else
   members=${founders[*]#*@}
   export KAFKA_CONTROLLER_QUORUM_BOOTSTRAP_SERVERS=${members// /,}

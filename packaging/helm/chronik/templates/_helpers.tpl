@@ -1,15 +1,15 @@
 {{- define "chronik.name" -}}
 {{- if .Values.fullnameOverride -}}
 {{ .Values.fullnameOverride }}
-{{- else if contains "chronik" .Release.Name -}}
+{{- else if contains (.Values.nameOverride | default "chronik") .Release.Name -}}
 {{ .Release.Name }}
 {{- else -}}
-{{ .Release.Name }}-chronik
+{{ .Release.Name }}-{{ .Values.nameOverride | default "chronik" }}
 {{- end -}}
 {{- end -}}
 
 {{- define "chronik.selector" -}}
-app.kubernetes.io/name: chronik
+app.kubernetes.io/name: {{ .Values.nameOverride | default "chronik" | quote }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 {{- end -}}
 
@@ -29,7 +29,7 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 {{ include "chronik.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end -}}
 
-{{/* At most three, so that scaling further does not change the pods. */}}
+{{/* The pods that bootstrap the cluster. */}}
 {{- define "chronik.initialVoters" -}}
 {{- $voters := list -}}
 {{- range $id := until (int (min .Values.replicas 3)) -}}
@@ -44,4 +44,33 @@ helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" }}
 
 {{- define "chronik.httpScheme" -}}
 {{ if .Values.tls.secretName }}https{{ else }}http{{ end }}
+{{- end -}}
+
+{{/* Whether the nodes decide when a pod stops. `--reuse-values` from an earlier chart leaves `safety` out. */}}
+{{- define "chronik.isGuarded" -}}
+{{ if dig "enabled" true (.Values.safety | default dict) }}true{{ end }}
+{{- end -}}
+
+{{- define "chronik.hasPolicy" -}}
+{{- $isWanted := and (include "chronik.isGuarded" .) (dig "admissionPolicy" true (.Values.safety | default dict)) -}}
+{{ if and $isWanted (semverCompare ">=1.30.0-0" .Capabilities.KubeVersion.Version) }}true{{ end }}
+{{- end -}}
+
+{{/* The ports that settings open besides the chart's own, and `extraPorts`, as a map from name to number. */}}
+{{- define "chronik.morePorts" -}}
+{{- $settings := deepCopy .Values.config -}}
+{{- range .Values.extraEnv -}}
+{{- if and (hasPrefix "KAFKA_" .name) .value -}}
+{{- $_ := set $settings (.name | trimPrefix "KAFKA_" | trimPrefix "CFG_" | lower | replace "_" ".") .value -}}
+{{- end -}}
+{{- end -}}
+{{- $ports := dict -}}
+{{- range $key, $value := omit $settings "chronik.http.listener" "chronik.internal.listener" -}}
+{{- $address := toString $value | trim -}}
+{{- $port := regexFind "(^|:)[0-9]+$" $address | trimPrefix ":" | atoi -}}
+{{- if and (regexMatch `^chronik\..+\.listener$` $key) $port (not (regexMatch `(^|//)(127\.|localhost:|\[::1\])` $address)) -}}
+{{- $_ := set $ports (splitList "." $key | initial | last) $port -}}
+{{- end -}}
+{{- end -}}
+{{ merge $ports (.Values.extraPorts | default dict) | toYaml }}
 {{- end -}}

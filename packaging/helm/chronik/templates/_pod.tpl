@@ -5,8 +5,10 @@
     fieldRef: {fieldPath: metadata.name}
 - name: POD_DOMAIN
   value: {{ include "chronik.podDomain" . }}
-- name: INITIAL_VOTERS
-  value: {{ include "chronik.initialVoters" . | quote }}
+{{- if include "chronik.isGuarded" . }}
+- name: CHRONIK_STATEFULSET
+  value: {{ include "chronik.name" . | quote }}
+{{- end }}
 {{- if .Values.rack.fromZone }}
 - name: POD_ZONE
   valueFrom:

@@ -7,3 +7,5 @@ metadata:
     {{- include "chronik.labels" . | nindent 4 }}
 data:
   {{- include "chronik.files" . | nindent 2 }}
+  # Not part of the pods' checksum, so that a single node grows into a cluster without a restart.
+  initial-voters: {{ include "chronik.initialVoters" . | quote }}

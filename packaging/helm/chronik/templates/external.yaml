@@ -1,5 +1,8 @@
 {{- $external := .Values.external }}
 {{- if $external.enabled }}
+{{- /* Clients need a node's service until it has drained, so the nodes delete it, and not the tool that scales down. */}}
+{{- $outlivesRelease := dict "chronik/adopt" "true" "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false" "kustomize.toolkit.fluxcd.io/prune" "disabled" }}
+{{- $prunedLast := dict "argocd.argoproj.io/sync-options" "PruneLast=true" }}
 {{- /* -1 stands for the bootstrap service. */}}
 {{- range $id := untilStep -1 (int .Values.replicas) 1 }}
 {{- $isBootstrap := lt $id 0 }}
@@ -11,7 +14,12 @@ metadata:
   namespace: {{ $.Release.Namespace | quote }}
   labels:
     {{- include "chronik.labels" $ | nindent 4 }}
-  {{- with ternary $external.bootstrapAnnotations $external.annotations $isBootstrap }}
+  {{- $annotations := ternary $external.bootstrapAnnotations $external.annotations $isBootstrap | default dict }}
+  {{- if include "chronik.isGuarded" $ }}
+    chronik/guarded: {{ include "chronik.name" $ | quote }}
+  {{- $annotations = merge dict (ternary $outlivesRelease $prunedLast (ge $id 3)) $annotations }}
+  {{- end }}
+  {{- with $annotations }}
   annotations:
     {{- range $key, $value := . }}
     {{ quote $key }}: {{ $value | replace "{id}" (toString $id) | quote }}

@@ -21,6 +21,9 @@ spec:
     - ports:
         - port: 9092
         - port: 8080
+        {{- range $name, $port := include "chronik.morePorts" . | fromYaml }}
+        - port: {{ $port }}
+        {{- end }}
         {{- if .Values.external.enabled }}
         - port: 9094
         {{- end }}

@@ -12,6 +12,9 @@ spec:
   ports:
     - {name: clients, port: 9092, targetPort: clients}
     - {name: http, port: 8080, targetPort: http}
+    {{- range $name, $port := include "chronik.morePorts" . | fromYaml }}
+    - {name: {{ quote $name }}, port: {{ $port }}, targetPort: {{ quote $name }}}
+    {{- end }}
 ---
 # The pods' host names. Nodes must find each other before they are ready.
 apiVersion: v1
@@ -31,3 +34,6 @@ spec:
     - {name: clients, port: 9092, targetPort: clients}
     - {name: internal, port: 9093, targetPort: internal}
     - {name: http, port: 8080, targetPort: http}
+    {{- range $name, $port := include "chronik.morePorts" . | fromYaml }}
+    - {name: {{ quote $name }}, port: {{ $port }}, targetPort: {{ quote $name }}}
+    {{- end }}

@@ -1,4 +1,5 @@
 {{- $scheme := include "chronik.httpScheme" . | upper }}
+{{- $isGuarded := include "chronik.isGuarded" . }}
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -9,13 +10,18 @@ metadata:
 spec:
   serviceName: {{ include "chronik.name" . }}-nodes
   replicas: {{ int .Values.replicas }}
-  # No node becomes ready without a majority, so the pods start together. Updates still go one pod at a time.
+  # No node becomes ready without a majority, so the pods start together.
   podManagementPolicy: Parallel
   updateStrategy:
+    {{- if and $isGuarded (not (include "chronik.hasPolicy" .)) }}
+    # Nothing else keeps Kubernetes from restarting a pod before the nodes do.
+    type: OnDelete
+    {{- else }}
     type: RollingUpdate
     # Without this, a pod that is deleted during an update can come back with the old template.
     rollingUpdate:
       partition: 0
+    {{- end }}
   minReadySeconds: {{ int .Values.minReadySeconds }}
   selector:
     matchLabels:
@@ -24,13 +30,16 @@ spec:
     metadata:
       labels:
         {{- merge (include "chronik.selector" . | fromYaml) .Values.podLabels | toYaml | nindent 8 }}
+        {{- if $isGuarded }}
+        chronik/guarded: {{ include "chronik.name" . | quote }}
+        {{- end }}
       annotations:
         {{- merge (dict "checksum/config" (include "chronik.files" . | sha256sum)) .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       # The variables of a service named kafka or chronik would look like settings.
       enableServiceLinks: false
-      automountServiceAccountToken: false
-      {{- with .Values.serviceAccountName }}
+      automountServiceAccountToken: {{ not (empty $isGuarded) }}
+      {{- with .Values.serviceAccountName | default (and $isGuarded (print (include "chronik.name" .) "-nodes")) }}
       serviceAccountName: {{ quote . }}
       {{- end }}
       terminationGracePeriodSeconds: {{ int .Values.terminationGracePeriodSeconds }}
@@ -56,6 +65,9 @@ spec:
             - {name: clients, containerPort: 9092}
             - {name: internal, containerPort: 9093}
             - {name: http, containerPort: 8080}
+            {{- range $name, $port := include "chronik.morePorts" . | fromYaml }}
+            - {name: {{ quote $name }}, containerPort: {{ $port }}}
+            {{- end }}
             {{- if .Values.external.enabled }}
             - {name: external, containerPort: 9094}
             {{- end }}

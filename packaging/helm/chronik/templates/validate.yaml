@@ -6,6 +6,9 @@
 {{- if not (regexMatch "^[a-z][a-z0-9-]{0,48}$" $name) -}}
 {{- fail (printf "the name %s must start with a letter and have at most 49 letters, digits and dashes; set fullnameOverride" $name) -}}
 {{- end -}}
+{{- if eq (toString .Values.enabled) "false" -}}
+{{- fail "enabled=false takes effect only as the `condition` of this dependency in your Chart.yaml" -}}
+{{- end -}}
 {{- if eq $replicas 2 -}}
 {{- fail "replicas is 2, so the loss of either node would stop the cluster; use 1, or 3 and more" -}}
 {{- end -}}
@@ -47,13 +50,25 @@
 {{- if has $key $owned }}{{ fail (printf "config sets %s, which the chart derives from its other values; remove it" $key) }}{{ end -}}
 {{- end -}}
 
-{{- /* `lookup` finds nothing without a connection to Kubernetes, as in `helm template`. */ -}}
+{{- $ports := dict "clients" 9092 "internal" 9093 "http" 8080 -}}
+{{- if $external.enabled }}{{ $_ := set $ports "external" 9094 }}{{ end -}}
+{{- range $port, $number := include "chronik.morePorts" . | fromYaml -}}
+{{- if or (hasKey $ports $port) (has (int $number) (values $ports)) -}}
+{{- fail (printf "the port %s (%d) has the name or the number of another; change it in config or extraPorts" $port (int $number)) -}}
+{{- end -}}
+{{- $_ := set $ports $port (int $number) -}}
+{{- end -}}
+
+{{- /* An early check for `helm upgrade`. The admission policy also covers rollbacks and rendered manifests. */ -}}
 {{- with lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
 {{- range $id := untilStep $replicas (int .spec.replicas) 1 -}}
 {{- if lt $id 3 -}}
 {{- fail (printf "replicas=%d would leave the metadata quorum without its majority; keep at least 3" $replicas) -}}
 {{- end -}}
 {{- if not (has (toString $id) (toStrings $.Values.drainedNodes)) -}}
+{{- if include "chronik.hasPolicy" $ -}}
+{{- fail (printf "replicas=%d would remove node %d, after moving its data as `chronik node drain %d` does; to confirm, add %d to drainedNodes" $replicas $id $id $id) -}}
+{{- end -}}
 {{- fail (printf "replicas=%d would stop node %d with its data; run `chronik node drain %d`, then add %d to drainedNodes" $replicas $id $id $id) -}}
 {{- end -}}
 {{- end -}}

@@ -11,7 +11,7 @@ import javax.net.ssl.TrustManager;
 import javax.net.ssl.TrustManagerFactory;
 
 /// The JDK's TLS contexts and trust managers for keys and certificates that have been read already.
-final class JdkTls {
+public final class JdkTls {
     /// The stores never leave memory, so their password protects nothing.
     private static final String PASSWORD = "memory";
 
@@ -57,5 +57,10 @@ final class JdkTls {
         KeyStore store = KeyStore.getInstance("JKS");
         store.load(null, null);
         return store;
+    }
+
+    /// For a client without a certificate, which trusts only `authorities`.
+    public static SSLContext ofClient(List<X509Certificate> authorities) throws InvalidKeysException {
+        return context(List.of(), trusting(authorities).getTrustManagers());
     }
 }

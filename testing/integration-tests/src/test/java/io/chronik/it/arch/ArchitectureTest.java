@@ -49,8 +49,7 @@ class ArchitectureTest {
                 "registry",
                 "links",
                 "queues",
-                "telemetry",
-                "objectstore",
+                "telemetry", "kubernetes", "objectstore",
                 "tiers",
                 "sql",
                 "iceberg",
@@ -122,7 +121,7 @@ class ArchitectureTest {
         mayUse("quorum", "base", "log", "metadata", "replication", "host", "net");
         mayUse("partitions", belowTheNodeAnd("quorum"));
         for (String module : List.of("server", "transactions", "security")) mayUse(module, theNodeAnd());
-        for (String module : List.of("groups", "links", "queues", "telemetry")) {
+        for (String module : List.of("groups", "links", "queues", "telemetry", "kubernetes")) {
             mayUse(module, theNodeAnd("admin"));
         }
         // The registry's client in admin has the messages of schemas.protocol in its signatures.

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class UnusedFeaturesTest {
     private static final Pattern FEATURE_CLASS = Pattern.compile(
             " ((?:io\\.chronik\\.(?:groups|transactions|console|links|registry|schemas|queues|telemetry|tiers|objectstore"
-                    + "|sql|iceberg|postgres|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
+                    + "|kubernetes|sql|iceberg|postgres|search|server\\.child)|org\\.duckdb|org\\.apache\\.lucene|org\\.jline"
                     + "|org\\.apache\\.avro|com\\.squareup|com\\.google\\.protobuf|com\\.networknt"
                     + "|org\\.apache\\.(?:iceberg|hc|parquet)|com\\.github\\.benmanes|org\\.roaringbitmap|io\\.airlift"
                     + "|software\\.amazon|org\\.apache\\.kafka\\.coordinator)\\.[\\w.]+)");
@@ -50,7 +50,7 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.share.ShareChanges",
                             "io.chronik.groups.share.ShareGroupApis",
                             "io.chronik.groups.streams.StreamsAuthorization",
-                            "io.chronik.links.LinksFeature",
+                            "io.chronik.kubernetes.KubernetesFeature","io.chronik.links.LinksFeature",
                             "io.chronik.queues.QueuesFeature",
                             "io.chronik.queues.DeadLetterService",
                             "io.chronik.queues.retention.QueueUses",

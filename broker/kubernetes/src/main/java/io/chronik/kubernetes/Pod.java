@@ -1,0 +1,29 @@
+package io.chronik.kubernetes;
+
+
+/// A pod of the StatefulSet.
+///
+/// @param id its ordinal, which is its node's id
+/// @param isOutdated whether it must restart to get the StatefulSet's current template
+record Pod(int id, String uid, State state, boolean isOutdated, Hold hold) {
+    enum State {
+        TERMINATING,
+        /// Its container is not running.
+        DOWN,
+        UNREADY,
+        READY,
+        /// It has been ready for `minReadySeconds`.
+        AVAILABLE
+    }
+
+    /// Why the pod may not be evicted. The chart's disruption budgets select by this label.
+    enum Hold {
+        NONE,
+        NEEDED,
+        SCALING
+    }
+
+    boolean isReady() {
+        return state == State.READY || state == State.AVAILABLE;
+    }
+}

@@ -1,0 +1,1 @@
+io.chronik.kubernetes.KubernetesFeature
