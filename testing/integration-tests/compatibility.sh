@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Rewrites the generated part of docs/compatibility.md, from the heading "Different error codes" on: the known differences from
+# Rewrites the generated part of docs/contributing/protocol.md, from the heading "Different error codes" on: the known differences from
 # Kafka, and the results of ApiMatrixTest (target/api-matrix.tsv, written by the stage `node`).
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")"
 matrix=${1:-target/api-matrix.tsv}
-written=$(sed '/^## Different error codes/,$d' ../../docs/compatibility.md)
+written=$(sed '/^## Different error codes/,$d' ../../docs/contributing/protocol.md)
 {
   printf '%s\n\n' "$written"
   cat <<'HEAD'
@@ -31,7 +31,7 @@ The scenarios are text files in `testing/integration-tests/src/test/resources/io
 `testing/integration-tests/requests.sh record` to get Kafka's response.
 
 Broker settings are compared for a sample of names. Some have other defaults here, or are read-only where Kafka can change them
-at run time; the [configuration reference](reference/configuration.md) lists them all.
+at run time; the [configuration reference](../reference/configuration.md) lists them all.
 
 | API | Field | Chronik | Kafka | Why |
 |---|---|---|---|---|
@@ -55,4 +55,4 @@ HEAD
       if ($4 == "success") good[key] = $5; else bad[key] = $5 }
     END { for (k = 0; k < 200; k++) if (k in name)
       printf "| %d | %s | %d-%d | %s | %s |\n", k, name[k], low[k], high[k], good[k], bad[k] }' "$matrix"
-} >../../docs/compatibility.md
+} >../../docs/contributing/protocol.md

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 
 /// Sends raw requests for every advertised version of every API: one that succeeds and one that fails. Passing rows
-/// are written to `target/api-matrix.tsv`, from which docs/compatibility.md is generated.
+/// are written to `target/api-matrix.tsv`, from which docs/contributing/protocol.md is generated.
 @Tag("node")
 @Order(6) // It waits: others work meanwhile.
 class ApiMatrixTest {

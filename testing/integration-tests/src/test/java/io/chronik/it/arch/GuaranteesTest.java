@@ -28,8 +28,7 @@ class GuaranteesTest {
 
     @Test
     void everyTestNamedByAGuaranteeExists() throws IOException {
-        List<MatchResult> named = NAMED.matcher(read(ROOT.resolve("docs/guarantees.md"))
-                        + read(ROOT.resolve("docs/lifetimes.md"))
+        List<MatchResult> named = NAMED.matcher(read(ROOT.resolve("docs/contributing/guarantee-tests.md"))
                         + read(ROOT.resolve("docs/contributing/combined-tests.md")))
                 .results()
                 .toList();

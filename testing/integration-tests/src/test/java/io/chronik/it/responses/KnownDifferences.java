@@ -8,7 +8,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.ApiKeys;
 
-/// The rows of `differences.tsv`, which docs/compatibility.md lists. Any thread.
+/// The rows of `differences.tsv`, which docs/contributing/protocol.md lists. Any thread.
 final class KnownDifferences {
     private static final String UNORDERED = "any order";
 
