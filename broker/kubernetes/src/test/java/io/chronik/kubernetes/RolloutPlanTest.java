@@ -142,12 +142,11 @@ class RolloutPlanTest {
     @Test
     void aPodThatIsNotReadyStaysIfTheQuorumNeedsItsVote() {
         given(3, THREE, List.of(0));
-        end(1);
-        pod(1, Pod.State.DOWN, false);
+        pod(1, Pod.State.UNREADY, false);
         pod(2, Pod.State.UNREADY, false);
         update();
-        assertThat(settle()).contains("c-2 waits");
-        assertThat(stopped).doesNotContain(0, 2);
+        assertThat(settle()).isEqualTo("the restart of c-2 waits: the metadata quorum would lose its majority");
+        assertThat(stopped).isEmpty();
     }
 
     @ParameterizedTest

@@ -73,8 +73,7 @@ class HelmChartTest {
                     .exempt("docker load", "needs a container engine and a registry")
                     .exempt("--from-file=tls.crt", "needs Kubernetes")
                     .exempt("chronik-recovery", "needs Kubernetes")
-                    .replace("node drain 3", "node drain 1 --dry-run")
-                    .replace("node decommission 3", "node decommission 1 --dry-run");
+                    .exempt("chronik-rollout", "needs Kubernetes");
 
             assertThat(page.run("helm install").out()).contains("registry.example.com/chronik:1", "storage: 100Gi");
             assertThat(page.run("cluster health").out()).startsWith("healthy");
@@ -83,7 +82,7 @@ class HelmChartTest {
             assertThat(page.run("external.yaml").out()).contains("type: LoadBalancer", "kafka-2.example.com");
             assertThat(page.run("NodePort").out()).contains("nodePort: 30092", "nodePort: 30094");
             assertThat(page.run("rack.fromZone").out()).contains("POD_ZONE");
-            assertThat(page.run("serviceMonitor").out()).contains("kind: ServiceMonitor");
+            assertThat(page.run("serviceMonitor").out()).contains("kind: ServiceMonitor", "kind: PrometheusRule");
             assertThat(page.run("image.tag=2").out()).contains("registry.example.com/chronik:2");
             page.run("finalize");
             assertThat(page.run("replicas=4").out()).contains("chronik-external-3");
