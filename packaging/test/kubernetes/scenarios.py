@@ -1,4 +1,4 @@
-"""What packaging/test/helm checks: scenarios.py CHART SERVICE-MONITOR-DEFINITION"""
+"""What packaging/test/helm checks: scenarios.py CHART CUSTOM-RESOURCE-DEFINITION..."""
 
 import json
 import os
@@ -16,11 +16,11 @@ import kubelet
 import network
 from control_plane import MACHINES, api, run, wait_for
 
-CHART, SERVICE_MONITOR = sys.argv[1:]
+CHART, *DEFINITIONS = sys.argv[1:]
 PASSWORD = 'a "hard" \\ p@ss; ${word} é'
 SERVICE = "chronik.default.svc.cluster.local"
 SECURED = (
-    "tls.secretName=tls,tls.internalSecretName=internal,auth.secretName=admin,rack.fromZone=true,"
+    "tls.secretName=tls,tls.internalSecretName=internal,auth.secretName=admin,rack.fromZone=true,prometheusRule.enabled=true,"
     "external.enabled=true,external.type=NodePort,serviceMonitor.enabled=true,serviceMonitor.basicAuthSecretName=metrics"
 )
 QUICK = "minReadySeconds=0,heapOptions=-Xmx512m"
@@ -111,8 +111,9 @@ def install_secured() -> None:
     create_tls_secret("tls", f"DNS:{SERVICE},DNS:*.chronik-nodes.default.svc.cluster.local,{machines}")
     create_tls_secret("internal", "DNS:nodes")
     run("kubectl", "create", "secret", "generic", "admin", f"--from-literal=password={PASSWORD}\n")
-    run("kubectl", "create", "-f", SERVICE_MONITOR)
-    run("kubectl", "wait", "--for=condition=Established", "-f", SERVICE_MONITOR)
+    for definition in DEFINITIONS:
+        run("kubectl", "create", "-f", definition)
+        run("kubectl", "wait", "--for=condition=Established", "-f", definition)
     helm("chronik", f"{SECURED},{QUICK}")
     expect("three nodes in three racks", ["zone-a", "zone-b", "zone-c"], sorted(node["rack"] for node in nodes()))
     chronik("topic create records -p 6")
@@ -241,6 +242,7 @@ def roll_back_a_scale_up() -> None:
     await_three_nodes("a rollback drains and removes three nodes, one of them a voter")
     kept = run(*admin, "-C", "-e", "-q", "-t", "spread").split()
     expect("partitions with one replica keep their records", sorted(lines), sorted(kept))
+    chronik("topic delete lone spread")
 
 
 def scale_down_by_manifests() -> None:
