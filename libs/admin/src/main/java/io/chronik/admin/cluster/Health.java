@@ -1,7 +1,10 @@
 package io.chronik.admin.cluster;
 
+import io.chronik.protocol.health.ClusterFault;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 
 /// A cluster's health. `status` is `unhealthy` if there are `problems`, which mean that something is unavailable.
@@ -23,7 +26,7 @@ public record Health(
     /// `nodeWarnings` are the warnings that the nodes report themselves (see [NodeWarnings]).
     public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> nodeWarnings) {
         List<String> problems = problems(members, partitions);
-        List<String> warnings = warnings(members, partitions);
+        List<String> warnings = new ArrayList<>(describeAll(fault -> !fault.isOutage(), members, partitions));
         warnings.addAll(nodeWarnings);
         String available = warnings.isEmpty() ? "healthy" : "degraded";
         return new Health(
@@ -56,31 +59,36 @@ public record Health(
     }
 
     public static List<String> problems(ClusterNodes members, PartitionHealth partitions) {
-        List<String> problems = new ArrayList<>();
-        if (members.active().isEmpty()) {
-            problems.add("no node is active");
-        }
-        if (members.controller() == null) {
-            problems.add("no controller is elected");
-        }
-        partitions.leaderless().forEach(partition -> problems.add("partition " + partition + " has no leader"));
-        partitions
-                .underMinInSync()
-                .forEach(partition ->
-                        problems.add("partition " + partition + " has too few in-sync replicas (ISR) for acks=all"));
-        return problems;
+        return describeAll(ClusterFault::isOutage, members, partitions);
     }
 
-    private static List<String> warnings(ClusterNodes members, PartitionHealth partitions) {
-        List<String> warnings = new ArrayList<>();
-        members.nodes().stream()
-                .filter(Node::isFenced)
-                .forEach(node ->
-                        warnings.add("node " + node.id() + " is fenced: it is registered but not sending heartbeats"));
-        int behind = partitions.underReplicated().size();
-        if (behind > 0) {
-            warnings.add(behind + (behind == 1 ? " partition is" : " partitions are") + " under-replicated");
-        }
-        return warnings;
+    private static List<String> describeAll(
+            Predicate<ClusterFault> wanted, ClusterNodes members, PartitionHealth partitions) {
+        return Stream.of(ClusterFault.values())
+                .filter(wanted)
+                .flatMap(fault -> describe(fault, members, partitions))
+                .toList();
+    }
+
+    private static Stream<String> describe(ClusterFault fault, ClusterNodes members, PartitionHealth partitions) {
+        return switch (fault) {
+            case NO_ACTIVE_NODE -> members.active().isEmpty() ? Stream.of("no node is active") : Stream.empty();
+            case NO_CONTROLLER -> members.controller() == null ? Stream.of("no controller is elected") : Stream.empty();
+            case OFFLINE -> partitions.leaderless().stream().map(name -> "partition " + name + " has no leader");
+            case UNDER_MIN_ISR ->
+                partitions.underMinInSync().stream()
+                        .map(name -> "partition " + name + " has too few in-sync replicas (ISR) for acks=all");
+            case FENCED ->
+                members.nodes().stream()
+                        .filter(Node::isFenced)
+                        .map(node -> "node " + node.id() + " is fenced: it is registered but not sending heartbeats");
+            case UNDER_REPLICATED -> {
+                int count = partitions.underReplicated().size();
+                yield count == 0
+                        ? Stream.empty()
+                        : Stream.of(count + (count == 1 ? " partition is" : " partitions are") + " under-replicated");
+            }
+            case CANNOT_VOTE -> Stream.empty(); // It takes a request, which NodeWarnings sends.
+        };
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.admin.cluster;
 
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.health.IsrState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -82,13 +83,13 @@ public record PartitionHealth(
                 if (partition.replicas().size() == 1) unreplicated.add(topic.name());
                 PartitionReassignment moving =
                         reassignments.get(new TopicPartition(topic.name(), partition.partition()));
-                List<Integer> expected = new ArrayList<>(ReplicaCounts.ids(partition.replicas()));
-                if (moving != null) expected.removeAll(moving.addingReplicas());
-                if (!ReplicaCounts.ids(partition.isr()).containsAll(expected)) {
+                IsrState state = new IsrState(
+                        ReplicaCounts.ids(partition.replicas()),
+                        moving == null ? List.of() : moving.addingReplicas(),
+                        ReplicaCounts.ids(partition.isr()));
+                if (!state.missing().isEmpty()) {
                     underReplicated.add(name);
-                    // min.insync.replicas is capped at the replication factor.
-                    int wanted = Math.min(minInSync.applyAsInt(topic.name()), expected.size());
-                    if (partition.isr().size() < wanted) {
+                    if (state.isBelow(minInSync.applyAsInt(topic.name()))) {
                         underMinInSync.add(name);
                     }
                 }

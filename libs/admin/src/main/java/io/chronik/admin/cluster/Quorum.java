@@ -1,6 +1,7 @@
 package io.chronik.admin.cluster;
 
 import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.health.VoterProgress;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
@@ -21,9 +22,6 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
             long logEndOffset,
             long lag,
             @Nullable Long lastCaughtUpMs) {}
-
-    /// A voter that has not had the whole log for this long cannot be counted on. An idle one fetches twice a second.
-    private static final long MAX_BEHIND_MS = 5_000;
 
     /// Empty if the cluster does not support DescribeQuorum.
     public static Optional<Quorum> of(Admin admin) {
@@ -64,32 +62,34 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
 
     /// The nodes whose votes can be counted on: they follow the leader with the data directory that votes.
     public List<Integer> workingVoters() {
-        return voters.stream()
-                .filter(voter -> !isDisplaced(voter) && !isBehind(voter))
-                .map(Replica::id)
-                .toList();
+        return voters.stream().filter(this::works).map(Replica::id).toList();
     }
 
-    /// Whether the voter's node has since followed the leader with another data directory.
+    private boolean works(Replica voter) {
+        return progress().works(progressOf(voter));
+    }
+
     private boolean isDisplaced(Replica voter) {
-        return observers.stream().anyMatch(other -> other.id() == voter.id() && caughtUpMs(other) > caughtUpMs(voter));
+        return progress().isDisplaced(progressOf(voter));
     }
 
-    private boolean isBehind(Replica voter) {
-        if (voter.id() == leader) return false;
-        // A new leader has no time for a voter until its second fetch.
-        if (voter.lastCaughtUpMs() == null) return voter.logEndOffset() < 0 || voter.logEndOffset() < highWatermark;
-        return voters.stream().anyMatch(other -> caughtUpMs(other) - caughtUpMs(voter) > MAX_BEHIND_MS);
+    private VoterProgress progress() {
+        return new VoterProgress(
+                leader,
+                highWatermark,
+                voters.stream().map(Quorum::progressOf).toList(),
+                observers.stream().map(Quorum::progressOf).toList());
     }
 
-    private static long caughtUpMs(Replica replica) {
-        return Objects.requireNonNullElse(replica.lastCaughtUpMs(), -1L);
+    private static VoterProgress.Replica progressOf(Replica replica) {
+        return new VoterProgress.Replica(
+                replica.id(), replica.logEndOffset(), Objects.requireNonNullElse(replica.lastCaughtUpMs(), -1L));
     }
 
     /// One warning for each of the `active` nodes whose vote cannot be counted on.
     public List<String> warnings(List<Integer> active) {
         return voters.stream()
-                .filter(voter -> active.contains(voter.id()) && (isDisplaced(voter) || isBehind(voter)))
+                .filter(voter -> active.contains(voter.id()) && !works(voter))
                 .map(voter -> "node " + voter.id() + " cannot vote in the metadata quorum: "
                         + (isDisplaced(voter)
                                 ? "its vote is still with another data directory"
