@@ -15,6 +15,8 @@ import org.apache.kafka.common.utils.Utils;
 
 /// The bootstrap servers as the user wrote them. `origin` names the option, variable or file, for error messages.
 record BootstrapServers(String origin, String text) {
+    static final String STARTING = "A node that is starting may be waiting for a quorum; see its log or /readyz";
+
     private static final int CONNECT_TIMEOUT_MS = 3_000;
 
     /// The addresses as HOST:PORT, in the form that Kafka clients accept.
@@ -64,7 +66,7 @@ record BootstrapServers(String origin, String text) {
         throw new Failure(
                 "cannot connect to " + String.join("; ", reasons)
                         + "; start a node with `chronik start`, or set the bootstrap server with -b HOST:PORT or"
-                        + " CHRONIK_BOOTSTRAP",
+                        + " CHRONIK_BOOTSTRAP. " + STARTING,
                 last);
     }
 

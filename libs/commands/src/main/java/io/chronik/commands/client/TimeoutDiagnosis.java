@@ -4,6 +4,7 @@ import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,8 @@ public final class TimeoutDiagnosis {
             return String.valueOf(gone.getMessage());
         }
         String bootstrap = String.valueOf(properties.get("bootstrap.servers"));
+        Optional<String> cutOff = cutOff(bootstrap);
+        if (cutOff.isPresent()) return cutOff.get();
         String slow = "timeout: no response from " + bootstrap + " within " + connection.timeoutMs() / 1_000
                 + " s; increase --timeout to wait longer";
         // The node list can only be requested here over an unauthenticated plaintext connection.
@@ -50,6 +53,33 @@ public final class TimeoutDiagnosis {
             case "SSL", "SASL_SSL" -> withoutTls(bootstrap).orElse(slow);
             default -> slow;
         };
+    }
+
+    /// A node that serves no clients closes each connection before it has read anything, whatever its protocol.
+    private static Optional<String> cutOff(String bootstrap) {
+        Optional<InetSocketAddress> closing = Optional.empty();
+        for (InetSocketAddress address : addresses(bootstrap)) {
+            try (Socket socket = new Socket()) {
+                socket.setSoTimeout(TIMEOUT_MS);
+                socket.connect(address, TIMEOUT_MS);
+                if (!isClosedAtOnce(socket)) return Optional.empty();
+                closing = Optional.of(address);
+            } catch (IOException e) {
+                // Try the next address.
+            }
+        }
+        return closing.map(
+                address -> address.getHostString() + ":" + address.getPort()
+                        + " closes every connection: the node is cut off from the metadata quorum, fenced, or at its"
+                        + " connection limit. Check that a majority of the nodes runs; /readyz on its HTTP port has the reason");
+    }
+
+    private static boolean isClosedAtOnce(Socket socket) {
+        try {
+            return socket.getInputStream().read() < 0;
+        } catch (IOException e) {
+            return !(e instanceof SocketTimeoutException);
+        }
     }
 
     /// A plaintext listener closes a TLS connection without a response, and Kafka clients then retry.
@@ -95,7 +125,8 @@ public final class TimeoutDiagnosis {
         }
         return Optional.of(
                 bootstrap + " accepts connections but does not respond; check that it is a Kafka listener, and if it"
-                        + " requires authentication, pass the client properties with --command-config FILE");
+                        + " requires authentication, pass the client properties with --command-config FILE. "
+                        + BootstrapServers.STARTING);
     }
 
     private static List<Node> nodes(InetSocketAddress address) throws IOException {
