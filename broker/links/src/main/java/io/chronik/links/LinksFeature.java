@@ -2,6 +2,7 @@ package io.chronik.links;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
@@ -45,7 +46,10 @@ public final class LinksFeature implements Feature {
                 .register(families -> LinkMetrics.collect(
                         families,
                         ifUsed().map(used -> used.fetchers().reports()).orElse(List.of())));
-        node.health().add(() -> ifUsed().map(used -> used.findings()).orElse(List.of()));
+        node.health()
+                .add(
+                        FindingKind.LINK,
+                        () -> ifUsed().map(used -> used.findings()).orElse(List.of()));
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.chronik.queues;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.records.HoldSource;
@@ -48,7 +49,7 @@ final class DeadLetterService implements HoldSource {
 
     void configure(NodeContext node) {
         node.metrics().register(this::collect);
-        node.health().add(this::findings);
+        node.health().add(FindingKind.QUEUE, this::findings);
     }
 
     void install(ClusterContext installed, StateStore store) {

@@ -2,6 +2,7 @@ package io.chronik.tiers;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
@@ -121,7 +122,9 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore,
                 Tags.PEER_STORAGE_STATUS,
                 request -> StorageStatusService.respondToPeer(request, status(cluster)));
         cluster.node().metrics().register(families -> status(cluster).collect(families));
-        cluster.node().health().add(() -> status(cluster).findings());
+        cluster.node()
+                .health()
+                .add(FindingKind.OBJECT_STORE, () -> status(cluster).findings());
         cluster.node()
                 .defaults()
                 .add(

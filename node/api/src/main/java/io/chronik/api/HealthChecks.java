@@ -7,20 +7,22 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/// The problems that features report about this node. `chronik health` and the console show them as findings.
-/// Thread-safe.
+/// The problems that features report about this node. `chronik health` and the console show them as findings,
+/// and the metrics count them. Thread-safe.
 public final class HealthChecks {
     /// The read-only setting through which DescribeConfigs reports the findings, one per line.
     public static final String SETTING = "chronik.health.findings";
 
-    private final List<Supplier<List<String>>> checks;
+    private record Check(FindingKind kind, Supplier<List<String>> findings) {}
+
+    private final List<Check> checks;
     private final FeatureGuard guard;
 
     public HealthChecks() {
         this(new CopyOnWriteArrayList<>(), FeatureGuard.REQUIRED);
     }
 
-    private HealthChecks(List<Supplier<List<String>>> checks, FeatureGuard guard) {
+    private HealthChecks(List<Check> checks, FeatureGuard guard) {
         this.checks = checks;
         this.guard = guard;
     }
@@ -30,9 +32,15 @@ public final class HealthChecks {
     }
 
     /// `check` returns one sentence for each current problem: what is wrong, and what to do about it. It is called
-    /// on a worker thread whenever a client describes this node's configuration, so it must be quick.
+    /// on any thread, for each scrape and whenever a client describes this node's configuration, so it must be
+    /// quick.
+    public void add(FindingKind kind, Supplier<List<String>> check) {
+        checks.add(new Check(kind, guard.isOptional() ? () -> guarded(check) : check));
+    }
+
+    /// Adds a check of the kind [FindingKind#FEATURE].
     public void add(Supplier<List<String>> check) {
-        checks.add(guard.isOptional() ? () -> guarded(check) : check);
+        add(FindingKind.FEATURE, check);
     }
 
     private List<String> guarded(Supplier<List<String>> check) {
@@ -53,6 +61,13 @@ public final class HealthChecks {
     }
 
     public List<String> findings() {
-        return checks.stream().flatMap(check -> check.get().stream()).toList();
+        return checks.stream().flatMap(check -> check.findings.get().stream()).toList();
+    }
+
+    public int count(FindingKind kind) {
+        return checks.stream()
+                .filter(check -> check.kind == kind)
+                .mapToInt(check -> check.findings.get().size())
+                .sum();
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.iceberg;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.Service;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServiceNode;
@@ -73,7 +74,11 @@ public final class IcebergFeature implements Service, HoldSource {
         node.router().rejectBelow("/iceberg", request -> RestRoutes.reject(request));
         node.metrics().register(families -> IcebergMetrics.collect(families, tables.ifBuilt()));
         node.health()
-                .add(() -> tables.ifBuilt().isEmpty() ? List.of() : tables.get().findings());
+                .add(
+                        FindingKind.ICEBERG,
+                        () -> tables.ifBuilt().isEmpty()
+                                ? List.of()
+                                : tables.get().findings());
     }
 
     private List<Route> routes(ServiceNode node) {

@@ -2,6 +2,7 @@ package io.chronik.registry;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.Service;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServiceNode;
@@ -95,7 +96,7 @@ public final class RegistryFeature implements Service {
         Lazy<NodeRegistry> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeRegistry(cluster)));
         registry = lazy;
         installValidation(cluster);
-        cluster.node().health().add(() -> findings(cluster.metadata(), cluster.nodeId()));
+        cluster.node().health().add(FindingKind.REGISTRY, () -> findings(cluster.metadata(), cluster.nodeId()));
         Extensions.servePeers(
                 cluster.apis(),
                 Tags.PEER_REGISTRY,
@@ -113,7 +114,7 @@ public final class RegistryFeature implements Service {
         cluster.metadata().addListener(cluster.node().lifecycle().onStop(validation));
         cluster.apis().checkBatchesWith(validation);
         if (!cluster.node().config().settings().flag(ENABLE)) {
-            cluster.node().health().add(validation::findingsWithoutRegistry);
+            cluster.node().health().add(FindingKind.REGISTRY, validation::findingsWithoutRegistry);
         }
     }
 

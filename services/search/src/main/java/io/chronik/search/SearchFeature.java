@@ -1,5 +1,6 @@
 package io.chronik.search;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.Service;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServiceNode;
@@ -52,7 +53,10 @@ public final class SearchFeature implements Service {
                         () -> routes.get().reserved());
         node.router().fallBackTo(() -> routes.get().fallback());
         node.metrics().register(families -> SearchMetrics.collect(families, search.ifBuilt()));
-        node.health().add(() -> search.ifBuilt().map(built -> built.findings()).orElse(List.of()));
+        node.health()
+                .add(
+                        FindingKind.SEARCH,
+                        () -> search.ifBuilt().map(built -> built.findings()).orElse(List.of()));
     }
 
     @Override

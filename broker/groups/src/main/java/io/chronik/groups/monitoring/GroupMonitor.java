@@ -65,9 +65,11 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
         List<GroupStatus> all = known.orElse(List.of());
         families.omit("group_coordinator", known.isPresent() ? 0 : 1);
         families.omit("group_events", (long) all.size() - GroupTimelines.MAX_GROUPS);
-        Map<TopicPartition, Long> ends = ends(all);
-        Map<GroupStatus.Offset, Long> lagSeconds = lagSeconds(
-                offsets(all).filter(at -> lag(at, ends) > 0).distinct().toList(), ends);
+        Map<TopicPartition, Long> ends = families.isCutOff() ? Map.of() : ends(all);
+        Map<GroupStatus.Offset, Long> lagSeconds = families.isCutOff()
+                ? Map.of()
+                : lagSeconds(
+                        offsets(all).filter(at -> lag(at, ends) > 0).distinct().toList(), ends);
         GroupMetrics.collect(
                 all.stream().map(group -> metrics(group, ends, lagSeconds)).toList(),
                 families,

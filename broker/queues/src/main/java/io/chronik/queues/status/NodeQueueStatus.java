@@ -44,7 +44,8 @@ final class NodeQueueStatus {
     }
 
     void collect(MetricFamilies families) {
-        QueueMetrics.collect(families, monitor.report(), countOutcomes());
+        QueueMetrics.collect(
+                families, families.isCutOff() ? QueueMonitor.Report.NONE : monitor.report(), countOutcomes());
     }
 
     /// One scrape at a time, because totals that are older than the last ones would look like a reload.

@@ -1,5 +1,6 @@
 package io.chronik.queues.status;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
@@ -28,7 +29,11 @@ public final class QueueStatusWiring {
             if (hasShareGroups(cluster)) status.get().collect(families);
             else QueueMetrics.collectNothing(families);
         });
-        cluster.node().health().add(() -> hasShareGroups(cluster) ? status.get().findings() : List.of());
+        cluster.node()
+                .health()
+                .add(
+                        FindingKind.QUEUE,
+                        () -> hasShareGroups(cluster) ? status.get().findings() : List.of());
     }
 
     private static boolean hasShareGroups(ClusterContext cluster) {

@@ -174,7 +174,10 @@ class ThreeNodesTest {
                         .isEqualTo("503 waiting to become part of a cluster: node 2 at " + cluster.internalAddress(2)
                                 + ", node 3 at " + cluster.internalAddress(3) + "\n"));
         assertThat(page(http, "/livez")).isEqualTo("200 ok\n");
-        assertThat(page(http, "/metrics")).startsWith("200 ").contains("jvm_").doesNotContain("kafka_brokers");
+        assertThat(page(http, "/metrics"))
+                .startsWith("200 ")
+                .contains("jvm_", "chronik_quorum_connected 0.0")
+                .doesNotContain("kafka_brokers");
         // When they come
         cluster.start(2, 3);
         first.join();

@@ -37,11 +37,12 @@ public final class PrometheusExport {
     public PrometheusExport(MetricFamilies families, int maxSeries) {
         this.maxSeries = maxSeries;
         String[] ofMetric = {"client_id", "client_instance_id", "metric", "topic", "labels"};
-        connections = families.gauge(
+        connections = families.localGauge(
                 "chronik_client_connections", "Open connections of a client.", "client_id", "software", "version");
         errors = families.counter(
                 "chronik_client_errors", "Error codes that a client was sent.", "client_id", "api", "error");
-        gauges = families.gauge("chronik_client_gauge", "The latest value of a gauge that a client pushes.", ofMetric);
+        gauges = families.localGauge(
+                "chronik_client_gauge", "The latest value of a gauge that a client pushes.", ofMetric);
         counters = families.counter(
                 "chronik_client_counter", "The total of a counter that a client pushes to this node.", ofMetric);
         pushes = families.counter(
@@ -51,7 +52,7 @@ public final class PrometheusExport {
                 "What the list of clients had no room for: a `client`, the `activity` of a request, or a pushed"
                         + " `point`. `unsupported` points are histograms, summaries, too long or too many.",
                 "kind");
-        omitted = families.gauge(
+        omitted = families.localGauge(
                 "chronik_telemetry_omitted_series",
                 "Series about clients that this scrape leaves out because of chronik.telemetry.prometheus.max.series.");
     }

@@ -1,5 +1,6 @@
 package io.chronik.tiers.node;
 
+import io.chronik.api.FindingKind;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
@@ -63,14 +64,16 @@ public final class NodeTiers implements TierPart {
         stores.own().ifPresent(own -> add(heartbeats(cluster, own, access)));
         copier = add(new NodeCopier(cluster, stores, access, manifests)).copier();
         backup = roots.map(own -> add(new NodeBackup(cluster, stores.of(""), access, copier, own)));
-        backup.ifPresent(part -> cluster.node().health().add(part::findings));
-        cluster.node().health().add(add(new PartitionLoader(cluster, stores))::findings);
-        cluster.node().health().add(() -> RestoreReports.findings(cluster));
+        backup.ifPresent(part -> cluster.node().health().add(FindingKind.BACKUP, part::findings));
+        cluster.node().health().add(FindingKind.RESTORE, add(new PartitionLoader(cluster, stores))::findings);
+        cluster.node().health().add(FindingKind.RESTORE, () -> RestoreReports.findings(cluster));
         cluster.node()
                 .health()
-                .add(() -> cluster.metadata().controllerId() == cluster.nodeId()
-                        ? UnfinishedTiering.findings(cluster.metadata().image())
-                        : List.of());
+                .add(
+                        FindingKind.OBJECT_STORE,
+                        () -> cluster.metadata().controllerId() == cluster.nodeId()
+                                ? UnfinishedTiering.findings(cluster.metadata().image())
+                                : List.of());
         backfill = add(new NodeBackfill(cluster, stores));
         reads = add(new NodeReads(cluster, stores, manifests)).reads();
         add(new TierPart() {

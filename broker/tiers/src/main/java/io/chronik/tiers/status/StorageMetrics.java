@@ -103,11 +103,11 @@ final class StorageMetrics {
 
     private static void cache(MetricFamilies families, Optional<RemoteReads.Stats> stats) {
         add(
-                families.gauge(PREFIX + "cache_used_bytes", "Heap that the cache of remote records uses."),
+                families.localGauge(PREFIX + "cache_used_bytes", "Heap that the cache of remote records uses."),
                 stats,
                 RemoteReads.Stats::usedBytes);
         add(
-                families.gauge(PREFIX + "cache_limit_bytes", "Heap that the cache of remote records may use."),
+                families.localGauge(PREFIX + "cache_limit_bytes", "Heap that the cache of remote records may use."),
                 stats,
                 RemoteReads.Stats::capacityBytes);
         add(

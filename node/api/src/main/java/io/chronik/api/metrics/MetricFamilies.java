@@ -66,10 +66,29 @@ public final class MetricFamilies {
     private final List<Definition> definitions = new ArrayList<>();
     private final List<Supplier<MetricSnapshot>> snapshots = new ArrayList<>();
     private final Map<String, Long> omitted = new TreeMap<>();
+    private final boolean isCutOff;
 
-    public MetricFamilies() {}
+    public MetricFamilies() {
+        this(false);
+    }
 
+    public MetricFamilies(boolean isCutOff) {
+        this.isCutOff = isCutOff;
+    }
+
+    /// Whether the node is cut off from the metadata quorum. A collector must then not wait for other nodes.
+    public boolean isCutOff() {
+        return isCutOff;
+    }
+
+    /// Its samples are dropped while the node [is cut off][#isCutOff], because they may be outdated.
     public Family gauge(String name, String help, String... labelNames) {
+        Family family = localGauge(name, help, labelNames);
+        return isCutOff ? new Family(labelNames, (_, _) -> {}) : family;
+    }
+
+    /// A gauge that stays true without current metadata, such as one of this node's process or disk.
+    public Family localGauge(String name, String help, String... labelNames) {
         GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
         declare(new Definition(name, "gauge", List.of(labelNames), help), gauge::build);
         return new Family(
@@ -96,6 +115,7 @@ public final class MetricFamilies {
     public Family info(String name, String help, String... labelNames) {
         InfoSnapshot.Builder info = InfoSnapshot.builder().name(name).help(help);
         declare(new Definition(name + "_info", "gauge", List.of(labelNames), help), info::build);
+        if (isCutOff) return new Family(labelNames, (_, _) -> {});
         return new Family(
                 labelNames,
                 (_, labels) -> info.dataPoint(
@@ -158,7 +178,7 @@ public final class MetricFamilies {
 
     /// Adds nothing if `collector` throws, or if its samples are invalid, which shows only when they are built.
     public void addAllOrNone(MetricCollector collector) {
-        MetricFamilies own = new MetricFamilies();
+        MetricFamilies own = new MetricFamilies(isCutOff);
         collector.collect(own);
         for (MetricSnapshot snapshot : own.build()) snapshots.add(() -> snapshot);
         definitions.addAll(own.definitions);

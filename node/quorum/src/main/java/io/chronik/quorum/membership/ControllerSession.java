@@ -75,6 +75,9 @@ public final class ControllerSession {
     static final long LEAVE_ALONE_MS = 1_500;
     static final long REGISTER_RETRY_MS = 100;
 
+    /// The controller's own node sends only one heartbeat per session timeout.
+    private static final int SILENT_SESSIONS = 5;
+
     private static final Logger LOG = LoggerFactory.getLogger(ControllerSession.class);
 
     private final SessionSettings node;
@@ -100,6 +103,10 @@ public final class ControllerSession {
 
     private volatile Optional<Impairment> handedOver = Optional.empty();
     private volatile boolean reportedServing;
+    /// In real time, so that it also passes while the lane is blocked.
+    private volatile long connectedUntilMs = Long.MIN_VALUE;
+
+    private boolean isCutOff;
     private long lastHeardMs;
     private long requestCount;
     private @Nullable Leader lastLeader;
@@ -209,6 +216,12 @@ public final class ControllerSession {
     /// Thread-safe.
     public boolean isServing() {
         return reportedServing;
+    }
+
+    /// Whether this node's metadata is current: the controller responds, and the node applies what it commits.
+    /// A fenced node can be connected. Thread-safe.
+    public boolean isConnected() {
+        return lane.nowMs() < connectedUntilMs;
     }
 
     public SessionSettings settings() {
@@ -343,6 +356,7 @@ public final class ControllerSession {
                 boolean fenced = response.isFenced();
                 boolean wasFenced = !(registration instanceof Registration.Serving);
                 registration = fenced ? new Registration.Fenced(epoch()) : new Registration.Serving(epoch());
+                onContact(!fenced || response.isCaughtUp());
                 if (fenced != wasFenced) onFencing(fenced);
                 onHandedOver(ConditionField.read(response));
                 reportServing(!fenced && !withdrawn);
@@ -362,6 +376,14 @@ public final class ControllerSession {
                 sendAfter(Math.min(node.heartbeatMs(), REGISTER_RETRY_MS));
             }
         }
+    }
+
+    private void onContact(boolean isCaughtUp) {
+        boolean isCurrent = isCaughtUp && !withdrawn && condition.impairment() != Impairment.METADATA_STALE;
+        connectedUntilMs =
+                isCurrent ? lane.nowMs() + node.sessionTimeoutMs() * SILENT_SESSIONS * clock.factor() : Long.MIN_VALUE;
+        if (isCutOff) LOG.atInfo().log("this node has reached the metadata quorum again");
+        isCutOff = false;
     }
 
     /// The controller never fences itself. It needs its own heartbeats only for its index, condition and shutdown.
@@ -414,10 +436,13 @@ public final class ControllerSession {
 
     private void stopServingIfIsolated() {
         if (exchange instanceof Exchange.Stopped || !isolated()) return;
-        if (reportedServing)
+        if (reportedServing || (connectedUntilMs != Long.MIN_VALUE && !isLeaving())) {
+            isCutOff = true;
             LOG.atWarn()
-                    .log("no heartbeat response from the controller for most of broker.session.timeout.ms;"
-                            + " closing client connections");
+                    .log("this node is cut off from the metadata quorum: no heartbeat response from the controller for"
+                            + " most of broker.session.timeout.ms; closing client connections");
+        }
+        connectedUntilMs = Long.MIN_VALUE;
         reportServing(false);
     }
 

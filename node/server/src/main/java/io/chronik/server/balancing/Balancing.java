@@ -1,5 +1,6 @@
 package io.chronik.server.balancing;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
@@ -57,7 +58,7 @@ public final class Balancing {
                                 "chronik_topics_weaker_than_default",
                                 "Topics with fewer replicas or a lower min.insync.replicas than the default. Every node reports the same.")
                         .add(topicDefaults(cluster).weakTopics().size()));
-        cluster.node().health().add(() -> findings(cluster, controller.diskReports()));
+        cluster.node().health().add(FindingKind.DISK_SPACE, () -> findings(cluster, controller.diskReports()));
         cluster.metadata().addListener(new Balancing(cluster, session, store, trashBytes)::onImage);
     }
 

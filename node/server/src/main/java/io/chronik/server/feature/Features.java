@@ -142,7 +142,7 @@ public final class Features {
     }
 
     private void collect(MetricFamilies families) {
-        var failed = families.gauge(
+        var failed = families.localGauge(
                 "chronik_feature_failed",
                 "1 if an optional feature is disabled after a failure, or cannot start its process. Health has the cause.",
                 "feature");

@@ -21,12 +21,12 @@ final class CertificateMeters implements CertificateMeter {
     }
 
     void collect(MetricFamilies families, Instant now) {
-        Family daysLeft = families.gauge(
+        Family daysLeft = families.localGauge(
                 "chronik_certificate_days_left",
                 "Days until the certificate of a listener or of the node expires. Negative once it has expired.",
                 "shown_by");
         expiries.forEach((shownBy, expiry) -> daysLeft.add(days(now, expiry.ends()), shownBy));
-        Family ofAuthority = families.gauge(
+        Family ofAuthority = families.localGauge(
                 "chronik_ca_certificate_days_left",
                 "Days until the first CA certificate in the chain or the truststore of a listener or of the node expires.",
                 "shown_by");

@@ -86,7 +86,7 @@ final class ClusterMetrics {
 
     private void replicas() {
         String prefix = "kafka_server_replicamanager_";
-        families.gauge(prefix + "partitioncount", "Replicas on this node.")
+        families.localGauge(prefix + "partitioncount", "Replicas on this node.")
                 .add(state.partitions().size());
         families.gauge(prefix + "leadercount", "Partitions that this node leads.")
                 .add(led.size());
@@ -98,21 +98,21 @@ final class ClusterMetrics {
                         prefix + "underminisrpartitioncount",
                         "Partitions led by this node whose ISR is below min.insync.replicas. They reject acks=all.")
                 .add(countLed(ClusterMetrics::isUnderMinIsr));
-        families.gauge(prefix + "offlinereplicacount", "Replicas on this node that are lost or cannot be opened.")
+        families.localGauge(prefix + "offlinereplicacount", "Replicas on this node that are lost or cannot be opened.")
                 .add(state.offlineReplicas());
     }
 
     private void controllerAndStorage() {
         String prefix = "kafka_controller_kafkacontroller_";
-        families.gauge(prefix + "activecontrollercount", "1 on the active controller, otherwise 0.")
-                .add(one(state.activeController()));
+        families.localGauge(prefix + "activecontrollercount", "1 on the active controller, otherwise 0.")
+                .add(one(state.activeController() && !families.isCutOff()));
         families.gauge(
                         prefix + "offlinepartitionscount",
                         "Partitions without a leader. 0 except on the active controller.")
                 .add(state.offlinePartitions());
-        families.gauge("kafka_log_logmanager_offlinelogdirectorycount", "Log directories that have failed.")
+        families.localGauge("kafka_log_logmanager_offlinelogdirectorycount", "Log directories that have failed.")
                 .add(state.offlineLogDirectories());
-        families.gauge(
+        families.localGauge(
                         "chronik_storage_state",
                         "State of the log directory: 0 healthy, 1 low on space or damaged, 2 offline.")
                 .add(state.storage());
@@ -120,23 +120,23 @@ final class ClusterMetrics {
 
     private void raft(Raft raft) {
         String prefix = "kafka_server_raftmetrics_";
-        families.gauge(prefix + "current_leader", "Node id of the metadata quorum's leader, or -1.")
-                .add(raft.leaderId());
-        families.gauge(prefix + "current_vote", "Node id that this node voted for in this epoch, or -1.")
+        families.localGauge(prefix + "current_leader", "Node id of the metadata quorum's leader, or -1.")
+                .add(families.isCutOff() ? -1 : raft.leaderId());
+        families.localGauge(prefix + "current_vote", "Node id that this node voted for in this epoch, or -1.")
                 .add(raft.votedId());
-        families.gauge(prefix + "current_epoch", "Epoch of the metadata quorum.")
+        families.localGauge(prefix + "current_epoch", "Epoch of the metadata quorum.")
                 .add(raft.epoch());
         families.gauge(prefix + "high_watermark", "High watermark of the metadata log.")
                 .add(raft.highWatermark());
-        families.gauge(prefix + "log_end_offset", "End offset of the metadata log.")
+        families.localGauge(prefix + "log_end_offset", "End offset of the metadata log.")
                 .add(raft.endOffset());
         families.gauge(
                         prefix + "commit_latency_avg",
                         "Average time to commit a metadata record, in milliseconds. Leader only.")
                 .add(raft.commitLatencyAvgMs());
-        families.gauge(prefix + "append_records_rate", "Metadata records appended per second. Leader only.")
+        families.localGauge(prefix + "append_records_rate", "Metadata records appended per second. Leader only.")
                 .add(raft.appendRecordsRate());
-        families.gauge(prefix + "fetch_records_rate", "Metadata records fetched from the leader per second.")
+        families.localGauge(prefix + "fetch_records_rate", "Metadata records fetched from the leader per second.")
                 .add(raft.fetchRecordsRate());
         families.gauge(
                         prefix + "current_state",

@@ -12,9 +12,10 @@ final class DiskIoMetrics {
 
     /// Adds no samples on other operating systems, or in containers that hide the file.
     static void collect(MetricFamilies families) {
-        Family read = families.gauge(PREFIX + "read_bytes", "Bytes that the process has read from disk. Linux only.");
+        Family read =
+                families.localGauge(PREFIX + "read_bytes", "Bytes that the process has read from disk. Linux only.");
         Family written =
-                families.gauge(PREFIX + "write_bytes", "Bytes that the process has written to disk. Linux only.");
+                families.localGauge(PREFIX + "write_bytes", "Bytes that the process has written to disk. Linux only.");
         ProcessIo.count("read_bytes").ifPresent(read::add);
         ProcessIo.count("write_bytes").ifPresent(written::add);
     }

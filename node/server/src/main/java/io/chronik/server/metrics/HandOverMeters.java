@@ -21,11 +21,11 @@ public final class HandOverMeters {
     void collect(MetricFamilies families) {
         NodeCondition own = condition.get();
         Optional<Impairment> cause = handedOver.get();
-        families.gauge(
+        families.localGauge(
                         "chronik_node_handed_over",
                         "1 while this node has handed over its partitions because it cannot do its work.")
                 .add(cause.isPresent() ? 1 : 0);
-        MetricFamilies.Family impaired = families.gauge(
+        MetricFamilies.Family impaired = families.localGauge(
                 "chronik_node_impaired",
                 "1 for the cause that keeps this node from its work, whether or not another node can take over.",
                 "cause");

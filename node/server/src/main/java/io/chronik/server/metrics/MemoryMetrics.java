@@ -15,23 +15,23 @@ final class MemoryMetrics {
     private MemoryMetrics() {}
 
     static void collect(MetricFamilies families, Tails.Usage tails) {
-        families.gauge("chronik_tail_memory_used_bytes", "Memory that holds the newest records of partitions.")
+        families.localGauge("chronik_tail_memory_used_bytes", "Memory that holds the newest records of partitions.")
                 .add(tails.usedBytes());
-        families.gauge("chronik_tail_memory_limit_bytes", "The limit of that memory, chronik.tail.memory.bytes.")
+        families.localGauge("chronik_tail_memory_limit_bytes", "The limit of that memory, chronik.tail.memory.bytes.")
                 .add(tails.limitBytes());
-        families.gauge("chronik_tail_partitions", "Partitions whose newest records are in memory.")
+        families.localGauge("chronik_tail_partitions", "Partitions whose newest records are in memory.")
                 .add(tails.tails());
     }
 
     static void collect(MetricFamilies families, ChildMemory children) {
         ProcessBudget budget = children.budget();
-        families.gauge("chronik_memory_budget_bytes", "The memory for the node and its child processes together.")
+        families.localGauge("chronik_memory_budget_bytes", "The memory for the node and its child processes together.")
                 .add(budget.totalBytes());
-        Family reserved = families.gauge(
+        Family reserved = families.localGauge(
                 "chronik_memory_budget_reserved_bytes",
                 "The part of that budget that these processes hold.",
                 "process");
-        Family waiting = families.gauge(
+        Family waiting = families.localGauge(
                 "chronik_memory_budget_waiting_processes", "Child processes that wait for memory to start.", "process");
         reserved.add(budget.nodeBytes(), "node");
         reserved.add(ProcessBudget.TOOLS_BYTES, "tools");
@@ -43,8 +43,9 @@ final class MemoryMetrics {
     }
 
     static void collect(MetricFamilies families, List<NodeMemory.Use> uses) {
-        Family used = families.gauge("chronik_memory_used_bytes", "Estimated heap used by this kind of state.", "kind");
-        Family limit = families.gauge(
+        Family used =
+                families.localGauge("chronik_memory_used_bytes", "Estimated heap used by this kind of state.", "kind");
+        Family limit = families.localGauge(
                 "chronik_memory_limit_bytes", "Heap limit above which more state of this kind is rejected.", "kind");
         Family rejections = families.counter(
                 "chronik_memory_rejections", "Requests rejected at the memory limit of this kind.", "kind");

@@ -13,6 +13,11 @@ public interface MetricsSource {
     /// Empty before the node knows its cluster, and while it leaves it.
     Optional<State> state();
 
+    /// Whether the node's metadata may be outdated, or it has none. Does not block.
+    default boolean isCutOff() {
+        return false;
+    }
+
     /// True while that is unknown. Does not block.
     default boolean hasTopic(String name) {
         return true;

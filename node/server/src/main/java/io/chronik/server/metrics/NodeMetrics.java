@@ -57,7 +57,7 @@ public final class NodeMetrics implements MetricRegistry {
         /// Dashboards use both the old and the new name of this metric.
         static void collect(MetricFamilies families) {
             MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
-            Family used = families.gauge("jvm_memory_bytes_used", "Older name of jvm_memory_used_bytes.", "area");
+            Family used = families.localGauge("jvm_memory_bytes_used", "Older name of jvm_memory_used_bytes.", "area");
             used.add(memory.getHeapMemoryUsage().getUsed(), "heap");
             used.add(memory.getNonHeapMemoryUsage().getUsed(), "nonheap");
         }
@@ -138,6 +138,7 @@ public final class NodeMetrics implements MetricRegistry {
 
     public void watch(LogStore store, Path directory) {
         register(DeviceMetrics.of(directory)::collect);
+        register(new DiskSpaceMetrics(store::usage));
         register(families -> MemoryMetrics.collect(families, store.tailUsage()));
     }
 
@@ -241,7 +242,11 @@ public final class NodeMetrics implements MetricRegistry {
     }
 
     private MetricFamilies collect() {
-        MetricFamilies families = new MetricFamilies();
+        MetricFamilies families = new MetricFamilies(source.isCutOff());
+        families.localGauge(
+                        "chronik_quorum_connected",
+                        "1 while this node follows the metadata quorum. At 0, it omits the gauges that may be outdated.")
+                .add(families.isCutOff() ? 0 : 1);
         Optional<State> state = source.state();
         state.ifPresent(now -> ClusterMetrics.collect(families, now, SeriesLimit.PARTITIONS.count()));
         state.ifPresent(now -> BlockedReadMetrics.collect(families, now));
@@ -257,7 +262,7 @@ public final class NodeMetrics implements MetricRegistry {
         replication.collect(families);
         sentinel.collect(families);
         handOver.collect(families);
-        families.gauge(
+        families.localGauge(
                         "chronik_overload_timeout_factor",
                         "Factor by which the session timeout is extended because the machine is overloaded; 1 if it is not.")
                 .add(requireNonNull(timeoutFactor.get()).getAsInt());

@@ -62,7 +62,7 @@ final class RequestMeters implements NetworkMeter {
         Family rejected = families.counter(
                 "chronik_tls_refused", "Connections that were closed because TLS failed or was missing.", "listener");
         tlsRejections.forEach((listener, count) -> rejected.add(count.sum(), listener));
-        Family open = families.gauge(
+        Family open = families.localGauge(
                 "kafka_server_socket_server_metrics_connection_count",
                 "Open connections.",
                 "listener",

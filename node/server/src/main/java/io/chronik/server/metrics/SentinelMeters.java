@@ -22,7 +22,8 @@ final class SentinelMeters implements SentinelMeter {
     }
 
     void collect(MetricFamilies families) {
-        families.gauge("chronik_sentinel_watching", "1 if the sentinel, a watchdog process, is monitoring this node.")
+        families.localGauge(
+                        "chronik_sentinel_watching", "1 if the sentinel, a watchdog process, is monitoring this node.")
                 .add(watched ? 1 : 0);
         families.counter(
                         "chronik_sentinel_standstills",

@@ -23,10 +23,10 @@ final class ThreadMeters {
     }
 
     void collect(MetricFamilies families) {
-        Family network = families.gauge(
+        Family network = families.localGauge(
                 "kafka_network_socketserver_networkprocessoravgidle_percent",
                 "Idle share, from 0 to 1, of the network threads in the last minute. They also handle most requests.");
-        Family blocking = families.gauge(
+        Family blocking = families.localGauge(
                 "kafka_server_kafkarequesthandlerpool_requesthandleravgidle_percent",
                 "Share of the last minute, from 0 to 1, in which the threads for blocking disk work used no CPU.");
         if (!threads.isThreadCpuTimeSupported() || !threads.isThreadCpuTimeEnabled()) return;

@@ -8,24 +8,26 @@ final class ScrubMetrics {
     private ScrubMetrics() {}
 
     static void collect(MetricFamilies families, Scrubber scrubber, RepairStatus repairs, int abandonedCount) {
-        families.gauge("chronik_scrub_running", "1 while this node is scrubbing its replicas.")
+        families.localGauge("chronik_scrub_running", "1 while this node is scrubbing its replicas.")
                 .add(scrubber.running().isPresent() ? 1 : 0);
         families.counter("chronik_scrub_read_bytes", "Bytes that scrubs have read and verified.")
                 .add(scrubber.readBytes());
-        families.gauge("chronik_scrub_completed_timestamp_seconds", "When the last scrub ended, or 0 before the first.")
+        families.localGauge(
+                        "chronik_scrub_completed_timestamp_seconds",
+                        "When the last scrub ended, or 0 before the first.")
                 .add(Math.max(0, scrubber.state().completedMs()) / 1_000);
-        families.gauge("chronik_scrub_disputed_ranges", "Ranges in which replicas differ, with no majority.")
+        families.localGauge("chronik_scrub_disputed_ranges", "Ranges in which replicas differ, with no majority.")
                 .add(scrubber.recent().stream()
                         .flatMap(pass -> pass.disputes().stream())
                         .distinct()
                         .count());
-        families.gauge(
+        families.localGauge(
                         "chronik_compaction_abandoned_partitions",
                         "Replicas whose last compaction was discarded because it violated an invariant.")
                 .add(abandonedCount);
-        families.gauge("chronik_repair_damaged_ranges", "Ranges of offsets that are damaged on this node now.")
+        families.localGauge("chronik_repair_damaged_ranges", "Ranges of offsets that are damaged on this node now.")
                 .add(repairs.ranges().size());
-        families.gauge("chronik_repair_unrepairable_ranges", "Damaged ranges that have no intact copy.")
+        families.localGauge("chronik_repair_unrepairable_ranges", "Damaged ranges that have no intact copy.")
                 .add(repairs.ranges().stream()
                         .filter(RepairStatus.Range::noIntactCopy)
                         .count());

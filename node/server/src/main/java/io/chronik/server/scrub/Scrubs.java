@@ -1,5 +1,6 @@
 package io.chronik.server.scrub;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
@@ -43,7 +44,7 @@ public final class Scrubs {
                 cluster,
                 Tags.PEER_LIVE_KEYS,
                 request -> ReplicaKeys.CALL.respond(request, keys(cluster, repairs)::respond));
-        node.health().add(() -> local.get().findings());
+        node.health().add(FindingKind.DAMAGE, () -> local.get().findings());
         node.metrics()
                 .register(families -> ScrubMetrics.collect(
                         families,

@@ -1,5 +1,6 @@
 package io.chronik.server.trash;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Lazy;
@@ -51,7 +52,12 @@ public final class NodeTrash {
         cluster.node().metrics().register(trash::collect);
         cluster.node()
                 .health()
-                .add(() -> trash.sweeper.ifBuilt().map(TrashSweeper::findings).orElse(List.of()));
+                .add(
+                        FindingKind.DISK_SPACE,
+                        () -> trash.sweeper
+                                .ifBuilt()
+                                .map(TrashSweeper::findings)
+                                .orElse(List.of()));
         return trash;
     }
 
@@ -73,7 +79,7 @@ public final class NodeTrash {
                 cluster.metadata().image().trash().topics().values();
         families.gauge("chronik_trash_topics", "Deleted topics that can be restored.")
                 .add(topics.size());
-        families.gauge("chronik_trash_size_bytes", "Disk space that the trash takes on this node.")
+        families.localGauge("chronik_trash_size_bytes", "Disk space that the trash takes on this node.")
                 .add(sizeBytes());
         MetricFamilies.Family purged = families.counter(
                 "chronik_trash_purged_topics",

@@ -1,6 +1,7 @@
 package io.chronik.server.wiring;
 
 import io.chronik.api.ComputedDefaults;
+import io.chronik.api.FindingKind;
 import io.chronik.api.HealthChecks;
 import io.chronik.api.Lifecycle;
 import io.chronik.base.Cap;
@@ -79,7 +80,7 @@ public record ConfiguredNode(
 
         features.configure(context);
         NodeTls tls = NodeTls.open(config, lanes, metrics.certificates());
-        context.health().add(tls::findings);
+        context.health().add(FindingKind.CERTIFICATE, tls::findings);
         IsrReadiness isr = new IsrReadiness(config.nodeId(), readiness, metricsSource::image);
         http.open(
                 new NodeRoutes(metricsSource, metrics, readiness, isr, fatal::hasFailed),

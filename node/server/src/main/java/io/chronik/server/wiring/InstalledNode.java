@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.client.InternalClient;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.partitions.coordinator.Coordinators;
@@ -12,6 +13,7 @@ import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
 import io.chronik.server.history.StatsHistory;
 import io.chronik.server.holds.status.HoldStatus;
+import io.chronik.server.metrics.HealthMetrics;
 import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.scrub.Scrubs;
 import io.chronik.server.security.NodeSecurity;
@@ -39,9 +41,11 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         MetadataService metadata = joined.metadata();
         node.context()
                 .health()
-                .add(() -> metadata.controllerId() == cluster.nodeId()
-                        ? RecoveryStatus.findings(metadata.image())
-                        : List.of());
+                .add(
+                        FindingKind.RECOVERY,
+                        () -> metadata.controllerId() == cluster.nodeId()
+                                ? RecoveryStatus.findings(metadata.image())
+                                : List.of());
         NodeTrash trash = NodeTrash.install(cluster, resources.store(), resources.clock());
         Balancing.install(
                 cluster,
@@ -54,6 +58,14 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 
+        resources
+                .metrics()
+                .register(new HealthMetrics(
+                        resources.config(),
+                        metadata,
+                        joined.quorum().log(),
+                        node.context().health(),
+                        resources.memory()));
         node.metricsSource().bind(joined);
         resources.lifecycle().onStop((AutoCloseable) node.metricsSource()::unbind);
         resources.peers().serve(new InternalListenerApis(joined, handlers).build());

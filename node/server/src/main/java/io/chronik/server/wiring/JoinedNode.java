@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.FindingKind;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.net.peer.PeerAddresses;
 import io.chronik.partitions.replica.UncleanElections;
@@ -60,7 +61,7 @@ public record JoinedNode(
                 () -> quorum.log().position().voters(),
                 resources.lanes().lane("clocks", resources.peers().clock()));
         metadata.addListener(exchange);
-        resources.node().context().health().add(exchange.report()::findings);
+        resources.node().context().health().add(FindingKind.CLOCK, exchange.report()::findings);
         quorum.controller().useClock(resources.clock());
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.FindingKind;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.quorum.address.NodeAddress;
@@ -57,7 +58,7 @@ final class MemberWatch implements AutoCloseable {
             if (!delta.nodes().isEmpty()) onNodes(delta.after());
         });
         resources.calls().onJoined(quorum.files()::mark, this::onCall);
-        resources.node().context().health().add(this::findings);
+        resources.node().context().health().add(FindingKind.MEMBERSHIP, this::findings);
     }
 
     private void onNodes(ClusterImage image) {

@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.FindingKind;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.quorum.address.NodeAddress;
 import java.io.IOException;
@@ -40,7 +41,7 @@ final class NodeFiles implements AutoCloseable {
     /// Call it once the node has caught up with the metadata.
     void start() {
         resources.lifecycle().onStop(this);
-        resources.node().context().health().add(this::findings);
+        resources.node().context().health().add(FindingKind.DAMAGE, this::findings);
         checks.execute(resources.directory().ballast()::adjust);
         resources.lanes().every(INTERVAL_MS, () -> checks.execute(this::onInterval));
         quorum.controller().addListener(delta -> {

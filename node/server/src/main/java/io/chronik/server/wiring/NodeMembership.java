@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.FindingKind;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.net.listener.SocketServer;
@@ -62,7 +63,7 @@ final class NodeMembership implements AutoCloseable, ControllerSession.Events {
                         peers.clocks().sessions(),
                         peers.network(),
                         resources.disk()));
-        resources.node().context().health().add(this::findings);
+        resources.node().context().health().add(FindingKind.IMPAIRMENT, this::findings);
         resources.metrics().handOver().watch(fitness.check()::condition, this::handedOver);
     }
 

@@ -53,6 +53,12 @@ final class NodeMetricsSource implements MetricsSource {
     }
 
     @Override
+    public boolean isCutOff() {
+        JoinedNode now = node;
+        return now == null || !now.membership().member().session().isConnected();
+    }
+
+    @Override
     public boolean haveReplicasChanged() {
         return changed.getAsBoolean();
     }

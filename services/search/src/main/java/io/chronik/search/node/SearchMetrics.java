@@ -41,7 +41,7 @@ public final class SearchMetrics {
                 used.map(metrics -> metrics.durationsUs).orElseGet(SearchMetrics::newDistribution),
                 1e6);
         var starts = families.counter("chronik_search_process_starts", "Starts of the child process that runs Lucene.");
-        var memory = families.gauge(
+        var memory = families.localGauge(
                 "chronik_search_process_resident_bytes", "The resident memory of that process, without mapped files.");
         used.ifPresent(metrics -> {
             metrics.byStatus.forEach((status, count) -> searches.add(count.sum(), status.toString()));
@@ -59,7 +59,7 @@ public final class SearchMetrics {
         var lag = families.gauge(
                 "chronik_search_index_lag_offsets", "Committed offsets that the copy has not indexed yet.", "topic");
         var documents = families.gauge("chronik_search_index_documents", "Records in the copy.", "topic");
-        var size = families.gauge("chronik_search_index_size_bytes", "The size of the copy on disk.", "topic");
+        var size = families.localGauge("chronik_search_index_size_bytes", "The size of the copy on disk.", "topic");
         var rejected = families.counter(
                 "chronik_search_index_rejected",
                 "Parts of records that were left out of the copy. The reason is undecodable_record, skipped_field or invalid_vector.",

@@ -43,11 +43,12 @@ public final class QueryMetrics {
                 "chronik_sql_query_seconds", "The duration of those queries, with their time in the queue.");
         var records = families.counter("chronik_sql_read_records", "Records that those queries have read.");
         var bytes = families.counter("chronik_sql_read_bytes", "Bytes that those queries have read from the log.");
-        var running = families.gauge("chronik_sql_running_queries", "SQL queries that have a child process.");
-        var queued = families.gauge("chronik_sql_queued_queries", "SQL queries that wait for a child process.");
-        var children = families.gauge("chronik_sql_processes", "Child processes that run DuckDB, busy or idle.");
+        var running = families.localGauge("chronik_sql_running_queries", "SQL queries that have a child process.");
+        var queued = families.localGauge("chronik_sql_queued_queries", "SQL queries that wait for a child process.");
+        var children = families.localGauge("chronik_sql_processes", "Child processes that run DuckDB, busy or idle.");
         var starts = families.counter("chronik_sql_process_starts", "Starts of such processes.");
-        var memory = families.gauge("chronik_sql_process_resident_bytes", "The resident memory of all such processes.");
+        var memory =
+                families.localGauge("chronik_sql_process_resident_bytes", "The resident memory of all such processes.");
         queries.map(NodeQueries::metrics).ifPresent(counts -> {
             running.add(counts.pool.busyCount());
             queued.add(counts.pool.waitingCount());

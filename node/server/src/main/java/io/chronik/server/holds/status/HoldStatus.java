@@ -1,5 +1,6 @@
 package io.chronik.server.holds.status;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.extension.Extensions;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.base.Tags;
@@ -17,7 +18,11 @@ public final class HoldStatus {
     /// Call in the install phase.
     public static void install(ClusterContext cluster) {
         HoldReport report = cluster.replicas().holds().report();
-        cluster.node().health().add(() -> report.findings(cluster.node().clock().retentionNowMs()));
+        cluster.node()
+                .health()
+                .add(
+                        FindingKind.HOLD,
+                        () -> report.findings(cluster.node().clock().retentionNowMs()));
         cluster.node().metrics().register(families -> collect(families, report));
         Extensions.serve(cluster, Tags.HOLDS, () -> new HoldsService(cluster));
         Extensions.servePeers(

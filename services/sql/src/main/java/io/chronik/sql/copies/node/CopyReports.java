@@ -42,8 +42,8 @@ final class CopyReports {
     }
 
     static void collect(MetricFamilies families, Optional<NodeCopies> copies) {
-        var files = families.gauge("chronik_sql_parquet_files", "Parquet copies on this node's disk.", "topic");
-        var bytes = families.gauge("chronik_sql_parquet_bytes", "The size of those files.", "topic");
+        var files = families.localGauge("chronik_sql_parquet_files", "Parquet copies on this node's disk.", "topic");
+        var bytes = families.localGauge("chronik_sql_parquet_bytes", "The size of those files.", "topic");
         var lag = families.gauge(
                 "chronik_sql_parquet_lag_offsets",
                 "Committed offsets that are neither in an up-to-date local copy nor evicted.",

@@ -2,6 +2,7 @@ package io.chronik.sql.copies.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.FindingKind;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServiceNode;
 import io.chronik.api.ServingNode;
@@ -50,7 +51,11 @@ public final class ParquetCopies {
                                 node.config().storage().directory()));
         node.metrics().register(families -> CopyReports.collect(families, copies.ifBuilt()));
         node.health()
-                .add(() -> copies.ifBuilt().isEmpty() ? List.of() : copies.get().findings());
+                .add(
+                        FindingKind.SQL,
+                        () -> copies.ifBuilt().isEmpty()
+                                ? List.of()
+                                : copies.get().findings());
     }
 
     public List<Route> routes() {
