@@ -30,7 +30,7 @@ import picocli.CommandLine.Spec;
         footer = {"", "Examples:", "  chronik generate compose --nodes 3 > compose.yaml"})
 public final class GenerateCommand extends CommandGroup {
     public GenerateCommand() {
-        super(new Grafana(), new Prometheus(), new Compose(), new Systemd());
+        super(new Grafana(), new Prometheus(), new AlertsCommand(), new Compose(), new Systemd());
     }
 
     abstract static class Printing implements Runnable {
@@ -154,7 +154,7 @@ public final class GenerateCommand extends CommandGroup {
         }
     }
 
-    private static String template(String name) {
+    static String template(String name) {
         try (InputStream in = requireNonNull(GenerateCommand.class.getResourceAsStream(name))) {
             return new String(in.readAllBytes(), UTF_8);
         } catch (IOException e) {
