@@ -48,6 +48,7 @@ public final class Tags {
     public static final int PEER_HOLDS = 30_162;
     public static final int PEER_QUERY_HOLDS = 30_163;
     public static final int PEER_HELD_BYTES = 30_164;
+    public static final int PEER_USAGE = 30_267;
     public static final int PEER_CUT = 30_170;
     public static final int PEER_LINK_KEY = 30_190;
     public static final int PEER_ICEBERG = 30_201;

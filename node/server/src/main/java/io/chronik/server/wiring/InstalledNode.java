@@ -2,6 +2,8 @@ package io.chronik.server.wiring;
 
 import io.chronik.api.FindingKind;
 import io.chronik.api.client.InternalClient;
+import io.chronik.api.extension.Extensions;
+import io.chronik.base.Tags;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.quorum.controller.MetadataService;
@@ -18,6 +20,7 @@ import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.scrub.Scrubs;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.server.trash.NodeTrash;
+import io.chronik.server.usage.NodeUsage;
 import java.util.List;
 
 /// The phase in which security takes effect and the features are installed. It must precede the node's registration:
@@ -38,6 +41,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         ClusterContext cluster = context(joined, security, new ApiRegistry(table));
         StatsHistory stats = new StatsHistory(resources.metrics(), resources.store(), cluster.replicas());
         cluster.sampler().add(stats);
+        Extensions.servePeers(cluster.apis(), Tags.PEER_USAGE, request -> NodeUsage.respond(cluster, request));
         MetadataService metadata = joined.metadata();
         node.context()
                 .health()
