@@ -95,7 +95,8 @@ public final class Offsets {
         return partitions.stream().filter(p -> topics.contains(p.topic())).toList();
     }
 
-    private Map<TopicPartition, Long> lookUpEach(List<TopicPartition> partitions, OffsetSpec spec) {
+    /// For partitions that are known to exist, which saves listing all topics. Omits those whose lookup fails.
+    public Map<TopicPartition, Long> lookUpEach(Collection<TopicPartition> partitions, OffsetSpec spec) {
         ListOffsetsResult responses = admin.listOffsets(request(partitions, spec), options);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();
         for (TopicPartition partition : partitions) {

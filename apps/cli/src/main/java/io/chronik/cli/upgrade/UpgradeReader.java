@@ -1,22 +1,16 @@
 package io.chronik.cli.upgrade;
 
+import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.UpgradeProgress;
 import io.chronik.commands.output.Version;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
-import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.common.config.ConfigResource;
 
 /// What the nodes report about their releases.
 record UpgradeReader(ClusterNodes members, UpgradeProgress progress, Map<Integer, String> releases) {
-    private static final String RELEASE = "chronik.release";
     private static final int TIMEOUT_MS = 5_000;
 
     static UpgradeReader read(Admin admin) {
@@ -26,26 +20,10 @@ record UpgradeReader(ClusterNodes members, UpgradeProgress progress, Map<Integer
             throw new Failure("no node reports a metadata version (" + UpgradeProgress.FEATURE
                     + "); check that this is a Chronik cluster, and that its nodes are reachable");
         }
-        return new UpgradeReader(members, progress, releases(admin, progress));
-    }
-
-    private static Map<Integer, String> releases(Admin admin, UpgradeProgress progress) {
-        List<ConfigResource> nodes = progress.supported().keySet().stream()
-                .map(id -> new ConfigResource(ConfigResource.Type.BROKER, id.toString()))
-                .toList();
-        Map<Integer, String> releases = new HashMap<>();
-        admin.describeConfigs(nodes, new DescribeConfigsOptions().timeoutMs(TIMEOUT_MS))
-                .values()
-                .forEach((node, config) -> {
-                    try {
-                        ConfigEntry release = AdminResults.await(config).get(RELEASE);
-                        if (release != null && release.value() != null)
-                            releases.put(Integer.valueOf(node.name()), release.value());
-                    } catch (Failure denied) {
-                        // Finalizing depends only on the metadata versions, which need no ACL.
-                    }
-                });
-        return releases;
+        return new UpgradeReader(
+                members,
+                progress,
+                BrokerSettings.releases(admin, progress.supported().keySet(), TIMEOUT_MS));
     }
 
     /// The newest version of this command's release or of any node's. So the new release's command shows nodes that

@@ -20,6 +20,18 @@ public record StopCheck(
         Map<String, Integer> minInSync) {
     public static StopCheck of(
             Admin admin, ClusterNodes members, Collection<TopicDescription> topics, Optional<Quorum> quorum) {
+        return of(
+                members,
+                topics,
+                quorum,
+                MinIsr.of(admin, topics.stream().map(TopicDescription::name).toList()));
+    }
+
+    public static StopCheck of(
+            ClusterNodes members,
+            Collection<TopicDescription> topics,
+            Optional<Quorum> quorum,
+            Map<String, Integer> minInSync) {
         return new StopCheck(
                 members,
                 quorum.stream()
@@ -28,7 +40,7 @@ public record StopCheck(
                         .toList(),
                 quorum.map(Quorum::workingVoters).orElse(List.of()),
                 topics,
-                MinIsr.of(admin, topics.stream().map(TopicDescription::name).toList()));
+                minInSync);
     }
 
     /// Empty if the node is safe to stop.

@@ -2,8 +2,8 @@ package io.chronik.admin.group;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.chronik.admin.cluster.ConfigChanges;
 import io.chronik.protocol.AdminResults;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -58,10 +58,7 @@ public record GroupConfig(Admin admin, String group) {
 
     /// Applies all changes or none. An empty value restores the default.
     public Future<Void> alter(Map<String, Optional<String>> values, boolean validateOnly) {
-        List<AlterConfigOp> changes = new ArrayList<>();
-        values.forEach((name, value) -> changes.add(new AlterConfigOp(
-                new ConfigEntry(name, value.orElse("")),
-                value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
+        List<AlterConfigOp> changes = ConfigChanges.of(values);
         var options = new AlterConfigsOptions().validateOnly(validateOnly);
         return AdminResults.resultFor(
                 resource(),

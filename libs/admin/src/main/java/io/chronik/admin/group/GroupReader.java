@@ -23,6 +23,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.MemberDescription;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
@@ -62,6 +63,11 @@ public final class GroupReader {
     }
 
     public List<GroupDetails> details(List<ConsumerGroupDescription> groups) {
+        return details(groups, true);
+    }
+
+    /// The trend takes a request for each group.
+    public List<GroupDetails> details(List<ConsumerGroupDescription> groups, boolean withTrend) {
         Map<String, ListConsumerGroupOffsetsSpec> all = new HashMap<>();
         groups.forEach(group -> all.put(group.groupId(), new ListConsumerGroupOffsetsSpec()));
         var commits = AdminResults.await(admin.listConsumerGroupOffsets(all).all());
@@ -70,7 +76,7 @@ public final class GroupReader {
         groups.forEach(group -> partitions.addAll(owners(group).keySet()));
         lookUpPartitions(partitions);
         return groups.stream()
-                .map(group -> detailsOf(group, present(AdminResults.resultFor(group.groupId(), commits))))
+                .map(group -> detailsOf(group, present(AdminResults.resultFor(group.groupId(), commits)), withTrend))
                 .toList();
     }
 
@@ -92,11 +98,12 @@ public final class GroupReader {
                 admin, partitions.stream().map(TopicPartition::topic).distinct().toList())));
         leaders.keySet().retainAll(partitions);
         Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
-        starts.putAll(offsets.startsOfExisting(leaders.keySet()));
-        ends.putAll(offsets.endsOfExisting(leaders.keySet()));
+        starts.putAll(offsets.lookUpEach(leaders.keySet(), OffsetSpec.earliest()));
+        ends.putAll(offsets.lookUpEach(leaders.keySet(), OffsetSpec.latest()));
     }
 
-    private GroupDetails detailsOf(ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> commits) {
+    private GroupDetails detailsOf(
+            ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> commits, boolean withTrend) {
         Map<TopicPartition, MemberDescription> owners = owners(group);
         // A task may have no partition in some inputs of its subtopology.
         if (group instanceof StreamsAsConsumerGroup)
@@ -134,7 +141,7 @@ public final class GroupReader {
                 lag,
                 rows,
                 seconds,
-                trend(group, caughtUp),
+                withTrend ? trend(group, caughtUp) : null,
                 ResetMark.undo(commits).isPresent(),
                 group instanceof StreamsAsConsumerGroup streams ? streams.streamsMembers() : List.of());
     }
