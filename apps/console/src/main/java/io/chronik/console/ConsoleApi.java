@@ -4,8 +4,11 @@ import io.chronik.admin.redrive.PausedRedrives;
 import io.chronik.console.api.BalancingRoutes;
 import io.chronik.console.api.ClientRoutes;
 import io.chronik.console.api.ClusterRoutes;
+import io.chronik.console.api.GroupListRoutes;
 import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.LinkRoutes;
+import io.chronik.console.api.NodeSettingRoutes;
+import io.chronik.console.api.QuotaRoutes;
 import io.chronik.console.api.RedriveRoutes;
 import io.chronik.console.api.ScrubRoutes;
 import io.chronik.console.api.SecurityRoutes;
@@ -13,6 +16,7 @@ import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.ShareGroupRoutes;
 import io.chronik.console.api.StorageRoutes;
 import io.chronik.console.api.StreamsRoutes;
+import io.chronik.console.api.TopicListRoutes;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.api.TransactionRoutes;
 import io.chronik.console.api.TrashRoutes;
@@ -22,6 +26,7 @@ import io.chronik.console.schemas.RegistryConfigRoutes;
 import io.chronik.console.schemas.SchemaUsageRoutes;
 import io.chronik.console.schemas.SubjectRoutes;
 import io.chronik.console.schemas.VersionRoutes;
+import io.chronik.console.usage.Rates;
 import io.chronik.http.Route;
 import io.chronik.http.Router;
 import io.chronik.server.feature.ServingContext;
@@ -37,11 +42,15 @@ final class ConsoleApi {
     static List<Route> routes(Router router, Supplier<ServingContext> node, boolean isReadOnly) {
         ClientPool clients =
                 new ClientPool(user -> node.get().cluster().client().clientProperties(user));
+        Rates rates = new Rates();
         return Stream.of(
                         new SessionRoutes(router, node, isReadOnly).routes(),
                         new ClusterRoutes(clients, node).routes(),
                         new BalancingRoutes(clients).routes(),
                         new ScrubRoutes(clients).routes(),
+                        new NodeSettingRoutes(clients, node).routes(),
+                        new QuotaRoutes(clients).routes(),
+                        new TopicListRoutes(clients, node, rates).routes(),
                         new TopicRoutes(clients).routes(),
                         new TrashRoutes(clients).routes(),
                         new StorageRoutes(clients).routes(),
@@ -50,7 +59,8 @@ final class ConsoleApi {
                                         router.buffers(),
                                         () -> node.get().node().metrics().producedBytes())
                                 .routes(),
-                        new GroupRoutes(clients).routes(),
+                        new GroupListRoutes(clients, rates).routes(),
+                        new GroupRoutes(clients, rates).routes(),
                         new ShareGroupRoutes(clients).routes(),
                         new RedriveRoutes(clients, new PausedRedrives()).routes(),
                         new StreamsRoutes(clients).routes(),

@@ -21,6 +21,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/session",
             "/v1/overview",
             "/v1/nodes",
+            "/v1/quotas",
             "/v1/balancing",
             "/v1/scrub",
             "/v1/topics",

@@ -18,6 +18,21 @@ import java.util.stream.Collectors;
 /// Listing the applications that use the cluster.
 public record ClientRoutes(ClientPool clients) {
     private static final int MAX_LIBRARIES = 50;
+    private static final Sorting<ClientInfo> SORTING = Sorting.byName(ClientInfo::clientId)
+            .or("library", client -> client.software() + " " + client.version())
+            .or(
+                    "produceLatency",
+                    client -> client.produceLatency()
+                            .map(ClientInfo.Latency::avgMs)
+                            .orElse(null))
+            .or(
+                    "clientLatency",
+                    client -> client.reported()
+                            .flatMap(ClientInfo.Reported::latency)
+                            .map(ClientInfo.Latency::avgMs)
+                            .orElse(null))
+            .or("errors", ClientInfo::errorCount)
+            .or("connections", ClientInfo::connections);
 
     /// `total` and `libraries` cover all pages. `warnings` say why the list may be incomplete.
     private record ClientPage(int total, List<ClientInfo> clients, List<Library> libraries, List<String> warnings) {}
@@ -35,13 +50,12 @@ public record ClientRoutes(ClientPool clients) {
                         Parameter.text("id", "Lists only clients with this `client.id`, and adds their metrics."),
                         Parameter.integer("skip", "The number of entries to skip. Default: 0."),
                         Parameter.integer("limit", "The maximum number of entries, from 1 to 500. Default: 50."))
+                .with(SORTING.parameter())
                 .json(ClientPage.class, this::list));
     }
 
     private ClientPage list(Call call) {
         JsonObject parameters = call.parameters();
-        long skip = parameters.number("skip", 0, Integer.MAX_VALUE).orElse(0L);
-        long limit = parameters.number("limit", 1, 500).orElse(50L);
         var query = new ClientQuery(parameters.find("filter"), parameters.find("topic"), parameters.find("id"));
         ClientListing listing = clients.send(call, ClientQuery.extension(), query);
         List<ClientInfo> all = listing.clients();
@@ -51,7 +65,7 @@ public record ClientRoutes(ClientPool clients) {
             warnings.add("Only the " + MAX_LIBRARIES + " most used of " + libraries.size() + " libraries are listed.");
         return new ClientPage(
                 all.size(),
-                all.stream().skip(skip).limit(limit).toList(),
+                NamePage.slice(SORTING.sorted(all, parameters), parameters),
                 libraries.stream().limit(MAX_LIBRARIES).toList(),
                 warnings);
     }

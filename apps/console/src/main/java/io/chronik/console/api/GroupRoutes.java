@@ -11,9 +11,10 @@ import io.chronik.admin.group.GroupTypes;
 import io.chronik.admin.group.OffsetReset;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.group.ResetTarget;
-import io.chronik.admin.group.TopicGroups;
 import io.chronik.admin.share.ShareOffsetReset;
 import io.chronik.console.client.ClientPool;
+import io.chronik.console.usage.GroupProgress;
+import io.chronik.console.usage.Rates;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -25,15 +26,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
 import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.acl.AclOperation;
 
 /// The lag and timeline of consumer groups, and the settings, offset resets and deletion of groups of any type.
-public record GroupRoutes(ClientPool clients) {
+public record GroupRoutes(ClientPool clients, Rates rates) {
     /// The time for reading the records whose age is a group's lag in seconds.
-    private static final long READ_BUDGET_MS = 1_000;
+    static final long READ_BUDGET_MS = 1_000;
 
     static final Parameter GROUP = Parameter.text("group", "The group id.").required();
     private static final List<Parameter> RESET = List.of(
@@ -42,15 +42,12 @@ public record GroupRoutes(ClientPool clients) {
                     .required(),
             Parameter.text("topic", "`TOPIC` or `TOPIC:PARTITION`. Default: all partitions with a committed offset."));
 
-    private record GroupList(int total, List<GroupDetails> groups) {}
-
     private record GroupView(
             GroupDetails group,
             List<GroupHistory.Event> timeline,
             List<GroupHistory.Lag> lags,
-            Set<AclOperation> may) {}
-
-    private record TopicGroupList(int total, List<TopicGroup> groups) {}
+            Set<AclOperation> may,
+            GroupProgress progress) {}
 
     private record ResetPlan(List<OffsetReset.Move> moves) {}
 
@@ -59,13 +56,6 @@ public record GroupRoutes(ClientPool clients) {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/groups", READ, "Lists consumer groups with their lag.")
-                        .with(NamePage.PARAMETERS)
-                        .json(GroupList.class, this::list),
-                Route.get("/v1/topics/{topic}/groups", READ, "Lists the consumer groups of a topic with their lag.")
-                        .with(TopicRoutes.TOPIC)
-                        .with(NamePage.PARAMETERS)
-                        .json(TopicGroupList.class, clients.inTurn(this::ofTopic)),
                 Route.get("/v1/groups/{group}", READ, "Describes a group, with its timeline and lag history.")
                         .with(GROUP)
                         .json(GroupView.class, this::describe),
@@ -95,37 +85,21 @@ public record GroupRoutes(ClientPool clients) {
                         .json(ResetPlan.class, call -> reset(call, true)));
     }
 
-    private GroupList list(Call call) {
-        Admin admin = clients.admin(call);
-        NamePage page = NamePage.of(TopicGroups.allNames(admin), call.parameters());
-        return new GroupList(page.total(), details(call, TopicGroups.describe(admin, page.names())));
-    }
-
-    private TopicGroupList ofTopic(Call call) {
-        Admin admin = clients.admin(call);
-        String topic = TopicRoutes.named(admin, call).name();
-        NamePage page = NamePage.of(TopicGroups.namesOf(admin, topic), call.parameters());
-        List<TopicGroup> groups = details(call, TopicGroups.describe(admin, page.names())).stream()
-                .map(group -> TopicGroup.of(group, topic))
-                .toList();
-        return new TopicGroupList(page.total(), groups);
-    }
-
     private GroupView describe(Call call) {
         ConsumerGroupDescription group =
                 GroupReader.named(clients.admin(call), call.parameters().text("group"));
         GroupHistory history = clients.withNodeClient(call, client -> GroupHistory.of(client, group))
                 .orElse(GroupHistory.NONE);
+        GroupDetails details = clients.withNodeClient(
+                        call,
+                        client -> new GroupReader(clients.admin(call), client, READ_BUDGET_MS).details(List.of(group)))
+                .getFirst();
         return new GroupView(
-                details(call, List.of(group)).getFirst(),
+                details,
                 history.timeline(),
                 history.lags(),
-                group.authorizedOperations());
-    }
-
-    private List<GroupDetails> details(Call call, List<ConsumerGroupDescription> groups) {
-        return clients.withNodeClient(
-                call, client -> new GroupReader(clients.admin(call), client, READ_BUDGET_MS).details(groups));
+                group.authorizedOperations(),
+                GroupProgress.of(details, Optional.empty(), call.principal(), rates));
     }
 
     private GroupType type(Call call) {

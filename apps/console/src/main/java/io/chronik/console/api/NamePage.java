@@ -13,16 +13,22 @@ public record NamePage(int total, List<String> names) {
             Parameter.integer("skip", "The number of entries to skip. Default: 0."),
             Parameter.integer("limit", "The maximum number of entries, from 1 to 500. Default: 50."));
 
-    public static NamePage of(Stream<String> all, JsonObject parameters) {
+    static NamePage ofSorted(List<String> names, JsonObject parameters) {
+        return new NamePage(names.size(), slice(names, parameters));
+    }
+
+    /// In ascending order.
+    static List<String> matching(Stream<String> all, JsonObject parameters) {
         String filter = parameters.find("filter").orElse("").toLowerCase(Locale.ROOT);
-        List<String> found = all.filter(name -> name.toLowerCase(Locale.ROOT).contains(filter))
+        return all.filter(name -> name.toLowerCase(Locale.ROOT).contains(filter))
                 .sorted()
                 .toList();
-        return new NamePage(
-                found.size(),
-                found.stream()
-                        .skip(parameters.number("skip", 0, Integer.MAX_VALUE).orElse(0L))
-                        .limit(parameters.number("limit", 1, 500).orElse(50L))
-                        .toList());
+    }
+
+    static <T> List<T> slice(List<T> all, JsonObject parameters) {
+        return all.stream()
+                .skip(parameters.number("skip", 0, Integer.MAX_VALUE).orElse(0L))
+                .limit(parameters.number("limit", 1, 500).orElse(50L))
+                .toList();
     }
 }

@@ -14,6 +14,7 @@ import io.chronik.http.Route;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ShareGroupDescription;
@@ -26,6 +27,17 @@ public record ShareGroupRoutes(ClientPool clients) {
     private static final Cap GROUPS_PER_REQUEST = Cap.of("console.share.groups.page", 200, 1);
 
     private static final int MAX_HOLDS = 500;
+    private static final Sorting<ShareGroupRow> SORTING = Sorting.byName(ShareGroupRow::group)
+            .or("state", ShareGroupRow::state)
+            .or("members", ShareGroupRow::members)
+            .or("lagSeconds", ShareGroupRow::lagSeconds)
+            .or("waiting", row -> row.count(QueueCounts::waiting))
+            .or("inFlight", row -> row.count(QueueCounts::inFlight))
+            .or("backingOff", row -> row.count(QueueCounts::backingOff))
+            .or("delayed", row -> row.count(QueueCounts::delayed))
+            .or("blockedByKey", row -> row.count(QueueCounts::blockedByKey))
+            .or("deadLettering", row -> row.count(QueueCounts::deadLettering))
+            .or("dead", row -> row.count(QueueCounts::dead));
 
     /// The totals leave out the `unavailable` partitions.
     private record ShareGroupRow(
@@ -38,6 +50,11 @@ public record ShareGroupRoutes(ClientPool clients) {
             @Nullable QueueCounts records,
             long stalled,
             long unavailable) {
+        @Nullable
+        Long count(Function<QueueCounts, Long> inState) {
+            return records == null || unavailable > 0 ? null : inState.apply(records);
+        }
+
         static ShareGroupRow of(ShareGroupDetails group) {
             List<ShareGroupDetails.Row> rows = group.partitions();
             return new ShareGroupRow(
@@ -62,10 +79,12 @@ public record ShareGroupRoutes(ClientPool clients) {
         return List.of(
                 Route.get("/v1/share-groups", READ, "Lists share groups with their records by state.")
                         .with(NamePage.PARAMETERS)
+                        .with(SORTING.parameter())
                         .json(ShareGroupList.class, this::list),
                 Route.get("/v1/topics/{topic}/share-groups", READ, "Lists the share groups of a topic.")
                         .with(TopicRoutes.TOPIC)
                         .with(NamePage.PARAMETERS)
+                        .with(SORTING.parameter())
                         .json(ShareGroupList.class, this::ofTopic),
                 Route.get("/v1/groups/{group}/queue", READ, "Describes a share group, and who holds its records.")
                         .with(GroupRoutes.GROUP)
@@ -73,9 +92,7 @@ public record ShareGroupRoutes(ClientPool clients) {
     }
 
     private ShareGroupList list(Call call) {
-        NamePage page = NamePage.of(ShareGroups.allNames(clients.admin(call)), call.parameters());
-        return new ShareGroupList(
-                page.total(), details(call, page).map(ShareGroupRow::of).toList());
+        return page(call, ShareGroups.allNames(clients.admin(call)), group -> group);
     }
 
     private ShareGroupList ofTopic(Call call) {
@@ -88,17 +105,19 @@ public record ShareGroupRoutes(ClientPool clients) {
                 .filter(entry -> entry.id().topic().equals(topic))
                 .map(entry -> entry.id().group())
                 .distinct();
-        NamePage page = NamePage.of(consuming, call.parameters());
-        return new ShareGroupList(
-                page.total(),
-                details(call, page)
-                        .map(group -> ShareGroupRow.of(group.onTopic(topic)))
-                        .toList());
+        return page(call, consuming, group -> group.onTopic(topic));
     }
 
-    private Stream<ShareGroupDetails> details(Call call, NamePage page) {
-        List<ShareGroupDescription> groups = ShareGroups.describe(clients.admin(call), page.names());
-        return read(call, reader -> reader.details(groups, 0)).stream();
+    private ShareGroupList page(Call call, Stream<String> names, UnaryOperator<ShareGroupDetails> part) {
+        Function<List<String>, List<ShareGroupRow>> rows = some -> {
+            List<ShareGroupDescription> groups = ShareGroups.describe(clients.admin(call), some);
+            return read(call, reader -> reader.details(groups, 0)).stream()
+                    .map(part)
+                    .map(ShareGroupRow::of)
+                    .toList();
+        };
+        NamePage page = SORTING.page(names, call.parameters(), rows);
+        return new ShareGroupList(page.total(), SORTING.sorted(rows.apply(page.names()), call.parameters()));
     }
 
     private ShareGroupView describe(Call call) {

@@ -4,7 +4,7 @@ import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 import static java.util.Objects.requireNonNullElse;
 
-import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.admin.cluster.ConfigChanges;
 import io.chronik.admin.cluster.TopicDetails;
 import io.chronik.admin.cluster.TopicSize;
 import io.chronik.admin.cluster.Topics;
@@ -15,10 +15,7 @@ import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
-import io.chronik.protocol.Offsets;
-import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,36 +24,19 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
-import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.TopicDescription;
-import org.apache.kafka.common.IsolationLevel;
-import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.jspecify.annotations.Nullable;
 
-/// Listing, describing, creating, changing and deleting topics. The `records` package has the routes for their
-/// records.
+/// Describing, creating, changing and deleting topics. The `records` package has the routes for their records.
 public record TopicRoutes(ClientPool clients) {
     public static final Parameter TOPIC =
             Parameter.text("topic", "The name of the topic.").required();
 
     private static final Parameter PURGE =
             Parameter.flag("purge", "Deletes it for good, with the trashed topics of the same name.");
-
-    /// `records` is the number of offsets in the partitions that have a leader.
-    private record TopicRow(
-            String name,
-            boolean internal,
-            int partitions,
-            int replicas,
-            long records,
-            int offline,
-            int underReplicated,
-            Optional<MirrorOf> mirror) {}
-
-    private record TopicList(int total, List<TopicRow> topics) {}
 
     private record TopicView(
             TopicDetails.Summary summary,
@@ -69,11 +49,6 @@ public record TopicRoutes(ClientPool clients) {
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/topics", READ, "Lists topics.")
-                        .with(NamePage.PARAMETERS)
-                        .with(Parameter.of(
-                                "internal", Parameter.Type.BOOLEAN, "Includes internal topics. Default: false."))
-                        .json(TopicList.class, this::list),
                 Route.post("/v1/topics", WRITE, "Creates a topic.")
                         .with(
                                 TOPIC,
@@ -110,43 +85,8 @@ public record TopicRoutes(ClientPool clients) {
         return AdminResults.resultFor(name, Topics.named(admin, List.of(name)));
     }
 
-    private TopicList list(Call call) {
-        Admin admin = clients.admin(call);
-        var options = new ListTopicsOptions()
-                .listInternal(
-                        call.parameters().oneOf("internal", "false", "true").equals("true"));
-        NamePage page = NamePage.of(AdminResults.await(admin.listTopics(options).names()).stream(), call.parameters());
-        List<TopicDescription> topics = Topics.existing(admin, page.names());
-        Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
-        Map<TopicPartition, Long> starts =
-                offsets.startsOfExisting(Topics.leaders(topics).keySet());
-        Map<String, Long> records = new HashMap<>();
-        offsets.endsOfExisting(starts.keySet())
-                .forEach((partition, end) ->
-                        records.merge(partition.topic(), end - AdminResults.resultFor(partition, starts), Long::sum));
-        Map<String, MirrorOf> mirrors = mirrors(call);
-        List<TopicRow> rows = topics.stream()
-                .map(topic -> row(topic, records.getOrDefault(topic.name(), 0L), mirrors))
-                .sorted(Comparator.comparing(TopicRow::name))
-                .toList();
-        return new TopicList(page.total(), rows);
-    }
-
-    private Map<String, MirrorOf> mirrors(Call call) {
+    static Map<String, MirrorOf> mirrors(ClientPool clients, Call call) {
         return clients.withLinkClient(call, links -> MirrorOf.topics(links::list));
-    }
-
-    private static TopicRow row(TopicDescription topic, long records, Map<String, MirrorOf> mirrors) {
-        PartitionHealth health = PartitionHealth.of(List.of(topic), _ -> 1);
-        return new TopicRow(
-                topic.name(),
-                topic.isInternal(),
-                health.partitions(),
-                TopicDetails.summary(topic).replicas(),
-                records,
-                health.leaderless().size(),
-                health.underReplicated().size(),
-                Optional.ofNullable(mirrors.get(topic.name())));
     }
 
     private void create(Call call) {
@@ -162,7 +102,7 @@ public record TopicRoutes(ClientPool clients) {
                 TopicDetails.summary(topic),
                 TopicDetails.partitions(admin, topic),
                 topic.authorizedOperations(),
-                Optional.ofNullable(mirrors(call).get(topic.name())));
+                Optional.ofNullable(mirrors(clients, call).get(topic.name())));
     }
 
     private List<TopicSetting> settings(Call call) {
@@ -189,13 +129,8 @@ public record TopicRoutes(ClientPool clients) {
         Admin admin = clients.admin(call);
         String topic = named(admin, call).name();
         Optional<Long> partitions = call.parameters().number("partitions", 1, Integer.MAX_VALUE);
-        List<AlterConfigOp> changes = new ArrayList<>();
-        call.parameters()
-                .object("configs")
-                .fields()
-                .forEach((name, value) -> changes.add(new AlterConfigOp(
-                        new ConfigEntry(name, value.orElse("")),
-                        value.isPresent() ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE)));
+        List<AlterConfigOp> changes =
+                ConfigChanges.of(call.parameters().object("configs").fields());
         if (changes.isEmpty() && partitions.isEmpty())
             throw new Failure("nothing to change; specify configs or partitions");
         if (!changes.isEmpty())

@@ -13,18 +13,26 @@ import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.protocol.AdminResults;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.clients.admin.Admin;
 
 /// Listing and aborting transactions.
 public record TransactionRoutes(ClientPool clients) {
     private static final int MAX_LISTED = 200;
     private static final int TIMEOUT_MS = 10_000;
+    private static final Sorting<ListedTransaction> SORTING = Sorting.<ListedTransaction>byName(
+                    each -> Objects.requireNonNullElse(each.transactionalId(), ""))
+            .or("state", each -> each.state().toString())
+            .or("producerId", ListedTransaction::producerId)
+            .or("ageMs", ListedTransaction::ageMs)
+            .or("blockedRecords", ListedTransaction::blockedRecords);
 
     private record TransactionList(int total, List<ListedTransaction> transactions) {}
 
     public List<Route> routes() {
         return List.of(
                 Route.get("/v1/transactions", READ, "Lists up to " + MAX_LISTED + " transactions, open ones first.")
+                        .with(SORTING.parameter())
                         .json(TransactionList.class, clients.inTurn(this::list)),
                 Route.post("/v1/transactions/abort", WRITE, "Aborts an open or hanging transaction.")
                         .with(
@@ -34,7 +42,8 @@ public record TransactionRoutes(ClientPool clients) {
     }
 
     private TransactionList list(Call call) {
-        List<ListedTransaction> all = ListedTransaction.ofCluster(clients.admin(call));
+        List<ListedTransaction> all =
+                SORTING.sorted(ListedTransaction.ofCluster(clients.admin(call)), call.parameters());
         return new TransactionList(all.size(), all.stream().limit(MAX_LISTED).toList());
     }
 

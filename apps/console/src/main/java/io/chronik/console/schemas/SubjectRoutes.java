@@ -9,6 +9,7 @@ import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.RegistryQueries;
 import io.chronik.console.api.NamePage;
+import io.chronik.console.api.Sorting;
 import io.chronik.console.api.TopicRoutes;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
@@ -19,6 +20,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Listing, describing and deleting subjects.
 public record SubjectRoutes(ClientPool clients) {
@@ -28,6 +30,12 @@ public record SubjectRoutes(ClientPool clients) {
 
     private static final Parameter DELETED = Parameter.flag("deleted", "Includes soft-deleted subjects.");
     private static final int MAX_SUBJECTS_OF_TOPIC = 20;
+    private static final Sorting<SubjectRow> SORTING = Sorting.byName(SubjectRow::subject)
+            .or(
+                    "format",
+                    row -> row.latest.map(latest -> latest.schemaType().name()).orElse(null))
+            .or("version", row -> row.latest.map(VersionSummary::version).orElse(null))
+            .or("id", row -> row.latest.map(VersionSummary::id).orElse(null));
 
     /// `latest` is absent if the user may not read the subject.
     private record SubjectRow(String subject, boolean deleted, Optional<VersionSummary> latest) {}
@@ -41,7 +49,7 @@ public record SubjectRoutes(ClientPool clients) {
         return List.of(
                 Route.get("/v1/subjects", READ, "Lists the subjects of the schema registry with their latest versions.")
                         .with(NamePage.PARAMETERS)
-                        .with(DELETED)
+                        .with(DELETED, SORTING.parameter())
                         .json(SubjectList.class, this::list),
                 Route.get("/v1/topics/{topic}/subjects", READ, "Lists up to 20 subjects that are named after a topic.")
                         .with(
@@ -83,13 +91,13 @@ public record SubjectRoutes(ClientPool clients) {
             throw e;
         }
         List<String> listed = DELETED.isSet(call) ? queries.subjects("", true) : live;
-        NamePage page = NamePage.of(listed.stream(), call.parameters());
         Set<String> isLive = Set.copyOf(live);
         RegistryClient registry = registry(call);
-        List<SubjectRow> rows = page.names().stream()
+        Function<List<String>, List<SubjectRow>> rows = names -> names.stream()
                 .map(subject -> row(registry, subject, !isLive.contains(subject)))
                 .toList();
-        return new SubjectList(true, page.total(), rows);
+        NamePage page = SORTING.page(listed.stream(), call.parameters(), rows);
+        return new SubjectList(true, page.total(), rows.apply(page.names()));
     }
 
     /// `TOPIC-key`, `TOPIC-value` and `TOPIC-RECORD`. With a further hyphen, the subject is another topic's.

@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class NamePageTest {
     @Test
     void theOverviewKnowsHowManyGroupsTheFirstPageLeavesOut() {
-        NamePage page = NamePage.of(IntStream.range(0, 501).mapToObj(i -> "g" + i), JsonObject.parse("{}"));
+        NamePage page =
+                NamePage.ofSorted(IntStream.range(0, 501).mapToObj(i -> "g" + i).toList(), JsonObject.parse("{}"));
 
         assertThat(page.total()).isEqualTo(501);
         assertThat(Path.of("../../apps/console/src/main/resources/io/chronik/console/pages/overview.js"))

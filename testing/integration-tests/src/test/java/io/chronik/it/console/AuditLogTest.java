@@ -181,6 +181,21 @@ class AuditLogTest {
                         "password deleted" + BY_ADMIN + "AlterUserScramCredentials user=ann mechanism=SCRAM-SHA-256");
     }
 
+    @Test
+    void theConsolesChangesOfQuotasAndNodeSettingsAreLogged() {
+        Http.of(NODE)
+                .ask("PATCH", "quotas", "{'user':'eve','limits':{'consumer_byte_rate':9}}")
+                .json();
+        Http.of(NODE)
+                .ask("PATCH", "nodes/default/configs", "{'configs':{'log.retention.bytes':999999}}")
+                .json();
+
+        assertThat(lines())
+                .filteredOn(line -> line.contains("client=chronik-console"))
+                .anyMatch(line -> line.endsWith("entity=user:eve quota=consumer_byte_rate value=9.0"))
+                .anyMatch(line -> line.endsWith("config=log.retention.bytes operation=SET value=999999"));
+    }
+
     private static NewTopic topic(String name) {
         return new NewTopic(name, 1, (short) 1);
     }

@@ -167,6 +167,16 @@ class ConsoleRoutesTest {
     }
 
     @Test
+    void aSecretSettingIsNotAcceptedWithoutTlsFromAnotherMachine() {
+        String secret = "{'configs':{'listener.name.plaintext.ssl.key.password':'x'}}";
+
+        assertThat(http.with("X-Forwarded-For", "203.0.113.7")
+                        .ask("PATCH", "nodes/1/configs", secret)
+                        .body())
+                .contains("https only");
+    }
+
+    @Test
     void anOpenTransactionIsListedAndAborted() {
         try (var producer = Clients.producer(node, "transactional.id", "stuck")) {
             producer.initTransactions();
@@ -287,6 +297,12 @@ class ConsoleRoutesTest {
                 "POST topics { | 400 | invalid JSON",
                 "POST topics {'topic':'metrics'} | 409 | exists",
                 "PATCH topics/metrics {'configs':{'retention.ms':'x'}} | 400 | retention.ms",
+                "GET topics?sort=colour | 400 | cannot sort by colour",
+                "GET nodes/9/configs | 400 | node 9 does not exist",
+                "PATCH nodes/1/configs {'configs':{'log.dirs':'x'}} | 400 | log.dirs",
+                "PATCH quotas {'limits':{'producer_byte_rate':1}} | 400 | whose quota",
+                "PATCH quotas {'user':'a','limits':{'producer_byte_rate':'NaN'}} | 400 | must be a number",
+                "PATCH quotas {'ip':'','limits':{'producer_byte_rate':1}} | 400 | producer_byte_rate",
                 "PUT topics | 405 | GET, HEAD, POST, OPTIONS",
                 "GET groups/none | 404 | group none does not exist",
                 "PUT balancing/replication | 400 | only 1 node(s) are active",
@@ -424,6 +440,15 @@ class ConsoleRoutesTest {
             Http bob = nobody.with(
                     "Authorization", "Basic " + Base64.getEncoder().encodeToString("bob:other".getBytes(UTF_8)));
             assertThat(bob.ask("GET", "topics/seeded/records", "").status()).isEqualTo(403);
+            assertThat(bob.get("topics?sort=-sizeBytes").get("total").asInt()).isZero();
+            assertThat(bob.get("overview").get("partitions").asInt()).isZero();
+            assertThat(bob.get("overview").at("/members/0").toString())
+                    .contains("\"version\":null,\"sizeBytes\":null,\"vitals\":null");
+            for (String path : List.of("topics/seeded/usage", "quotas", "nodes/1/configs", "nodes/default/configs"))
+                assertThat(bob.ask("GET", path, "").status()).as(path).isEqualTo(403);
+            assertThat(ann.get("nodes/1/configs").toString())
+                    .contains("plaintext.plain.sasl.jaas.config")
+                    .doesNotContain("user_ann");
             Http remoteBob = bob.with("X-Forwarded-For", "203.0.113.7");
             assertThat(remoteBob.ask("GET", "topics", "").body()).contains("https only");
             assertThat(remoteBob
