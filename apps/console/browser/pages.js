@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { after, afterEach, test } from "node:test";
 import axe from "axe-core";
+import { testClusterPages } from "./cluster-pages.js";
 import { testLinkPages } from "./link-pages.js";
 import { testQueryPages } from "./query-pages.js";
 import { testQueuePages } from "./queue-pages.js";
@@ -89,6 +90,7 @@ test("the overview is small, loads only from the node, and shows lagging groups"
   assert.ok(files.every((file) => file.name.startsWith(base)));
   assert.ok(files.reduce((sum, file) => sum + file.encodedBodySize, 0) < 500000);
   await see(/demo-billing is \d+ min .* its lag is growing/);
+  for (const fact of ["3 of 3", /^node [123]$/, /^\d+\.\d+\.\d+/]) await see(fact, page.locator(".counts"));
   await look("overview");
 });
 
@@ -149,6 +151,7 @@ test("paging continues in both directions, and live records appear by themselves
   await see("Paused");
 });
 
+testClusterPages({ page, dialog, open, see, button, fill, cells, confirm, ask, look, MARKUP });
 testQueuePages({ page, dialog, open, see, button, fill, cells, confirm, look });
 testQueryPages({ page, dialog, open, see, button, cells, confirm, look, MARKUP });
 
@@ -388,6 +391,7 @@ test("in a secured cluster a user may do what the ACLs allow, and no more", asyn
   await open("topics");
   await see("demo-orders");
   assert.deepEqual(await cells("Name").allTextContents(), ["demo-orders"]);
+  assert.deepEqual(await cells("Size").allTextContents(), ["–"]);
   await open("topics/demo-orders");
   await see("50 records");
   assert.ok(await button("Produce").isDisabled());
@@ -434,11 +438,17 @@ test("the page says when a node is gone, another one or its own", async () => {
   chronik("dev kill 3");
   await open("");
   await see(/Degraded node 3 is fenced/);
+  assert.equal(await cells("Size").last().textContent(), "–");
+  await look("degraded");
   await open("nodes");
   await see("No: the metadata quorum would lose its majority");
   await look("nodes");
   chronik("dev kill 2");
   await see(/node 1 is not ready: .*(majority|controller)/);
+  await open("");
+  await see("so it shows no figures");
+  assert.equal(await page.locator(".counts, table, .chart").count(), 0);
+  await look("cut-off");
   chronik("dev kill 1");
   await see("is not responding. Trying again");
   startCluster(3, ...SETTINGS);

@@ -1,4 +1,4 @@
-// The figures of docs/console.md: one node, five million records of JSON in 12 partitions. Needs kcat.
+// Measures searches: one node, five million records of JSON in 12 partitions. Needs kcat.
 import { execFile } from "node:child_process";
 import { appendFileSync } from "node:fs";
 import { setTimeout } from "node:timers/promises";

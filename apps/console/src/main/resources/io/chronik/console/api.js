@@ -2,6 +2,7 @@
 import { useEffect, useState } from "./view.js";
 
 const REFRESH_MS = 5000;
+const TYPING_MS = 150;
 const TIMEOUT_MS = 45000;
 const TOKEN = "chronik-token";
 
@@ -88,13 +89,19 @@ export function useNews(type, source = news) {
   return count;
 }
 
-/** Returns `{ data, error }` for a path. Refreshes it unless `once` is set, and less often if the node is slow. */
-export function useData(path, { once = false } = {}) {
+/**
+ * Returns `{ data, error }` for a path. Refreshes it unless `once` is set, and less often if the node is slow, unless
+ * it is `live`. Live data also goes away when a refresh fails. With `keep`, the previous path's data stays, marked as
+ * `busy`, until the new one's arrives.
+ */
+export function useData(path, { once = false, live = false, keep = false } = {}) {
   const [state, setState] = useState({});
   const changes = useNews("change");
   useEffect(() => {
     const end = new AbortController();
     (async () => {
+      // Not a request for each letter of a filter.
+      if (keep && state.path) await rest(TYPING_MS);
       while (path && !end.signal.aborted) {
         const began = performance.now();
         const got = await request("GET", path, { signal: end.signal }).then(
@@ -103,12 +110,18 @@ export function useData(path, { once = false } = {}) {
         );
         if (end.signal.aborted) return;
         const retriable = got.error && isRetriable(got.error);
-        setState((before) => ({ path, data: retriable && before.path === path ? before.data : undefined, ...got }));
+        setState((before) => ({
+          path,
+          data: retriable && !live && before.path === path ? before.data : undefined,
+          ...got,
+        }));
         if (!retriable && (once || got.error?.status === 403)) return;
-        await rest(retriable ? 2000 : Math.min(Math.max(REFRESH_MS, 10 * (performance.now() - began)), 3 * REFRESH_MS));
+        const pauseMs = live ? 0 : Math.min(10 * (performance.now() - began), 3 * REFRESH_MS);
+        await rest(retriable ? 2000 : Math.max(REFRESH_MS, pauseMs));
       }
     })();
     return () => end.abort();
   }, [path, once || changes]);
-  return state.path === path ? state : {};
+  if (state.path === path) return state;
+  return keep ? { data: state.data, busy: true } : {};
 }

@@ -39,8 +39,8 @@ function options(box, format, onPoint) {
   };
 }
 
-/** Each of the `steps` has `timeMs` and the property that `field` names. */
-export const Chart = view(({ title, steps, field, format }) => {
+/** Each of the `steps` has `timeMs` and the property that `field` names. The last one may not be `current`. */
+export const Chart = view(({ title, steps, field, format, current = true }) => {
   const box = useRef();
   const plot = useRef();
   const [point, setPoint] = useState(null);
@@ -58,7 +58,7 @@ export const Chart = view(({ title, steps, field, format }) => {
   useEffect(() => {
     plot.current.setData([steps.map((step) => step.timeMs / 1000), steps.map((step) => step[field])]);
   }, [steps, document.documentElement.dataset.theme]);
-  const shown = steps[point] ?? steps.at(-1);
+  const shown = steps[point] ?? (current && steps.at(-1));
   return section(
     { class: "card" },
     Row(

@@ -12,6 +12,9 @@ export function bytes(value) {
   return `${roughly(value / 1000 ** power)} ${["B", "kB", "MB", "GB", "TB"][power]}`;
 }
 
+export const perSecond = (value) => (value == null ? "–" : `${roughly(value)}/s`);
+export const bytesPerSecond = (value) => (value == null ? "–" : `${bytes(value)}/s`);
+
 export function span(seconds) {
   if (seconds == null) return "–";
   const of = (unit, within = Infinity) => Math.floor((seconds % within) / unit);
@@ -91,10 +94,10 @@ export function setCommandSession(current) {
   session = current ?? {};
 }
 
-function connection() {
+function connection(flag = "-b") {
   const { bootstrap, commandConfig } = session.commands ?? {};
   const config = commandConfig && `--command-config "\${CHRONIK_COMMAND_CONFIG:-${commandConfig}}"`;
-  return [shell("-b", bootstrap ?? "HOST:PORT"), config].filter(Boolean).join(" ");
+  return [shell(flag, bootstrap ?? "HOST:PORT"), config].filter(Boolean).join(" ");
 }
 
 /** `chronik VERB CLUSTER NAME OPTIONS`. Escapes a name that looks like an option or like an @file. */
@@ -103,6 +106,9 @@ export function chronik(verb, name, ...options) {
   const rest = word?.startsWith("-") ? shell(...options, "--", word) : shell(word, ...options);
   return `chronik ${verb} ${connection()} ${rest}`.trim();
 }
+
+/** Kafka's tool for quotas and node settings. */
+export const kafkaConfigs = (...words) => `kafka-configs ${connection("--bootstrap-server")} ${shell(...words)}`;
 
 /** A curl command that prompts for the user's password. Below a path prefix, the certificate is the proxy's. */
 export function curl(...words) {

@@ -1,7 +1,7 @@
 // Form fields, and the dialogs that change something.
 import { oneLine } from "./format.js";
 import { Button, Command, Notice, Row, Stack } from "./parts.js";
-import { amend, go } from "./place.js";
+import { amend, firstPages, go } from "./place.js";
 import { tags, useLayoutEffect, useRef, useState, view } from "./view.js";
 
 const { button, dialog, form, h2, input, label, option, select, span, textarea } = tags;
@@ -37,7 +37,7 @@ export const UrlField = view(({ title, name, query }) =>
   Field(title, {
     type: "search",
     defaultValue: useRef(query[name]).current,
-    onInput: (event) => amend({ [name]: event.target.value, skip: null }),
+    onInput: (event) => amend({ [name]: event.target.value, ...firstPages() }),
   }),
 );
 

@@ -1,6 +1,6 @@
 // The building blocks of all pages.
 import { isRetriable } from "./api.js";
-import { count, oneLine } from "./format.js";
+import { bytes, bytesPerSecond, count, oneLine, perSecond, span as duration } from "./format.js";
 import { go } from "./place.js";
 import { tags, useState, view } from "./view.js";
 
@@ -28,23 +28,26 @@ export const Facts = (facts) =>
   );
 
 /** Renders a result of `useData`: its error, if any, and `show` of the latest data. */
-export function Loaded({ data, error }, show) {
+export function Loaded({ data, error, busy }, show) {
   const again = error && isRetriable(error) && `. Trying again${data ? "; the data below may be out of date" : ""}.`;
-  return Stack(
+  return div(
+    { class: "stack", "aria-busy": busy },
     error && Notice("bad", oneLine(error.message), again),
     data ? show(data) : !error && p({ class: "soft", "aria-busy": true }, "Loading…"),
   );
 }
 
-/** Each of the `columns` is [title, function from a row to its cell, CSS class]. */
-export function Table(label, rows, columns, { empty = "None.", onRow } = {}) {
+export const Heading = ([title, , kind]) => th({ class: kind, scope: "col" }, title);
+
+/** Each of the `columns` is [title, function from a row to its cell, CSS class]. See also `List`. */
+export function Table(label, rows, columns, { empty = "None.", onRow, heading = Heading } = {}) {
   if (rows.length === 0) return p({ class: "card soft" }, empty);
   const shown = columns.filter(Boolean);
   const safe = (cell) => (typeof cell === "string" ? oneLine(cell) : cell);
   return div(
     { class: "table", role: "region", "aria-label": label, tabIndex: 0 },
     table(
-      thead(tr(shown.map(([title, , kind]) => th({ class: kind, scope: "col" }, title)))),
+      thead(tr(shown.map(heading))),
       tbody(
         rows.map((row) =>
           tr(
@@ -57,20 +60,26 @@ export function Table(label, rows, columns, { empty = "None.", onRow } = {}) {
   );
 }
 
-/** A column of counts. */
-export const counted = (title, field) => [title, (row) => count(row[field]), "number"];
+/** Makes columns of numbers. `key` is a field of the rows, or a function from a row to its number. */
+const numeric = (format) => (title, key) => [title, (row) => format(valueIn(row, key)), "number", key];
+export const valueIn = (row, key) => (typeof key === "function" ? key(row) : row[key]);
+export const counted = numeric(count);
+export const sized = numeric(bytes);
+export const timed = numeric(duration);
+export const rated = numeric(perSecond);
+export const byteRated = numeric(bytesPerSecond);
 
 const LIST_ROWS = 50;
 const skipOf = (query) => Math.max(0, parseInt(query.skip) || 0);
 
 export const pageOf = (rows, query) => rows.slice(skipOf(query), skipOf(query) + LIST_ROWS);
 
-export function Pager(total, query) {
+export function Pager(total, query, parameter = "skip") {
   const skip = skipOf(query);
   if (total <= LIST_ROWS && skip === 0) return null;
   return Row(
-    Button("Previous", () => go({ skip: Math.max(0, skip - LIST_ROWS) || null }), { disabled: skip === 0 }),
-    Button("Next", () => go({ skip: skip + LIST_ROWS }), { disabled: skip + LIST_ROWS >= total }),
+    Button("Previous", () => go({ [parameter]: Math.max(0, skip - LIST_ROWS) || null }), { disabled: skip === 0 }),
+    Button("Next", () => go({ [parameter]: skip + LIST_ROWS }), { disabled: skip + LIST_ROWS >= total }),
     Soft(`${count(skip + 1)}–${count(Math.min(total, skip + LIST_ROWS))} of ${count(total)}`),
   );
 }

@@ -20,7 +20,7 @@ function decoded(segment) {
   }
 }
 
-function here() {
+export function here() {
   const [, path, query] = /^#?\/?([^?]*)(.*)$/s.exec(location.hash);
   return { path: path.split("/").map(decoded), query: Object.fromEntries(new URLSearchParams(query)) };
 }
@@ -29,6 +29,14 @@ function here() {
 export const changed = (values) => href(here().path, { ...here().query, ...values });
 
 export const go = (values) => location.assign(changed(values));
+
+/** The changes that turn every list to its first page. */
+export const firstPages = () =>
+  Object.fromEntries(
+    Object.keys(here().query)
+      .filter((name) => name.endsWith("skip"))
+      .map((name) => [name, null]),
+  );
 
 /** Like `go`, but adds no entry to the browser's history. */
 export const amend = (values) => location.replace(changed(values));

@@ -1,7 +1,8 @@
 import { useData } from "../api.js";
-import { bytes, chronik, count, oneLine, span } from "../format.js";
+import { chronik, count, oneLine, span } from "../format.js";
 import { UrlField } from "../forms.js";
-import { Command, counted, Facts, Loaded, pageOf, Pager, Soft, Stack, Table } from "../parts.js";
+import { List } from "../list.js";
+import { Command, counted, Facts, Loaded, sized, Soft, Stack, Table } from "../parts.js";
 import { tags, view } from "../view.js";
 import { Errors, latency, library, TopicLink, Warnings } from "./client-parts.js";
 
@@ -23,17 +24,17 @@ const Details = (client, number) =>
       "Client latency": latency(client.reported?.latency),
       "Failed records": count(client.reported?.failedRecords),
     }),
-    Table(
+    List(
       `Topics ${number}`,
       client.topics,
       [
-        ["Topic", ({ topic }) => TopicLink(topic), "wrap"],
-        ["Role", ({ role }) => ROLES[role]],
-        ["Size", ({ sizeBytes }) => bytes(sizeBytes), "number"],
-        ["Produce latency", (use) => latency(use.latency), "number"],
-        ["Errors", ({ errors }) => Errors(errors), "number"],
+        ["Topic", ({ topic }) => TopicLink(topic), "wrap", "topic"],
+        ["Role", ({ role }) => ROLES[role], null, "role"],
+        sized("Size", "sizeBytes"),
+        ["Produce latency", (use) => latency(use.latency), "number", (use) => use.latency?.avgMs],
+        ["Errors", ({ errors }) => Errors(errors), "number", "errors"],
       ],
-      { empty: "It uses no topic that you are authorized to see." },
+      { id: `topics${number}`, empty: "It uses no topic that you are authorized to see." },
     ),
     client.errors.length > 0 &&
       Table(`Errors ${number}`, client.errors, [
@@ -51,14 +52,13 @@ function Metrics(clients, query) {
   const shown = all.filter(({ name }) => name.includes(query.metric ?? ""));
   return [
     UrlField({ title: "Name contains", name: "metric", query }),
-    Table("Metrics", pageOf(shown, query), [
-      ["Metric", ({ name }) => name.replace(/^org\.apache\.kafka\./, ""), "wrap"],
-      ["Value", ({ value }) => decimal.format(value), "number"],
+    List("Metrics", shown, [
+      ["Metric", ({ name }) => name.replace(/^org\.apache\.kafka\./, ""), "wrap", "name"],
+      ["Value", ({ value }) => decimal.format(value), "number", "value"],
       ["Labels", ({ topic, labels }) => [topic && `topic=${topic}`, labels].filter(Boolean).join(",") || "–", "wrap"],
-      ["Instance", ({ instanceId }) => instanceId, "wrap"],
-      ["Pushed", ago, "number"],
+      ["Instance", ({ instanceId }) => instanceId, "wrap", "instanceId"],
+      ["Pushed", ago, "number", "idleMs"],
     ]),
-    Pager(shown.length, query),
   ];
 }
 

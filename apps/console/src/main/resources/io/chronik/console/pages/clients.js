@@ -1,8 +1,8 @@
-import { useData } from "../api.js";
 import { chronik, count, oneLine, span } from "../format.js";
 import { UrlField } from "../forms.js";
-import { Command, counted, Loaded, Pager, Row, Soft, Stack, Table } from "../parts.js";
-import { href, withQuery } from "../place.js";
+import { List, useList } from "../list.js";
+import { Command, counted, Loaded, Row, Soft, Stack } from "../parts.js";
+import { href } from "../place.js";
 import { tags, view } from "../view.js";
 import { Errors, latency, library, TopicLink, Warnings } from "./client-parts.js";
 import { Client } from "./client.js";
@@ -31,41 +31,56 @@ function produceLatency({ topics }) {
 }
 
 const COLUMNS = [
-  ["Client id", ({ clientId }) => a({ href: href(["clients", clientId]) }, oneLine(clientId) || "(none)"), "wrap"],
-  ["Library", library, "wrap"],
+  [
+    "Client id",
+    ({ clientId }) => a({ href: href(["clients", clientId]) }, oneLine(clientId) || "(none)"),
+    "wrap",
+    "name",
+  ],
+  ["Library", library, "wrap", "library"],
   ["Produces to", (client) => Topics(client, true), "wrap"],
   ["Consumes from", (client) => Topics(client, false), "wrap"],
-  ["Produce latency", (client) => latency(produceLatency(client)), "number"],
-  ["Client latency", ({ reported }) => latency(reported?.latency), "number"],
-  ["Errors", ({ errors }) => Errors(sum(errors, (error) => error.count)), "number"],
-  ["Connections", ({ connections, idleMs }) => connections || `left ${span(idleMs / 1000)} ago`, "number"],
+  ["Produce latency", (client) => latency(produceLatency(client)), "number", "produceLatency"],
+  ["Client latency", ({ reported }) => latency(reported?.latency), "number", "clientLatency"],
+  ["Errors", ({ errors }) => Errors(sum(errors, (error) => error.count)), "number", "errors"],
+  [
+    "Connections",
+    ({ connections, idleMs }) => connections || `left ${span(idleMs / 1000)} ago`,
+    "number",
+    "connections",
+  ],
 ];
 
 const Clients = view(({ query }) => {
-  const { filter, topic, skip } = query;
+  const { filter, topic } = query;
   return Stack(
     h1("Clients"),
     Row(
       UrlField({ title: "Id, library, user or address contains", name: "filter", query }),
       UrlField({ title: "Uses topic", name: "topic", query }),
     ),
-    Loaded(useData(withQuery("clients", { filter, topic, skip })), ({ clients, total, libraries, warnings }) => [
+    Loaded(useList("clients", { filter, topic }), ({ clients, total, libraries, warnings }) => [
       ...Warnings(warnings),
-      Table("Clients", clients, COLUMNS, {
+      List("Clients", clients, COLUMNS, {
+        total,
         empty: filter || topic ? "No client matches the filter." : "No client has connected in the last 15 minutes.",
       }),
-      Pager(total, query),
       Soft(
         "The nodes measure the produce latency. The client latency is what a client reports for its produce or fetch",
         " requests, if it pushes metrics; that of a fetch includes the wait for new records.",
       ),
       libraries.length > 0 && [
         h2("Libraries"),
-        Table("Libraries", libraries, [
-          ["Library", ({ software }) => software, "wrap"],
-          ["Version", ({ version }) => version, "wrap"],
-          counted("Clients", "clients"),
-        ]),
+        List(
+          "Libraries",
+          libraries,
+          [
+            ["Library", ({ software }) => software, "wrap", "software"],
+            ["Version", ({ version }) => version, "wrap", "version"],
+            counted("Clients", "clients"),
+          ],
+          { id: "libraries" },
+        ),
       ],
     ]),
     Command(chronik("client list", filter, topic && `--topic=${topic}`)),

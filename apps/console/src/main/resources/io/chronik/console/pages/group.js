@@ -1,22 +1,9 @@
 import { change, pathOf, useData } from "../api.js";
 import { Chart } from "../chart.js";
-import { chronik, count, oneLine, roughly, some, span, time } from "../format.js";
+import { chronik, count, oneLine, perSecond, roughly, some, span, time } from "../format.js";
 import { Action, Choice, Deletion, Field, needs } from "../forms.js";
-import {
-  Button,
-  Command,
-  counted,
-  Facts,
-  Loaded,
-  Notice,
-  pageOf,
-  Pager,
-  Row,
-  Soft,
-  Stack,
-  Table,
-  Toned,
-} from "../parts.js";
+import { List } from "../list.js";
+import { Button, Command, counted, Facts, Loaded, Notice, pageOf, Row, Soft, Stack, Table, Toned } from "../parts.js";
 import { amend, go, href, stated, withQuery } from "../place.js";
 import { tags, view } from "../view.js";
 import { TIME_LAG, Trend } from "./lag.js";
@@ -25,8 +12,8 @@ import { NotReady, Streams } from "./streams.js";
 const { a, div, h1, h2 } = tags;
 const TONES = { joined: "good", fenced: "bad", expired: "bad", reset: "warn", waiting: "warn" };
 export const PARTITION = [
-  ["Topic", ({ topic }) => topic, "wrap"],
-  ["Partition", ({ partition }) => partition, "number"],
+  ["Topic", ({ topic }) => topic, "wrap", "topic"],
+  ["Partition", ({ partition }) => partition, "number", "partition"],
 ];
 
 // For each kind of reset: the prefix of the `to` parameter, and the field for what follows it.
@@ -110,18 +97,17 @@ export const Reset = view(({ group, query: { to = "", on: topic }, allowed }) =>
   );
 });
 
-const Partitions = (group, query) => [
+const Partitions = (group) => [
   h2("Partitions"),
-  Table("Partitions", pageOf(group.partitions, query), [
+  List("Partitions", group.partitions, [
     ...PARTITION,
-    ["Committed offset", (row) => OffsetLink(row, row.currentOffset), "number"],
+    ["Committed offset", (row) => OffsetLink(row, row.currentOffset), "number", "currentOffset"],
     counted("End offset", "logEndOffset"),
     counted("Lag", "lag"),
     TIME_LAG,
-    ["Member", (row) => row.instanceId ?? row.memberId ?? "–", "wrap"],
-    ["Host", (row) => row.host?.replace(/^\//, "") ?? "–"],
+    ["Member", (row) => row.instanceId ?? row.memberId ?? "–", "wrap", (row) => row.instanceId ?? row.memberId],
+    ["Host", (row) => row.host?.replace(/^\//, "") ?? "–", null, "host"],
   ]),
-  Pager(group.partitions.length, query),
   Command(chronik("group describe", group.group)),
 ];
 
@@ -170,12 +156,13 @@ export const Group = view(({ name, query, session }) => {
         Button("Delete", () => go({ do: "delete" }), needs(session, "DELETE", data.may)),
       ],
     ),
-    Loaded(loaded, ({ group, timeline, lags, may }) => [
+    Loaded(loaded, ({ group, timeline, lags, may, progress }) => [
       NotReady(group, timeline),
       div(
         { class: "card" },
         Facts({
-          Lag: some(group.totalLag, "record"),
+          Lag: progress.lag === null ? "–" : some(progress.lag, "record"),
+          "Records out": perSecond(progress.recordsOut),
           "Time lag": span(group.lagSeconds),
           Trend: Trend(group),
           State: group.state,
@@ -186,7 +173,7 @@ export const Group = view(({ name, query, session }) => {
       ),
       Chart({ title: "Lag in records", steps: lags, field: "records", format: roughly }),
       group.type === "Streams" && Streams(group),
-      Partitions(group, query),
+      Partitions(group),
       Timeline(name, timeline),
       query.do === "reset" && Reset({ group, query, allowed: needs(session, "READ", may) }),
     ]),

@@ -1,6 +1,6 @@
 // The link to a consumer group and the cells for its lag, which several pages show.
-import { oneLine, span } from "../format.js";
-import { Toned } from "../parts.js";
+import { oneLine } from "../format.js";
+import { timed, Toned } from "../parts.js";
 import { href } from "../place.js";
 import { tags } from "../view.js";
 
@@ -10,4 +10,4 @@ const TRENDS = { growing: ["warn", "↗ growing"], shrinking: ["good", "↘ shri
 export const Trend = ({ trend }) => (trend ? Toned(...TRENDS[trend]) : "–");
 export const GroupLink = ({ group }) =>
   a({ href: href(["groups", group]) }, group.trim() ? oneLine(group) : `"${oneLine(group)}"`);
-export const TIME_LAG = ["Time lag", ({ lagSeconds }) => span(lagSeconds), "number"];
+export const TIME_LAG = timed("Time lag", "lagSeconds");

@@ -1,6 +1,6 @@
 // What the pages of links and of topics show about mirrors.
-import { count, oneLine, span as duration } from "../format.js";
-import { Notice, Toned } from "../parts.js";
+import { oneLine } from "../format.js";
+import { counted, Notice, timed, Toned } from "../parts.js";
 import { href } from "../place.js";
 import { tags } from "../view.js";
 
@@ -10,10 +10,7 @@ const TONES = { mirroring: "good", paused: "warn", failed: "bad", promoting: "wa
 export const LinkState = ({ state }) => Toned(TONES[state], state);
 export const LinkName = (name) => a({ href: href(["links", name]) }, oneLine(name));
 
-export const LAG_COLUMNS = [
-  ["Lag in records", ({ lagRecords }) => count(lagRecords), "number"],
-  ["Lag in time", ({ lagSeconds }) => duration(lagSeconds), "number"],
-];
+export const LAG_COLUMNS = [counted("Lag in records", "lagRecords"), timed("Lag in time", "lagSeconds")];
 
 export const MirrorBadge = (mirror) =>
   mirror && span({ class: `badge ${mirror.state === "mirroring" ? "soft" : TONES[mirror.state]}` }, "mirror");

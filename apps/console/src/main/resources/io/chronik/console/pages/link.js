@@ -2,7 +2,8 @@
 import { change, pathOf, useData } from "../api.js";
 import { chronik, count, oneLine, span } from "../format.js";
 import { Deletion, needs, Opener, useWork } from "../forms.js";
-import { Button, Command, counted, Facts, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table } from "../parts.js";
+import { List } from "../list.js";
+import { Button, Command, counted, Facts, Loaded, Notice, Row, Soft, Stack } from "../parts.js";
 import { href, stated } from "../place.js";
 import { tags, view } from "../view.js";
 import { LinkAlteration } from "./link-form.js";
@@ -34,37 +35,32 @@ const Controls = ({ state, topic }, session, work) =>
     Opener("Promote", "promote", topic ?? null, needs(session)),
   ];
 
-const Mirrors = ({ link, topics }, query, session, work) => [
-  Table(
+const Mirrors = ({ link, topics }, session, work) => [
+  List(
     "Mirror topics",
-    pageOf(
-      topics.toSorted((one, other) => (other.state === "failed") - (one.state === "failed")),
-      query,
-    ),
+    topics.toSorted((one, other) => (other.state === "failed") - (one.state === "failed")),
     [
-      ["Topic", ({ topic }) => a({ href: href(["links", link.name, topic]) }, topic), "wrap"],
-      ["State", LinkState],
+      ["Topic", ({ topic }) => a({ href: href(["links", link.name, topic]) }, topic), "wrap", "topic"],
+      ["State", LinkState, null, "state"],
       ...LAG_COLUMNS,
       ["Details", ({ cause, promotion }) => cause ?? (promotion ? Losses(promotion) : "–"), "wrap"],
       ["Actions", (each) => Row(Controls(each, session, work))],
     ],
     { empty: "No topic of the source matches yet." },
   ),
-  Pager(topics.length, query),
 ];
 
-const Partitions = (mirror, query) => [
+const Partitions = (mirror) => [
   Row(h2(a({ href: href(["topics", mirror.topic]) }, mirror.topic)), LinkState(mirror)),
   mirror.cause && Notice(mirror.state === "failed" ? "bad" : "warn", oneLine(mirror.cause)),
-  Table("Partitions", pageOf(mirror.partitions, query), [
-    ["Partition", ({ partition }) => partition],
-    ["Leader", ({ leader }) => leader ?? "none"],
+  List("Partitions", mirror.partitions, [
+    ["Partition", ({ partition }) => partition, null, "partition"],
+    ["Leader", ({ leader }) => leader ?? "none", null, "leader"],
     counted("End offset", "endOffset"),
     counted("End at the source", "sourceEndOffset"),
     ...LAG_COLUMNS,
     ["Details", ({ cause }) => cause ?? "–", "wrap"],
   ]),
-  Pager(mirror.partitions.length, query),
 ];
 
 export const Link = view(({ name, tab, query, session }) => {
@@ -86,7 +82,7 @@ export const Link = view(({ name, tab, query, session }) => {
     Loaded(loaded, (status) => [
       link.problems.map((problem) => Notice("warn", oneLine(problem))),
       LinkFacts(status),
-      mirror ? Partitions(mirror, query) : Mirrors(status, query, session, work),
+      mirror ? Partitions(mirror) : Mirrors(status, session, work),
     ]),
     Command(chronik("link status", name, mirror && "--partitions")),
     query.do === "promote" && Promotion({ name, topic: query.on }),

@@ -1,7 +1,8 @@
 import { useData } from "../api.js";
 import { chronik, count, some } from "../format.js";
 import { needs, Opener } from "../forms.js";
-import { Command, Loaded, Row, Soft, Stack, Table, Toned } from "../parts.js";
+import { List } from "../list.js";
+import { Command, Loaded, Row, Soft, Stack, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
 import { LinkCreation } from "./link-form.js";
 import { LAG_COLUMNS, LinkName, LinkState } from "./link-parts.js";
@@ -20,14 +21,19 @@ const Links = view(({ query, session }) =>
     Row(h1("Links"), Opener("Create a link", "create", null, { class: "main", ...needs(session) })),
     Soft("A link mirrors topics from Kafka or another Chronik cluster, with the same offsets."),
     Loaded(useData("links"), (links) =>
-      Table(
+      List(
         "Links",
         links,
         [
-          ["Name", ({ link }) => LinkName(link.name), "wrap"],
-          ["State", ({ link }) => LinkState(link)],
-          ["Source", ({ link }) => link.source, "wrap"],
-          ["Topics", ({ link }) => count(Object.keys(link.mirrors).length), "number"],
+          ["Name", ({ link }) => LinkName(link.name), "wrap", ({ link }) => link.name],
+          ["State", ({ link }) => LinkState(link), null, ({ link }) => link.state],
+          ["Source", ({ link }) => link.source, "wrap", ({ link }) => link.source],
+          [
+            "Topics",
+            ({ link }) => count(Object.keys(link.mirrors).length),
+            "number",
+            ({ link }) => Object.keys(link.mirrors).length,
+          ],
           ...LAG_COLUMNS,
           ["Problems", Problems, "wrap"],
         ],

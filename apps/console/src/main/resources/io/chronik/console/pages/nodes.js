@@ -1,12 +1,14 @@
 import { change, useData } from "../api.js";
-import { bytes, chronik, count } from "../format.js";
+import { chronik, count } from "../format.js";
 import { Action, needs, Opener } from "../forms.js";
+import { List } from "../list.js";
 import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
 import { Balancing } from "./balancing.js";
+import { NODE_FIGURES, NodeLink } from "./node-parts.js";
 import { Scrub } from "./scrub.js";
 
-const { h1 } = tags;
+const { h1, h2 } = tags;
 const TONES = { active: "good", draining: "warn", fenced: "bad" };
 
 const verbFor = ({ state }) => (state === "draining" ? "Stop draining" : "Drain");
@@ -36,15 +38,24 @@ function Drain(node) {
 const Nodes = view(({ query, session }) =>
   Stack(
     h1("Nodes"),
-    Loaded(useData("nodes"), ({ nodes, may }) => [
-      Table("Nodes", nodes, [
+    Loaded(useData("nodes", { live: true }), ({ nodes, may }) => [
+      List(
+        "Nodes",
+        nodes,
+        [
+          ["Node", NodeLink, null, "id"],
+          ["State", ({ state }) => Toned(TONES[state], state), null, "state"],
+          ["Quorum", ({ quorum }) => quorum, null, "quorum"],
+          counted("Leaders", "leaders"),
+          ["In-sync replicas", ({ inSync, replicas }) => `${count(inSync)} of ${count(replicas)}`, "number", "inSync"],
+          ...NODE_FIGURES,
+        ],
+        { order: "id" },
+      ),
+      h2("Maintenance"),
+      Table("Maintenance", nodes, [
         ["Node", ({ id, rack }) => (rack ? `${id} (${rack})` : id)],
-        ["State", ({ state }) => Toned(TONES[state], state)],
-        ["Quorum", ({ quorum }) => quorum],
         ["Client listeners", ({ addresses }) => addresses.join(", "), "wrap"],
-        counted("Leaders", "leaders"),
-        ["In-sync replicas", ({ inSync, replicas }) => `${count(inSync)} of ${count(replicas)}`, "number"],
-        ["Disk free", ({ vitals }) => (vitals ? bytes(vitals.diskFreeBytes) : "–"), "number"],
         ["Safe to stop?", Stopping, "wrap"],
         [
           "Action",

@@ -1,24 +1,29 @@
 // The tables of groups and the columns for a queue's records, which several pages show.
+import { pathOf } from "../api.js";
 import { count, some, span } from "../format.js";
-import { counted, Loaded, Pager, Table, Toned } from "../parts.js";
-import { tags } from "../view.js";
-import { GroupLink } from "./lag.js";
+import { List, useList } from "../list.js";
+import { counted, Loaded, rated, timed, Toned } from "../parts.js";
+import { tags, view } from "../view.js";
+import { GroupLink, Trend } from "./lag.js";
 
 const { h2 } = tags;
-const inState = (title, state) => [title, ({ records }) => count(records?.[state]), "number"];
+const TOPICS_SHOWN = 5;
 
-/** The columns for `rows` with records by state. Rare states appear only if some row has such records. */
+/** A group or a partition with its records by state, unless some are unavailable. */
+export const withCounts = (row) => (row.unavailable ? row : { ...row, ...row.records });
+
+/** The columns for `rows` from `withCounts`. Rare states appear only if some row has such records. */
 export function recordColumns(rows) {
-  const ifAny = (title, state) => rows.some(({ records }) => records?.[state] > 0) && inState(title, state);
+  const ifAny = (title, state) => rows.some((row) => row[state] > 0) && counted(title, state);
   return [
-    inState("Waiting", "waiting"),
-    inState("In flight", "inFlight"),
-    inState("Backing off", "backingOff"),
-    inState("Delayed", "delayed"),
+    counted("Waiting", "waiting"),
+    counted("In flight", "inFlight"),
+    counted("Backing off", "backingOff"),
+    counted("Delayed", "delayed"),
     ifAny("Blocked by key", "blockedByKey"),
     ifAny("Dead-lettering", "deadLettering"),
-    inState("Dead", "dead"),
-    ["Oldest", ({ lagSeconds }) => span(lagSeconds), "number"],
+    counted("Dead", "dead"),
+    timed("Oldest", "lagSeconds"),
   ];
 }
 
@@ -27,25 +32,59 @@ function State({ state, stalled, unavailable }) {
   return stalled > 0 ? Toned("bad", `${state}; ${some(stalled, "partition")} stalled`) : state;
 }
 
-const ShareGroupTable = (groups, withTopics) =>
-  Table("Share groups", groups, [
-    ["Name", GroupLink, "wrap"],
-    ["State", State],
-    counted("Members", "members"),
-    ...recordColumns(groups),
-    withTopics && ["Topics", ({ topics }) => topics.join(", "), "wrap"],
-  ]);
+function topicNames(topics) {
+  const names = [...new Set(topics)];
+  const more = names.length - TOPICS_SHOWN;
+  return names.slice(0, TOPICS_SHOWN).join(", ") + (more > 0 ? ` and ${count(more)} more` : "");
+}
 
-/** Shows a page of consumer groups and one of share groups, both results of `useData`, with one pager for the two. */
-export function GroupTables({ consumer, share, consumerTable, withTopics, query }) {
-  const hasShare = share.data?.groups.length > 0;
-  const hidesConsumer = hasShare && !consumer.error && consumer.data?.groups.length === 0;
+const GROUP_COLUMNS = [
+  ["Name", GroupLink, "wrap", "name"],
+  ["State", State, null, "state"],
+  counted("Members", "members"),
+];
+
+const ConsumerGroups = ({ groups, progress, total }, topic, empty) =>
+  List(
+    "Consumer groups",
+    groups.map((group, at) => ({ ...group, ...progress[at] })),
+    [
+      ...GROUP_COLUMNS,
+      topic && ["Partitions", ({ partitions }) => count(partitions), "number"],
+      rated("Records out", "recordsOut"),
+      counted("Lag", "lag"),
+      ["Time lag", ({ lagSeconds }) => span(lagSeconds), "number"],
+      !topic && ["Trend", Trend],
+      !topic && ["Topics", ({ partitions }) => topicNames(partitions.map((each) => each.topic)), "wrap"],
+    ],
+    { total, order: "name", empty },
+  );
+
+function ShareGroups({ groups, total }, topic) {
+  const rows = groups.map(withCounts);
+  return List(
+    "Share groups",
+    rows,
+    [...GROUP_COLUMNS, ...recordColumns(rows), !topic && ["Topics", ({ topics }) => topicNames(topics), "wrap"]],
+    { id: "share", total, order: "name" },
+  );
+}
+
+/** Lists the consumer groups and the share groups of a `topic`, or of all. */
+export const GroupTables = view(({ topic, filter, empty }) => {
+  const path = (kind) => (topic ? pathOf("topic", topic, `/${kind}`) : kind);
+  const consumer = useList(path("groups"), { filter });
+  const share = useList(path("share-groups"), { filter }, "share");
+  const hasShare = share.data?.total > 0;
+  const hidesConsumer = hasShare && !consumer.error && consumer.data?.total === 0;
   return [
-    !hidesConsumer && [hasShare && h2("Consumer groups"), Loaded(consumer, ({ groups }) => consumerTable(groups))],
+    !hidesConsumer && [
+      hasShare && h2("Consumer groups"),
+      Loaded(consumer, (data) => ConsumerGroups(data, topic, empty)),
+    ],
     (hasShare || (share.error && !consumer.error)) && [
       h2("Share groups"),
-      Loaded(share, ({ groups }) => ShareGroupTable(groups, withTopics)),
+      Loaded(share, (data) => ShareGroups(data, topic)),
     ],
-    consumer.data && Pager(Math.max(consumer.data.total, share.data?.total ?? 0), query),
   ];
-}
+});

@@ -1,11 +1,11 @@
-import { useData } from "../api.js";
 import { chronik, count } from "../format.js";
 import { Check, needs, Opener, UrlField } from "../forms.js";
-import { Command, Facts, Loaded, Notice, Pager, Row, Soft, Stack, Table, Toned } from "../parts.js";
-import { go, withQuery } from "../place.js";
+import { List, useList } from "../list.js";
+import { Command, Facts, Loaded, Notice, Row, Soft, Stack, Toned } from "../parts.js";
+import { go } from "../place.js";
 import { tags, view } from "../view.js";
 import { Register } from "./register.js";
-import { configFacts, ConfigDialog, useConfig } from "./registry-config.js";
+import { ConfigDialog, configFacts, useConfig } from "./registry-config.js";
 import { FORMATS, SubjectLink } from "./schema-links.js";
 import { Subject } from "./subject.js";
 
@@ -35,8 +35,8 @@ const GettingStarted = () =>
     Soft("Avro, Protobuf and JSON Schema are supported."),
   );
 
-const Subjects = (subjects) =>
-  Table(
+const Subjects = (subjects, total) =>
+  List(
     "Subjects",
     subjects,
     [
@@ -44,17 +44,18 @@ const Subjects = (subjects) =>
         "Subject",
         ({ subject, deleted }) => [SubjectLink({ subject }), deleted && Toned("warn", " soft-deleted")],
         "wrap",
+        "name",
       ],
-      ["Format", ({ latest }) => FORMATS[latest?.schemaType] ?? "–"],
-      ["Latest version", ({ latest }) => count(latest?.version), "number"],
-      ["Schema id", ({ latest }) => latest?.id ?? "–", "number"],
+      ["Format", ({ latest }) => FORMATS[latest?.schemaType] ?? "–", null, "format"],
+      ["Latest version", ({ latest }) => count(latest?.version), "number", "version"],
+      ["Schema id", ({ latest }) => latest?.id ?? "–", "number", "id"],
     ],
-    { empty: "No subject matches the filter." },
+    { total, order: "name", empty: "No subject matches the filter." },
   );
 
 const Schemas = view(({ query, session }) => {
-  const { filter, skip, deleted } = query;
-  const loaded = useData(withQuery("subjects", { filter, skip, deleted }));
+  const { filter, deleted } = query;
+  const loaded = useList("subjects", { filter, deleted });
   const config = useConfig();
   if (loaded.data?.enabled === false) return Stack(h1("Schemas"), SwitchedOff());
   return Stack(
@@ -64,10 +65,7 @@ const Schemas = view(({ query, session }) => {
       UrlField({ title: "Subject contains", name: "filter", query }),
       Check("Soft-deleted subjects", deleted === "true", (on) => go({ deleted: on || null, skip: null })),
     ),
-    Loaded(loaded, ({ subjects, total }) => [
-      total === 0 && !filter ? GettingStarted() : Subjects(subjects),
-      Pager(total, query),
-    ]),
+    Loaded(loaded, ({ subjects, total }) => [total === 0 && !filter ? GettingStarted() : Subjects(subjects, total)]),
     Command(chronik("schema list", null, deleted && "--deleted")),
     query.do === "register" && Register({ suggested: query.on }),
     ConfigDialog({ config, query }),

@@ -1,7 +1,8 @@
 import { change, pathOf, useData } from "../api.js";
 import { chronik, shell } from "../format.js";
 import { Action, Choice, Deletion, Field, needs, Opener, UrlField, useFields } from "../forms.js";
-import { Command, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table, Toned } from "../parts.js";
+import { List } from "../list.js";
+import { Command, Loaded, Notice, Row, Soft, Stack, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
 
 const { h1, h2 } = tags;
@@ -76,11 +77,16 @@ const NewAcl = view(() => {
 
 const Users = (users, query, allowed) => [
   Row(h2("Users"), Opener("Add or update a user", "user", null, allowed)),
-  Table("Users", users, [
-    ["Name", ({ user }) => user, "wrap"],
-    ["Mechanisms", ({ mechanisms }) => mechanisms.join(", ")],
-    ["Action", ({ user }) => Opener("Delete", "delete", user, allowed)],
-  ]),
+  List(
+    "Users",
+    users,
+    [
+      ["Name", ({ user }) => user, "wrap", "user"],
+      ["Mechanisms", ({ mechanisms }) => mechanisms.join(", "), null, "mechanisms"],
+      ["Action", ({ user }) => Opener("Delete", "delete", user, allowed)],
+    ],
+    { id: "users" },
+  ),
   Command(chronik("security user list")),
   query.do === "user" && Password(),
   query.do === "delete" &&
@@ -103,16 +109,20 @@ const hostCell = (host, unmatchedHosts) => {
 
 const Acls = (acls, unmatchedHosts, query, allowed) => [
   Row(h2("ACLs"), Opener("Add an ACL", "rule", null, allowed)),
-  Table("ACLs", pageOf(acls, query), [
-    ["Principal", ({ principal }) => principal, "wrap"],
-    ["Permission", ({ permission }) => Toned(permission === "DENY" ? "bad" : "good", word(permission))],
-    ["Operation", ({ operation }) => word(operation)],
-    ["Resource", target, "wrap"],
-    ["Pattern", ({ pattern }) => word(pattern)],
-    ["Host", ({ host }) => hostCell(host, unmatchedHosts), "wrap"],
+  List("ACLs", acls, [
+    ["Principal", ({ principal }) => principal, "wrap", "principal"],
+    [
+      "Permission",
+      ({ permission }) => Toned(permission === "DENY" ? "bad" : "good", word(permission)),
+      null,
+      "permission",
+    ],
+    ["Operation", ({ operation }) => word(operation), null, "operation"],
+    ["Resource", target, "wrap", target],
+    ["Pattern", ({ pattern }) => word(pattern), null, "pattern"],
+    ["Host", ({ host }) => hostCell(host, unmatchedHosts), "wrap", "host"],
     ["Action", (acl) => Opener("Remove", "remove", idOf(acl), allowed)],
   ]),
-  Pager(acls.length, query),
   Command(chronik("security acl list")),
   query.do === "rule" && NewAcl(),
   query.do === "remove" &&

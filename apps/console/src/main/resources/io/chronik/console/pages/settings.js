@@ -1,33 +1,69 @@
-// The settings of a topic or a group.
+// The settings of a topic, a group or a node.
 import { change, pathOf, useData } from "../api.js";
-import { chronik, oneLine, withUnit } from "../format.js";
+import { chronik, kafkaConfigs, oneLine, withUnit } from "../format.js";
 import { Action, Check, Field, needs, Opener, UrlField, useFields } from "../forms.js";
-import { Command, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
+import { List } from "../list.js";
+import { Command, Loaded, Row, Soft, Stack, Toned } from "../parts.js";
+import { go } from "../place.js";
 import { tags, view } from "../view.js";
 
 const { code, div, p, strong } = tags;
 
+/** In place of a node's id, for the cluster-wide defaults. */
+export const ALL_NODES = "default";
+
+const altering = (verb) => (name, key, value) =>
+  chronik(verb, name, value === null ? ["-d", key] : ["-c", `${key}=${value}`]);
+const onNode = (name, ...words) =>
+  kafkaConfigs("--entity-type", "brokers", name === ALL_NODES ? "--entity-default" : ["--entity-name", name], ...words);
+
 const KINDS = {
-  topic: { patch: "", show: "topic describe", alter: "topic alter" },
-  group: { patch: "/configs", show: "group config", alter: "group config" },
+  topic: { patch: "", show: (name) => chronik("topic describe", name), alter: altering("topic alter") },
+  group: { patch: "/configs", show: (name) => chronik("group config", name), alter: altering("group config") },
+  node: {
+    patch: "/configs",
+    show: (name) => onNode(name, "--describe", name !== ALL_NODES && "--all"),
+    alter: (name, key, value) =>
+      value === null
+        ? onNode(name, "--alter", "--delete-config", key)
+        : onNode(name, "--alter", "--add-config", `${key}=${/[,=]/.test(value) ? `[${value}]` : value}`),
+  },
 };
 
-const isOwn = ({ source }) => source === "DYNAMIC_TOPIC_CONFIG" || source === "DYNAMIC_GROUP_CONFIG";
+const SOURCES = {
+  DYNAMIC_TOPIC_CONFIG: "this topic",
+  DYNAMIC_GROUP_CONFIG: "this group",
+  DYNAMIC_BROKER_CONFIG: "node override",
+  DYNAMIC_DEFAULT_BROKER_CONFIG: "cluster default",
+  STATIC_BROKER_CONFIG: "node's configuration",
+  DEFAULT_CONFIG: "default",
+};
+
+/** The source of the values that this page sets. */
+function ownSource(kind, name) {
+  if (kind !== "node") return `DYNAMIC_${kind.toUpperCase()}_CONFIG`;
+  return name === ALL_NODES ? "DYNAMIC_DEFAULT_BROKER_CONFIG" : "DYNAMIC_BROKER_CONFIG";
+}
+
+const isDefault = ({ source }) => source === "DEFAULT_CONFIG";
+const precedence = ({ source }) => Object.keys(SOURCES).indexOf(source);
 const hasNoEffect = ({ documentation }) => /^(Accepted|A Kafka config that)/.test(documentation);
 
 /** The documentation has names and values in backticks. */
 const Explanation = ({ documentation }) =>
   Soft(documentation.split("`").map((text, index) => (index % 2 ? code(text) : text)));
 
-function Value({ key, value }) {
+function Value({ key, value, sensitive, source }) {
+  if (value === null) return Toned("soft", sensitive && !isDefault({ source }) ? "hidden" : "not set");
   const readable = withUnit(key, value);
-  return readable ? [div(readable), code({ class: "soft" }, value)] : code(oneLine(value ?? ""));
+  return readable ? [div(readable), code({ class: "soft" }, value)] : code(oneLine(value));
 }
 
-const Source = (kind, setting) =>
-  isOwn(setting)
-    ? strong(`this ${kind}`)
-    : Toned("soft", setting.source === "DEFAULT_CONFIG" ? "default" : "node setting");
+const Source = ({ source, isOwn }) => (isOwn ? strong(SOURCES[source]) : Toned("soft", SOURCES[source] ?? source));
+
+/** Keys and certificates have several lines. */
+const inputFor = ({ key, sensitive }) =>
+  /ssl\..*\.(key|chain|certificates)$/.test(key) ? { rows: 6 } : sensitive && { type: "password" };
 
 const Setting = view(({ kind, name, setting }) => {
   const [{ value, usual }, field, set] = useFields({ value: setting.value ?? "", usual: false });
@@ -38,37 +74,52 @@ const Setting = view(({ kind, name, setting }) => {
       verb: "Save",
       act: () =>
         change("PATCH", pathOf(kind, name, KINDS[kind].patch), { configs: { [setting.key]: usual ? null : value } }),
-      command: chronik(KINDS[kind].alter, name, usual ? ["-d", setting.key] : ["-c", `${setting.key}=${value}`]),
+      command: KINDS[kind].alter(name, setting.key, usual ? null : setting.sensitive ? "SECRET" : value),
     },
     Explanation(setting),
-    Field("Value", { ...field("value"), disabled: usual }),
+    Field("Value", { ...field("value"), ...inputFor(setting), required: setting.sensitive, disabled: usual }),
     readable && p({ role: "status" }, "This is ", strong(readable), "."),
-    isOwn(setting) && Check("Reset to the default", usual, (on) => set("usual", on)),
+    setting.isOwn && Check("Reset to the default", usual, (on) => set("usual", on)),
   );
 });
 
 export const Settings = view(({ kind, name, query, session, may }) =>
   Stack(
-    UrlField({ title: "Name contains", name: "filter", query }),
-    Loaded(useData(pathOf(kind, name, "/configs")), (all) => {
+    Row(
+      UrlField({ title: "Name contains", name: "filter", query }),
+      Check("Hide defaults", query.changed === "true", (on) => go({ changed: on || null })),
+    ),
+    Loaded(useData(pathOf(kind, name, "/configs")), (settings) => {
+      const all = settings.map((each) => ({ ...each, isOwn: each.source === ownSource(kind, name) }));
       const shown = all
-        .filter(({ key }) => key.includes(query.filter ?? ""))
-        .sort((one, other) => isOwn(other) - isOwn(one) || hasNoEffect(one) - hasNoEffect(other));
+        .filter(({ key }) => key.includes(query.filter?.trim().toLowerCase() ?? ""))
+        .filter((each) => query.changed !== "true" || !isDefault(each))
+        .sort((one, other) => precedence(one) - precedence(other) || hasNoEffect(one) - hasNoEffect(other));
       const setting = query.do === "set" && all.find(({ key }) => key === query.on);
       return [
-        Table("Settings", shown, [
-          ["Name", (each) => [div(each.key), Explanation(each)], "explained"],
-          ["Value", Value, "wrap"],
-          ["Source", (each) => Source(kind, each)],
+        List(
+          "Settings",
+          shown,
           [
-            "Action",
-            ({ key }) =>
-              Opener("Change", "set", key, { "aria-label": `Change ${key}`, ...needs(session, "ALTER_CONFIGS", may) }),
+            ["Name", (each) => [div(each.key), Explanation(each)], "explained", "key"],
+            ["Value", Value, "wrap"],
+            ["Source", Source, null, precedence],
+            [
+              "Action",
+              ({ key, readOnly }) =>
+                readOnly
+                  ? Toned("soft", "read-only")
+                  : Opener("Change", "set", key, {
+                      "aria-label": `Change ${key}`,
+                      ...needs(session, "ALTER_CONFIGS", may),
+                    }),
+            ],
           ],
-        ]),
+          { empty: "No setting matches the filter.", paged: false },
+        ),
         setting && Setting({ kind, name, setting }),
       ];
     }),
-    Command(chronik(KINDS[kind].show, name)),
+    Command(KINDS[kind].show(name)),
   ),
 );

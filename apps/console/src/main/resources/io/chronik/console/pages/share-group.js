@@ -1,11 +1,12 @@
 import { pathOf, useData } from "../api.js";
 import { chronik, count, oneLine, some, span } from "../format.js";
 import { Field, needs } from "../forms.js";
-import { Button, Command, Facts, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table, Tabs } from "../parts.js";
+import { List } from "../list.js";
+import { Button, Command, Facts, Loaded, Notice, Row, Soft, Stack, Tabs } from "../parts.js";
 import { amend, go, href } from "../place.js";
 import { tags, view } from "../view.js";
 import { GroupDeletion, OffsetLink, PARTITION, Reset } from "./group.js";
-import { recordColumns } from "./queue-parts.js";
+import { recordColumns, withCounts } from "./queue-parts.js";
 import { deadLetters } from "./redrive.js";
 import { Settings } from "./settings.js";
 
@@ -48,29 +49,28 @@ const Summary = (group) =>
     }),
   );
 
-const Partitions = ({ group, query }) => [
-  Table(
+const Partitions = ({ group }) => [
+  List(
     "Partitions",
-    pageOf(group.partitions, query),
+    group.partitions.map(withCounts),
     [
       ...PARTITION,
-      ["Start offset", (row) => OffsetLink(row, row.startOffset), "number"],
-      ...recordColumns(group.partitions),
+      ["Start offset", (row) => OffsetLink(row, row.startOffset), "number", "startOffset"],
+      ...recordColumns(group.partitions.map(withCounts)),
     ],
     { empty: "The group has not consumed a topic that you are authorized to see." },
   ),
-  Pager(group.partitions.length, query),
   h2("Members"),
-  Table(
+  List(
     "Members",
     group.consumers,
     [
-      ["Client", ({ clientId }) => clientId, "wrap"],
-      ["Host", host],
-      ["Member", ({ memberId }) => memberId, "wrap"],
-      ["Assignment", ({ assignment }) => assignment.join(" ") || "–", "wrap"],
+      ["Client", ({ clientId }) => clientId, "wrap", "clientId"],
+      ["Host", host, null, "host"],
+      ["Member", ({ memberId }) => memberId, "wrap", "memberId"],
+      ["Assignment", ({ assignment }) => assignment.join(" ") || "–", "wrap", "assignment"],
     ],
-    { empty: "No consumer is running." },
+    { id: "members", empty: "No consumer is running." },
   ),
   Command(chronik("group describe", group.group)),
 ];
@@ -90,22 +90,21 @@ function InFlight({ group, nowMs, query }) {
       defaultValue: query.offset,
       onInput: (event) => amend({ offset: event.target.value, skip: null }),
     }),
-    Table(
+    List(
       "Records in flight",
-      pageOf(holds, query),
+      holds,
       [
         ...PARTITION,
-        ["First offset", (hold) => OffsetLink(hold, hold.firstOffset), "number"],
+        ["First offset", (hold) => OffsetLink(hold, hold.firstOffset), "number", "firstOffset"],
         ["Records", (hold) => count(size(hold)), "number"],
-        ["Delivery", ({ deliveryCount }) => deliveryCount, "number"],
-        ["Client", ({ clientId }) => clientId ?? "has left the group", "wrap"],
-        ["Host", host],
-        ["Member", ({ memberId }) => memberId, "wrap"],
-        ["Lock expires in", ({ expiresMs }) => span(Math.max(0, expiresMs - nowMs) / 1000), "number"],
+        ["Delivery", ({ deliveryCount }) => deliveryCount, "number", "deliveryCount"],
+        ["Client", ({ clientId }) => clientId ?? "has left the group", "wrap", "clientId"],
+        ["Host", host, null, "host"],
+        ["Member", ({ memberId }) => memberId, "wrap", "memberId"],
+        ["Lock expires in", ({ expiresMs }) => span(Math.max(0, expiresMs - nowMs) / 1000), "number", "expiresMs"],
       ],
       { empty: offset === null ? "No consumer holds a record." : "No consumer is listed for this offset." },
     ),
-    Pager(holds.length, query),
     unlisted > 0 && Soft(`Not listed: ${some(unlisted, "record")} in flight at higher offsets.`),
     Command(chronik("group describe", group.group)),
   ];

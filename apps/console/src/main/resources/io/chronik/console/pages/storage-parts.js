@@ -1,7 +1,8 @@
 // What the Storage page and a topic's page both show of the object store.
 import { pathOf, useData } from "../api.js";
 import { bytes, count, oneLine, span } from "../format.js";
-import { counted, Table, Toned } from "../parts.js";
+import { List } from "../list.js";
+import { counted, sized, Toned } from "../parts.js";
 import { href } from "../place.js";
 import { tags } from "../view.js";
 
@@ -21,13 +22,18 @@ export const RemoteSize = ({ remoteBytes, use, problem }) => [
 
 export const PartitionTiers = (partitions) => [
   h2("Object store"),
-  Table("Object store", partitions, [
-    ["Partition", ({ partition }) => partition],
-    counted("Remote start offset", "remoteStartOffset"),
-    counted("Remote end offset", "remoteEndOffset"),
-    ["Local start offset", ({ local }) => count(local?.startOffset), "number"],
-    ["Remote size", ({ remoteBytes }) => bytes(remoteBytes), "number"],
-    ["Not uploaded", ({ local }) => bytes(local?.pendingBytes), "number"],
-    ["Upload lag", ({ local }) => (local ? UploadLag(local.lagMs) : "–"), "number"],
-  ]),
+  List(
+    "Object store",
+    partitions,
+    [
+      ["Partition", ({ partition }) => partition, null, "partition"],
+      counted("Remote start offset", "remoteStartOffset"),
+      counted("Remote end offset", "remoteEndOffset"),
+      ["Local start offset", ({ local }) => count(local?.startOffset), "number", ({ local }) => local?.startOffset],
+      sized("Remote size", "remoteBytes"),
+      sized("Not uploaded", ({ local }) => local?.pendingBytes),
+      ["Upload lag", ({ local }) => (local ? UploadLag(local.lagMs) : "–"), "number", ({ local }) => local?.lagMs],
+    ],
+    { id: "store" },
+  ),
 ];

@@ -2,7 +2,8 @@
 import { useData } from "../api.js";
 import { bytes, chronik, count, oneLine, some, span, time } from "../format.js";
 import { UrlField } from "../forms.js";
-import { Command, counted, Facts, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table, Toned } from "../parts.js";
+import { List } from "../list.js";
+import { Command, counted, Facts, Loaded, Notice, Row, sized, Soft, Stack, Table, Toned } from "../parts.js";
 import { href } from "../place.js";
 import { tags, view } from "../view.js";
 import { UploadLag } from "./storage-parts.js";
@@ -95,21 +96,20 @@ function Store({ url, problems, topics, missingNodes }, query) {
     (url || topics.length > 0) && [
       h2("Topics"),
       Row(UrlField({ title: "Name contains", name: "filter", query })),
-      Table(
+      List(
         "Topics",
-        pageOf(matching, query),
+        matching,
         [
-          ["Name", ({ topic }) => TopicLink(topic), "wrap"],
-          ["Use", ({ use, problem }) => (problem ? Toned("bad", `${use}, failing`) : use)],
+          ["Name", ({ topic }) => TopicLink(topic), "wrap", "topic"],
+          ["Use", ({ use, problem }) => (problem ? Toned("bad", `${use}, failing`) : use), null, "use"],
           counted("Partitions", "partitionCount"),
-          ["Local size", ({ localBytes }) => bytes(localBytes), "number"],
-          ["Remote size", ({ remoteBytes }) => bytes(remoteBytes), "number"],
-          ["Not uploaded", ({ pendingBytes }) => bytes(pendingBytes), "number"],
-          ["Upload lag", ({ lagMs }) => UploadLag(lagMs), "number"],
+          sized("Local size", "localBytes"),
+          sized("Remote size", "remoteBytes"),
+          sized("Not uploaded", "pendingBytes"),
+          ["Upload lag", ({ lagMs }) => UploadLag(lagMs), "number", "lagMs"],
         ],
         { empty: query.filter ? "No topic matches the filter." : "No topic is tiered or backed up." },
       ),
-      Pager(matching.length, query),
     ],
     Restores({ key: loading.length }),
   ];

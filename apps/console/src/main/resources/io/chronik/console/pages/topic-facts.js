@@ -1,7 +1,7 @@
 // The summary above the tabs of a topic: its size, its subjects, and how the broker validates its records.
 import { pathOf, useData } from "../api.js";
-import { bytes, count, oneLine } from "../format.js";
-import { Facts, Toned } from "../parts.js";
+import { bytes, count, oneLine, perSecond } from "../format.js";
+import { byteRated, counted, Facts, rated, sized, Soft, Toned } from "../parts.js";
 import { href, withQuery } from "../place.js";
 import { tags, useRef } from "../view.js";
 import { FORMATS, SubjectLink } from "./schema-links.js";
@@ -24,11 +24,11 @@ export function useTopicSchemas(name, topic) {
   return { settings, subjects: known.current, error };
 }
 
-function Size({ data, error }) {
+function Size({ data, error }, { partitions }) {
   if (!data) return error?.status === 403 ? Toned("soft", "needs DESCRIBE on the cluster") : "–";
-  const { sizeBytes, replicatedBytes, missingNodes } = data;
+  const { sizeBytes, replicatedBytes, missingNodes, partitionBytes } = data;
   return [
-    bytes(sizeBytes),
+    bytes(Object.keys(partitionBytes).length < partitions.length ? null : sizeBytes),
     replicatedBytes > sizeBytes && Toned("soft", ` (${bytes(replicatedBytes)} with replicas)`),
     missingNodes.length > 0 && Toned("warn", ` without node ${missingNodes.join(", ")}`),
   ];
@@ -61,16 +61,31 @@ function Validation(name, settings) {
 const Protection = (name, settings) =>
   a({ href: href(["topics", name, "settings"], { filter: PROTECTION }) }, isProtected(settings) ? "on" : "off");
 
-const recordsIn = (partitions) => partitions.reduce((sum, each) => sum + (each.highWatermark - each.logStartOffset), 0);
+export const USAGE_COLUMNS = [
+  counted("Records", "records"),
+  sized("Size", "sizeBytes"),
+  rated("Records in", "recordsIn"),
+  byteRated("Bytes in", "bytesIn"),
+];
 
-export const TopicFacts = ({ name, topic, size, storage, schemas, session }) =>
+export const UsageNote = () =>
+  Soft(
+    "Sizes count one replica. A dash means unknown: rates take a few seconds, every leader must respond,",
+    " and bytes need DESCRIBE on the cluster.",
+  );
+
+export const recordCount = (partitions) =>
+  partitions.some((each) => each.highWatermark === null || each.logStartOffset === null)
+    ? null
+    : partitions.reduce((sum, each) => sum + (each.highWatermark - each.logStartOffset), 0);
+
+export const TopicFacts = ({ name, topic, size, usage, storage, schemas, session }) =>
   div(
     { class: "card" },
     Facts({
-      Records: count(
-        recordsIn(topic.partitions.filter((each) => each.highWatermark !== null && each.logStartOffset !== null)),
-      ),
-      "Size on disk": Size(size),
+      Records: count(recordCount(topic.partitions)),
+      "Records in": perSecond(usage?.total.recordsIn),
+      "Size on disk": Size(size, topic),
       ...(storage && { "In the object store": RemoteSize(storage) }),
       Partitions: count(topic.summary.partitions),
       Replicas: topic.summary.replicas,

@@ -1,11 +1,10 @@
 import { change, pathOf, useData } from "../api.js";
-import { bytes, chronik, oneLine } from "../format.js";
+import { chronik, oneLine } from "../format.js";
 import { Action, Field, needs, Opener, useFields } from "../forms.js";
-import { Command, counted, Loaded, pageOf, Pager, Row, Soft, Stack, Table, Tabs, Toned } from "../parts.js";
-import { href, withQuery } from "../place.js";
-import pages from "../registered-pages.js";
+import { List } from "../list.js";
+import { Command, counted, Loaded, Row, Soft, Stack, Tabs, Toned } from "../parts.js";
+import { href } from "../place.js";
 import { tags, view } from "../view.js";
-import { GroupLink, TIME_LAG } from "./lag.js";
 import { MirrorNotice } from "./link-parts.js";
 import { Messages } from "./messages.js";
 import { Produce } from "./produce.js";
@@ -13,8 +12,9 @@ import { GroupTables } from "./queue-parts.js";
 import { Settings } from "./settings.js";
 import { PartitionTiers, useTopicStorage } from "./storage-parts.js";
 import { isProtected, PROTECTION, TopicDeletion } from "./topic-delete.js";
+import { recordCount, TopicFacts, USAGE_COLUMNS, UsageNote, useTopicSchemas } from "./topic-facts.js";
 import { TopicHolds } from "./topic-holds.js";
-import { TopicFacts, useTopicSchemas } from "./topic-facts.js";
+import pages from "../registered-pages.js";
 
 const { a, h1 } = tags;
 
@@ -32,51 +32,46 @@ const MorePartitions = view(({ name, now }) => {
   );
 });
 
-const Partitions = ({ name, query, session, size, storage, topic: { partitions, may } }) =>
+const PartitionLink = ({ topic, partition }) => a({ href: href(["topics", topic], { partition }) }, partition);
+const Isr = ({ isr, replicas }) =>
+  isr.length < replicas.length ? Toned("warn", isr.length ? `only ${isr.join(", ")}` : "none") : isr.join(", ");
+
+const PARTITION_COLUMNS = [
+  ["Partition", PartitionLink, null, "partition"],
+  ["Leader", ({ leader }) => leader ?? Toned("bad", "none"), null, "leader"],
+  ["Replicas", ({ replicas }) => replicas.join(", "), null, "replicas"],
+  ["ISR", Isr, null, ({ isr }) => isr.length],
+  counted("Log start offset", "logStartOffset"),
+  counted("High watermark", "highWatermark"),
+  ...USAGE_COLUMNS,
+];
+
+const Partitions = ({ name, query, session, usage, storage, topic: { partitions, may } }) =>
   Stack(
-    Table("Partitions", pageOf(partitions, query), [
-      ["Partition", ({ partition }) => a({ href: href(["topics", name], { partition }) }, partition)],
-      ["Leader", ({ leader }) => leader ?? Toned("bad", "none")],
-      ["Replicas", ({ replicas }) => replicas.join(", ")],
-      [
-        "ISR",
-        ({ isr, replicas }) =>
-          isr.length < replicas.length ? Toned("warn", `only ${isr.join(", ")}`) : isr.join(", "),
-      ],
-      counted("Log start offset", "logStartOffset"),
-      counted("High watermark", "highWatermark"),
-      size && ["Size", ({ partition }) => bytes(size.partitionBytes[partition]), "number"],
-    ]),
-    storage && PartitionTiers(pageOf(storage.partitions, query)),
-    TopicHolds({ name, partitions: pageOf(partitions, query) }),
-    Pager(partitions.length, query),
+    List(
+      "Partitions",
+      partitions.map((each) => ({
+        ...each,
+        ...usage?.partitions[each.partition],
+        topic: name,
+        records: recordCount([each]),
+      })),
+      PARTITION_COLUMNS,
+      { order: "partition" },
+    ),
+    UsageNote(),
+    storage && PartitionTiers(storage.partitions),
+    TopicHolds({ name }),
     Row(Opener("Add partitions", "grow", null, needs(session, "ALTER", may))),
     Command(chronik("topic describe", name)),
     query.do === "grow" && MorePartitions({ name, now: partitions.length }),
   );
 
-const ConsumerGroupTable = (groups) =>
-  Table(
-    "Consumer groups",
-    groups,
-    [
-      ["Name", GroupLink, "wrap"],
-      ["State", ({ state }) => state],
-      counted("Members", "members"),
-      counted("Partitions", "partitions"),
-      counted("Lag", "lag"),
-      TIME_LAG,
-    ],
-    { empty: "No group that you are authorized to see has a member or a committed offset on this topic." },
-  );
-
-const Groups = view(({ name, query }) =>
+const Groups = view(({ name }) =>
   Stack(
     GroupTables({
-      consumer: useData(withQuery(pathOf("topic", name, "/groups"), { skip: query.skip })),
-      share: useData(withQuery(pathOf("topic", name, "/share-groups"), { skip: query.skip })),
-      consumerTable: ConsumerGroupTable,
-      query,
+      topic: name,
+      empty: "No group that you are authorized to see has a member or a committed offset on this topic.",
     }),
     Command(chronik("group list")),
   ),
@@ -98,6 +93,7 @@ const tabs = () =>
 export const Topic = view(({ name, tab, query, session }) => {
   const loaded = useData(pathOf("topic", name));
   const size = useData(loaded.data && pathOf("topic", name, "/size"));
+  const usage = useData(loaded.data && pathOf("topic", name, "/usage"), { live: true }).data;
   const storage = useTopicStorage(name, loaded.data);
   const schemas = useTopicSchemas(name, loaded.data);
   const may = loaded.data?.may;
@@ -116,15 +112,13 @@ export const Topic = view(({ name, tab, query, session }) => {
       ],
     ),
     MirrorNotice(mirror),
-    loaded.data && TopicFacts({ name, topic: loaded.data, size, storage, schemas, session }),
+    loaded.data && TopicFacts({ name, topic: loaded.data, size, usage, storage, schemas, session }),
     Tabs(
       "Topic",
       [...tabs()].map(([each, [title]]) => [title, address(each)]),
       address(tab),
     ),
-    Loaded(loaded, (topic) =>
-      content({ name, query, session, topic, size: size.data, storage, settings: schemas.settings }),
-    ),
+    Loaded(loaded, (topic) => content({ name, query, session, topic, usage, storage, settings: schemas.settings })),
     query.do === "produce" &&
       loaded.data &&
       Produce({ name, at: query.on, raw: query.raw, subjects: schemas.subjects }),

@@ -1,10 +1,12 @@
-import { change, useData } from "../api.js";
+import { change } from "../api.js";
 import { chronik } from "../format.js";
 import { Action, Check, Field, needs, Opener, UrlField, useFields } from "../forms.js";
-import { Command, counted, Loaded, Pager, Row, Stack, Table, Toned } from "../parts.js";
-import { go, href, stated, withQuery } from "../place.js";
+import { List, useList } from "../list.js";
+import { Command, counted, Loaded, Row, Stack, Toned } from "../parts.js";
+import { go, href, stated } from "../place.js";
 import { tags, view } from "../view.js";
 import { MirrorBadge } from "./link-parts.js";
+import { USAGE_COLUMNS, UsageNote } from "./topic-facts.js";
 import { Topic } from "./topic.js";
 
 const { a, h1 } = tags;
@@ -53,31 +55,38 @@ const Creation = view(() => {
 });
 
 const Topics = view(({ query, session }) => {
-  const { filter, skip, internal } = query;
+  const { filter, internal } = query;
   return Stack(
     Row(h1("Topics"), Opener("Create a topic", "create", null, { class: "main", ...needs(session) })),
     Row(
       UrlField({ title: "Name contains", name: "filter", query }),
       Check("Internal topics", internal === "true", (on) => go({ internal: on || null, skip: null })),
     ),
-    Loaded(useData(withQuery("topics", { filter, skip, internal })), ({ topics, total }) => [
-      Table(
+    Loaded(useList("topics", { filter, internal }), ({ topics, total }) => [
+      List(
         "Topics",
-        topics,
+        topics.map((topic) => ({ ...topic, ...topic.usage })),
         [
-          ["Name", ({ name, mirror }) => [a({ href: href(["topics", name]) }, name), MirrorBadge(mirror)], "wrap"],
+          [
+            "Name",
+            ({ name, mirror }) => [a({ href: href(["topics", name]) }, name), MirrorBadge(mirror)],
+            "wrap",
+            "name",
+          ],
           counted("Partitions", "partitions"),
           counted("Replicas", "replicas"),
-          counted("Records", "records"),
-          ["State", State],
+          ...USAGE_COLUMNS,
+          ["State", State, null, "state"],
         ],
         {
+          total,
+          order: "name",
           empty: filter
             ? "No topic matches the filter."
             : `There are no topics that you are authorized to see. Create one, or run: ${chronik("demo")}`,
         },
       ),
-      Pager(total, query),
+      topics.length > 0 && UsageNote(),
     ]),
     Command(chronik("topic list", null, internal && "-i")),
     query.do === "create" && Creation(),

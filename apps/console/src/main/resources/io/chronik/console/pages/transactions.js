@@ -1,7 +1,8 @@
-import { change, useData } from "../api.js";
+import { change } from "../api.js";
 import { chronik, count, span } from "../format.js";
 import { Action, needs, Opener } from "../forms.js";
-import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
+import { List, useList } from "../list.js";
+import { Command, counted, Loaded, Soft, Stack, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
 
 const { h1 } = tags;
@@ -36,23 +37,25 @@ const Transactions = view(({ query, session }) =>
   Stack(
     h1("Transactions"),
     Soft("Consumers with isolation.level=read_committed cannot read past the first record of an open transaction."),
-    Loaded(useData("transactions"), ({ transactions, total }) => [
-      Table(
+    Loaded(useList("transactions"), ({ transactions, total }) => [
+      List(
         "Transactions",
         transactions,
         [
-          ["Transactional id", (each) => each.transactionalId ?? "–", "wrap"],
-          ["State", ({ state }) => Toned(ABORTABLE[state], state)],
-          ["Producer id", ({ producerId }) => producerId, "number"],
-          ["Open for", ({ ageMs }) => span(ageMs && ageMs / 1000), "number"],
+          ["Transactional id", (each) => each.transactionalId ?? "–", "wrap", "name"],
+          ["State", ({ state }) => Toned(ABORTABLE[state], state), null, "state"],
+          ["Producer id", ({ producerId }) => producerId, "number", "producerId"],
+          ["Open for", ({ ageMs }) => span(ageMs && ageMs / 1000), "number", "ageMs"],
           counted("Blocked records", "blockedRecords"),
           ["Partitions", ({ partitions }) => partitions.map(place).join(", "), "wrap"],
           ["Action", (each) => AbortButton(each, session)],
         ],
-        { empty: "There are no transactions." },
+        { total: transactions.length, empty: "There are no transactions." },
       ),
       total > transactions.length &&
-        Soft(`Showing ${count(transactions.length)} of ${count(total)}, open transactions first.`),
+        Soft(
+          `Showing ${count(transactions.length)} of ${count(total)}${query.sort ? "" : ", open transactions first"}.`,
+        ),
     ]),
     Command(chronik("transactions list")),
     query.do?.startsWith("abort") && Abort(query.on, query.do === "abort-hanging"),

@@ -1,8 +1,9 @@
 // The deleted topics that can be restored.
 import { change, useData } from "../api.js";
-import { bytes, chronik, oneLine, some, span, time } from "../format.js";
+import { chronik, oneLine, some, span, time } from "../format.js";
 import { Action, Check, Deletion, Field, needs, Opener, UrlField, useFields } from "../forms.js";
-import { Command, counted, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table, Toned } from "../parts.js";
+import { List } from "../list.js";
+import { Command, counted, Loaded, Notice, Row, sized, Soft, Stack, Toned } from "../parts.js";
 import { href } from "../place.js";
 import { tags, useState, view } from "../view.js";
 
@@ -61,21 +62,20 @@ function Entries({ status, topics, missingNodes }, query, session) {
       ? Notice("warn", status.disabledReason)
       : Soft(`Deleted topics stay here for ${span(status.retentionMs / 1000)}, unless a disk fills.`),
     missingNodes.length > 0 && Notice("warn", `The sizes leave out node ${missingNodes.join(", ")}.`),
-    Table(
+    List(
       "Deleted topics",
-      pageOf(matching, query),
+      matching,
       [
-        ["Name", ({ topic }) => topic, "wrap"],
+        ["Name", ({ topic }) => topic, "wrap", "topic"],
         counted("Partitions", "partitions"),
-        ["Size", ({ sizeBytes }) => bytes(sizeBytes), "number"],
-        ["Deleted (UTC)", ({ deletedMs }) => time(deletedMs).slice(0, 19)],
-        ["Expires in", ({ expiresMs }) => span(Math.max(0, expiresMs - Date.now()) / 1000)],
+        sized("Size", "sizeBytes"),
+        ["Deleted (UTC)", ({ deletedMs }) => time(deletedMs).slice(0, 19), null, "deletedMs"],
+        ["Expires in", ({ expiresMs }) => span(Math.max(0, expiresMs - Date.now()) / 1000), null, "expiresMs"],
         ["State", State],
         ["Actions", actions],
       ],
       { empty: query.filter ? "No topic matches the filter." : "The trash has no topic that you may see." },
     ),
-    Pager(matching.length, query),
   ];
 }
 

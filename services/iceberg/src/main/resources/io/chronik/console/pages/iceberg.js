@@ -1,8 +1,9 @@
 // The Iceberg tables of topics, and how to read them.
 import { useData } from "../api.js";
-import { bytes, chronik, count, oneLine, some, time } from "../format.js";
+import { chronik, count, oneLine, some, time } from "../format.js";
 import { UrlField } from "../forms.js";
-import { Command, counted, Loaded, Notice, pageOf, Pager, Row, Soft, Stack, Table, Toned } from "../parts.js";
+import { List, shownRows } from "../list.js";
+import { Command, counted, Loaded, Notice, Row, sized, Soft, Stack, Toned } from "../parts.js";
 import { href } from "../place.js";
 import { tags, view } from "../view.js";
 
@@ -10,17 +11,32 @@ const { a, h1, h2 } = tags;
 const TONES = { active: "good", converting: "good", failing: "warn", stopped: "bad" };
 
 const COLUMNS = [
-  ["Table", ({ table }) => table, "wrap"],
+  ["Table", ({ table }) => table, "wrap", "table"],
   // The topic of a disabled table may be deleted.
-  ["Topic", ({ topic, state }) => (state === "disabled" ? topic : a({ href: href(["topics", topic]) }, topic)), "wrap"],
-  ["Mode", ({ mode }) => mode],
-  ["State", ({ state }) => Toned(TONES[state] ?? "soft", state)],
+  [
+    "Topic",
+    ({ topic, state }) => (state === "disabled" ? topic : a({ href: href(["topics", topic]) }, topic)),
+    "wrap",
+    "topic",
+  ],
+  ["Mode", ({ mode }) => mode, null, "mode"],
+  ["State", ({ state }) => Toned(TONES[state] ?? "soft", state), null, "state"],
   counted("Rows", "rows"),
-  ["Size", (table) => bytes(table.bytes), "number"],
+  sized("Size", "bytes"),
   counted("Files", "files"),
   counted("Lag", "lagOffsets"),
-  ["Errors", ({ errorRecords }) => Toned(errorRecords > 0 ? "warn" : "", count(errorRecords)), "number"],
-  ["Last commit (UTC)", ({ lastCommitMs }) => (lastCommitMs == null ? "–" : time(lastCommitMs).slice(0, 19))],
+  [
+    "Errors",
+    ({ errorRecords }) => Toned(errorRecords > 0 ? "warn" : "", count(errorRecords)),
+    "number",
+    "errorRecords",
+  ],
+  [
+    "Last commit (UTC)",
+    ({ lastCommitMs }) => (lastCommitMs == null ? "–" : time(lastCommitMs).slice(0, 19)),
+    null,
+    "lastCommitMs",
+  ],
 ];
 
 const Problems = ({ table, state, problem, missedOffsets }) => [
@@ -51,14 +67,13 @@ function Tables({ tables, warnings }, query) {
   const matching = tables.filter(({ table, topic }) =>
     [table, topic].some((name) => name.includes(query.filter ?? "")),
   );
-  const shown = pageOf(matching, query);
+  const shown = shownRows(matching, COLUMNS);
   return [
     warnings.map((warning) => Notice("warn", oneLine(warning))),
     shown.map(Problems),
-    Table("Iceberg tables", shown, COLUMNS, {
+    List("Iceberg tables", matching, COLUMNS, {
       empty: query.filter ? "No table matches the filter." : "There is no table that you may see.",
     }),
-    Pager(matching.length, query),
     shown.some(({ errorRecords }) => errorRecords > 0) &&
       Soft("Errors counts the records that did not fit the columns. They are kept, with the reason in _error."),
     shown.map(({ table, notes }) => notes.map((note) => Soft(oneLine(`${table}: ${note}`)))),
