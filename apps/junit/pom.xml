@@ -8,7 +8,11 @@
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>chronik-junit</artifactId>
-  <description>A JUnit extension that runs a node in the JVM of the tests.</description>
+  <description>A JUnit extension that runs a node for an application's tests.</description>
+
+  <properties>
+    <maven.compiler.release>17</maven.compiler.release>
+  </properties>
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-server</artifactId><optional>true</optional></dependency>
@@ -19,15 +23,24 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-links</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-queues</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-telemetry</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-tiers</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId><optional>true</optional></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-postgres</artifactId><version>${project.version}</version><optional>true</optional></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-core</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-beans</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework.kafka</groupId><artifactId>spring-kafka-test</artifactId><scope>provided</scope></dependency>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><version>${junit.version}</version><scope>provided</scope></dependency>
   </dependencies>
 
   <build>
     <resources>
+      <resource><directory>src/main/resources</directory></resource>
       <resource><directory>../../licenses</directory><targetPath>META-INF/licenses</targetPath></resource>
     </resources>
     <plugins>
-      <!-- The node's libraries are nested in the jar, off the class path of the tests (docs/design/runtime.md). -->
+      <!-- The node's libraries are nested in the jar, off the class path of the tests (docs/design/junit.md). -->
       <plugin>
         <artifactId>maven-clean-plugin</artifactId>
         <executions>

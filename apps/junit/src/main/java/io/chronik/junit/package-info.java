@@ -1,5 +1,5 @@
-/// Runs a node inside the JVM of an application's tests (docs/testing.md). The node has its own class loader, so
-/// its libraries cannot conflict with the application's. Start reading at [ChronikExtension], the only public API.
+/// Runs Chronik for an application's tests (docs/testing.md, docs/design/junit.md). [ChronikExtension] and
+/// [EmbeddedChronik] are the only public API. The module is compiled for Java 17, and Spring is optional.
 @NullMarked
 package io.chronik.junit;
 

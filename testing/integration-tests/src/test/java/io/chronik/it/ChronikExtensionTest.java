@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -28,8 +27,10 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 @Tag("node")
+@ResourceLock("spring.kafka.bootstrap-servers")
 class ChronikExtensionTest {
     @RegisterExtension
     static final ChronikExtension KAFKA = new ChronikExtension().topic("orders", 2);
@@ -64,17 +65,6 @@ class ChronikExtensionTest {
                             "g", Map.of(new TopicPartition("orders", 1), new OffsetAndMetadata(1)))
                     .all());
             KAFKA.refuse(1, "INVALID_RECORD");
-        }
-    }
-
-    @Test
-    void aTieredTopicIsRejectedWithTheReason() {
-        var tiered = new NewTopic("tiered", 1, (short) 1).configs(Map.of("remote.storage.enable", "true"));
-
-        try (var admin = Clients.admin(node)) {
-            assertThatThrownBy(() ->
-                            Clients.get(admin.createTopics(List.of(tiered)).all()))
-                    .hasStackTraceContaining("needs an object store, and this cluster has none");
         }
     }
 

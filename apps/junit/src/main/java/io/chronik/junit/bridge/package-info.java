@@ -1,4 +1,4 @@
-/// The only types that the tests' class loader and the node's class loader share: see [Hosted]. Not a public API.
+/// What the test JVM and its child process share: see [Hosted]. Not a public API.
 @NullMarked
 package io.chronik.junit.bridge;
 

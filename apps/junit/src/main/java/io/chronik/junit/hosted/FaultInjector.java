@@ -46,23 +46,12 @@ final class FaultInjector {
         leaderless.clear();
     }
 
-    RequestHandler before(RequestHandler node) {
-        return new RequestHandler() {
-            @Override
-            public boolean serves(ApiKeys api, short version) {
-                return node.serves(api, version);
-            }
-
-            @Override
-            public void handle(ClientRequest request) {
-                Errors error =
-                        request.body() instanceof ProduceRequest produce ? errorFor(produce.data()) : Errors.NONE;
-                if (error == Errors.NONE) node.handle(new FaultyRequest(request));
-                else if (((ProduceRequest) request.body()).acks() == 0)
-                    request.close("rejected by a fault that the test injected");
-                else request.fail(error.exception());
-            }
-        };
+    void handle(ClientRequest request, RequestHandler node) {
+        Errors error = request.body() instanceof ProduceRequest produce ? errorFor(produce.data()) : Errors.NONE;
+        if (error == Errors.NONE) node.handle(new FaultyRequest(request));
+        else if (((ProduceRequest) request.body()).acks() == 0)
+            request.close("rejected by a fault that the test injected");
+        else request.fail(error.exception());
     }
 
     /// The error applies to the whole request. The producer then retries the partitions that have a leader
@@ -103,7 +92,7 @@ final class FaultInjector {
                     }
             }
             ApiKeys api = response.apiKey();
-            boolean isLate = delay.isPositive()
+            boolean isLate = delay.compareTo(Duration.ZERO) > 0
                     && (api == ApiKeys.PRODUCE || api == ApiKeys.FETCH || api == ApiKeys.SHARE_FETCH);
             if (isLate)
                 CompletableFuture.delayedExecutor(delay.toNanos(), TimeUnit.NANOSECONDS)

@@ -1,119 +1,154 @@
 package io.chronik.junit.hosted;
 
-import io.chronik.admin.group.TopicGroups;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
-import io.chronik.metadata.ClusterImage;
-import io.chronik.protocol.AdminResults;
-import io.chronik.protocol.Failure;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.clients.admin.ConsumerGroupDescription;
-import org.apache.kafka.clients.admin.GroupListing;
-import org.apache.kafka.clients.admin.ListGroupsOptions;
-import org.apache.kafka.clients.admin.ListTransactionsOptions;
-import org.apache.kafka.clients.admin.NewTopic;
-import org.apache.kafka.clients.admin.RecordsToDelete;
-import org.apache.kafka.clients.admin.ShareGroupDescription;
-import org.apache.kafka.clients.admin.TransactionListing;
-import org.apache.kafka.common.KafkaFuture;
-import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.errors.GroupNotEmptyException;
+import java.util.function.Supplier;
 
-/// Removes what a test left behind in the cluster. Consumers that outlive a test, such as an application's
-/// listeners, keep their group. Their topics are emptied instead of deleted, so offsets there continue to grow.
-record TestCleanup(Admin admin, ClusterImage image) {
-    void leave(List<DeclaredTopic> declared) {
-        if (image.topic(org.apache.kafka.common.internals.Topic.TRANSACTION_STATE_TOPIC_NAME)
-                .isPresent()) abortTransactions();
-        Set<String> consumed = deleteIdleGroups();
-        consumed.addAll(deleteIdleShareGroups());
-        Set<String> kept = new HashSet<>();
-        List<String> deleted = new ArrayList<>();
-        Map<TopicPartition, RecordsToDelete> emptied = new HashMap<>();
-        for (String name : AdminResults.await(admin.listTopics().names())) {
-            int partitions =
-                    image.topic(name).map(topic -> topic.partitions().size()).orElse(0);
-            Map<String, String> configs = image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, name));
-            boolean isAsDeclared =
-                    declared.stream().noneMatch(topic -> topic.name().equals(name))
-                            || declared.contains(new DeclaredTopic(name, partitions, configs));
-            // DeleteRecords is not allowed on a topic that is only compacted.
-            if (consumed.contains(name)
-                    && isAsDeclared
-                    && configs.getOrDefault("cleanup.policy", "delete").contains("delete")) {
-                kept.add(name);
-                for (int i = 0; i < partitions; i++)
-                    emptied.put(new TopicPartition(name, i), RecordsToDelete.beforeOffset(-1));
-            } else {
-                deleted.add(name);
-            }
-        }
-        AdminResults.await(admin.deleteRecords(emptied).all());
-        AdminResults.await(admin.deleteTopics(deleted).all());
-        AdminResults.await(admin.createTopics(declared.stream()
-                        .filter(topic -> !kept.contains(topic.name()))
-                        .map(topic ->
-                                new NewTopic(topic.name(), topic.partitions(), (short) 1).configs(topic.configs()))
-                        .toList())
-                .all());
+/// Decides what stays of a test, and removes the rest before the next test or set-up (docs/design/junit.md). Its
+/// cluster makes one call at a time.
+final class TestCleanup {
+    private final Supplier<RunningNodes> nodes;
+    private final ClientActivity clients;
+    private final KeptTopics kept;
+    private final Map<String, DeclaredTopic> declared = new HashMap<>();
+
+    /// The topics that each test starts with: those that were declared, or made while no test ran.
+    private final Map<String, DeclaredTopic> fixtures = new HashMap<>();
+
+    private Map<String, DeclaredTopic> lastSeen = Map.of();
+    private int applications;
+    private boolean isDirty;
+
+    TestCleanup(Supplier<RunningNodes> nodes, ClientActivity clients, KeptTopics kept) {
+        this.nodes = nodes;
+        this.clients = clients;
+        this.kept = kept;
     }
 
-    private void abortTransactions() {
-        var open = admin.listTransactions(new ListTransactionsOptions()
-                .filterStates(Set.of(org.apache.kafka.clients.admin.TransactionState.ONGOING)));
-        AdminResults.await(admin.fenceProducers(AdminResults.await(open.all()).stream()
-                        .map(TransactionListing::transactionalId)
-                        .toList())
-                .all());
-    }
-
-    /// Returns the topics that the remaining groups consume.
-    private Set<String> deleteIdleGroups() {
-        List<String> groups = TopicGroups.allNames(admin).toList();
-        Set<String> consumed = new HashSet<>();
-        for (ConsumerGroupDescription group : TopicGroups.describe(admin, groups)) {
-            group.members()
-                    .forEach(member -> member.assignment()
-                            .topicPartitions()
-                            .forEach(partition -> consumed.add(partition.topic())));
-            if (group.members().isEmpty())
-                awaitDeletion(
-                        admin.deleteConsumerGroups(List.of(group.groupId())).all());
-        }
-        return consumed;
-    }
-
-    private Set<String> deleteIdleShareGroups() {
-        List<String> groups = AdminResults.await(
-                        admin.listGroups(ListGroupsOptions.forShareGroups()).all())
-                .stream()
-                .map(GroupListing::groupId)
+    void declare(List<DeclaredTopic> topics) {
+        var added = topics.stream()
+                .filter(topic -> !topic.equals(declared.get(topic.name())))
                 .toList();
-        Set<String> consumed = new HashSet<>();
-        for (ShareGroupDescription group :
-                AdminResults.await(admin.describeShareGroups(groups).all()).values()) {
-            group.members()
-                    .forEach(member -> member.assignment()
-                            .topicPartitions()
-                            .forEach(partition -> consumed.add(partition.topic())));
-            if (group.members().isEmpty())
-                awaitDeletion(admin.deleteShareGroups(List.of(group.groupId())).all());
+        if (added.isEmpty()) return;
+        var existing = nodes.get().topics();
+        replace(added.stream()
+                .filter(topic -> !topic.equals(existing.get(topic.name())))
+                .toList());
+        for (DeclaredTopic topic : added) {
+            declared.put(topic.name(), topic);
+            fixtures.put(topic.name(), topic);
         }
-        return consumed;
     }
 
-    /// A member may have joined since the group was described.
-    private static void awaitDeletion(KafkaFuture<Void> deletion) {
-        try {
-            AdminResults.await(deletion);
-        } catch (Failure e) {
-            if (!(e.getCause() instanceof GroupNotEmptyException)) throw e;
+    void reset() {
+        takeChanges();
+        declared.clear();
+        fixtures.clear();
+        clean();
+    }
+
+    void onSetUp() {
+        prepare(declared);
+    }
+
+    void onTestStart() {
+        prepare(fixtures);
+    }
+
+    void onTestEnd() {
+        takeChanges();
+        isDirty = true;
+    }
+
+    void onApplicationStart() {
+        applications++;
+    }
+
+    void onApplicationEnd() {
+        applications--;
+        isDirty = true;
+    }
+
+    /// `known` has the topics that the coming code must expect to exist.
+    private void prepare(Map<String, DeclaredTopic> known) {
+        Set<String> deleted = new HashSet<>(lastSeen.keySet());
+        fixtures.putAll(takeChanges());
+        deleted.removeAll(lastSeen.keySet());
+        deleted.removeAll(declared.keySet());
+        fixtures.keySet().removeAll(deleted);
+        if (isDirty) clean();
+        kept.allowReplacing(lastSeen.keySet().stream()
+                .filter(name -> !known.containsKey(name))
+                .toList());
+    }
+
+    /// The topics that were created or altered since the last look.
+    private Map<String, DeclaredTopic> takeChanges() {
+        var current = nodes.get().topics();
+        Map<String, DeclaredTopic> changed = new HashMap<>(current);
+        changed.entrySet().removeAll(lastSeen.entrySet());
+        for (String name : kept.takeReplaced()) if (current.containsKey(name)) changed.put(name, current.get(name));
+        lastSeen = current;
+        clients.attributeToNewClients(changed.keySet());
+        return changed;
+    }
+
+    private void clean() {
+        Usage running = clients.ofRunning();
+        ClientCleanup leftovers = new ClientCleanup(nodes.get().admin(), running);
+        if (logs().hasOpenTransaction()) leftovers.endTransactions();
+        if (clients.takeHasLostMember() || applications == 0) leftovers.deleteIdleGroups(applications > 0);
+        if (applications == 0) removeUnusedTopics(running);
+        var existing = nodes.get().topics();
+        replace(fixtures.values().stream()
+                .filter(topic -> !existing.containsKey(topic.name()))
+                .toList());
+        logs().empty(
+                        existing.keySet().stream()
+                                .filter(name -> !running.isStreamsState(name))
+                                .toList(),
+                        kept);
+        lastSeen = nodes.get().topics();
+        isDirty = false;
+    }
+
+    /// A fixture that was used is created again, so that its offsets start at 0.
+    private void removeUnusedTopics(Usage running) {
+        var candidates = nodes.get().topics().values().stream()
+                .filter(topic -> !running.positioned().contains(topic.name()) && !running.isStreamsState(topic.name()))
+                .filter(topic ->
+                        declared.containsKey(topic.name()) || !running.topics().contains(topic.name()))
+                .toList();
+        List<String> deleted = new ArrayList<>();
+        List<DeclaredTopic> renewed = new ArrayList<>();
+        for (DeclaredTopic topic : candidates) {
+            DeclaredTopic fixture = fixtures.get(topic.name());
+            if (fixture == null) deleted.add(topic.name());
+            else if (logs().wasWritten(topic.name()) || !fixture.equals(topic)) renewed.add(fixture);
         }
+        nodes.get().delete(deleted);
+        replace(renewed);
+    }
+
+    private void replace(List<DeclaredTopic> topics) {
+        if (topics.isEmpty()) return;
+        var existing = nodes.get().topics();
+        kept.withoutAutoCreation(() -> {
+            nodes.get()
+                    .delete(topics.stream()
+                            .map(DeclaredTopic::name)
+                            .filter(existing::containsKey)
+                            .toList());
+            nodes.get().create(topics);
+        });
+    }
+
+    private LeaderLogs logs() {
+        return new LeaderLogs(nodes.get());
     }
 }

@@ -1,5 +1,5 @@
-/// The part that runs in the node's own class loader, with the `server` and `admin` modules and their libraries.
-/// Start reading at [HostedNode]. Not a public API.
+/// The part that runs in the child process, with the node's modules and their libraries. Start reading at
+/// [HostedCluster]. Not a public API.
 @NullMarked
 package io.chronik.junit.hosted;
 

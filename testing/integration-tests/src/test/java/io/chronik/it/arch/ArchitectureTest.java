@@ -27,6 +27,8 @@ class ArchitectureTest {
 
     private static final Predicate<String> PURE = inOurs("base", "metadata", "replication", "queues.partition");
 
+    private static final Predicate<String> EMPTIES_TEST_TOPICS = "io.chronik.junit.hosted.LeaderLogs"::equals;
+
     @Test
     void everyModuleIsSeen() {
         for (String module : List.of(
@@ -134,12 +136,19 @@ class ArchitectureTest {
         mayUse("postgres", belowTheNodeAnd("admin", "sql.message", "sql.protocol", "sql.syntax"));
     }
 
+    /// The JVM of an application's tests has none of the node's classes.
+    @Test
+    void theJUnitExtensionUsesTheNodeOnlyInItsChildProcess() {
+        Predicate<String> inTestJvm = inOurs("junit").and(inOurs("junit.hosted").negate());
+        assertNoUse(inTestJvm, in("io.chronik").and(inTestJvm.negate()));
+    }
+
     /// Everything else has a `ReadOnlyReplica`, or the `ReplicaPart` for its job.
     @Test
     void onlyTheOwnersOfReplicasUsePartition() {
         Predicate<String> owners = inOurs("replication", "partitions")
                 .and(inOurs("partitions.holds", "partitions.repair").negate());
-        assertNoUse(owners.negate(), "io.chronik.replication.Partition"::equals);
+        assertNoUse(owners.or(EMPTIES_TEST_TOPICS).negate(), "io.chronik.replication.Partition"::equals);
     }
 
     @Test
@@ -150,7 +159,7 @@ class ArchitectureTest {
                         "ReplicaTiering", inOurs("tiers"),
                         "ReplicaWriter", inOurs("api", "registry", "transactions", "queues.redrive", "server.trash"),
                         "ReplicaRepair", inOurs(),
-                        "ReplicaRetention", inOurs(),
+                        "ReplicaRetention", EMPTIES_TEST_TOPICS,
                         "ReplicaCompaction", inOurs())
                 .forEach((part, users) -> assertNoUse(
                         users.or(inOurs("replication", "partitions")).negate(),
