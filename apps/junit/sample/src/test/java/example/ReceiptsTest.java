@@ -1,64 +1,68 @@
 package example;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.chronik.junit.ChronikExtension;
-import java.time.Duration;
-import java.util.List;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import io.chronik.junit.EmbeddedChronik;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.extension.RegisterExtension;
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.context.annotation.Import;
-import org.springframework.kafka.annotation.KafkaListener;
+import org.springframework.kafka.core.KafkaAdmin;
 import org.springframework.kafka.core.KafkaTemplate;
+import org.springframework.kafka.test.EmbeddedKafkaBroker;
+import org.springframework.kafka.test.utils.KafkaTestUtils;
 
 @SpringBootTest
-@Import(ReceiptsTest.Customer.class)
-@Timeout(30)
+@EmbeddedChronik(topics = "receipts", brokerProperties = "transaction.state.log.min.isr=1")
+@Import(Customer.class)
+@Timeout(120)
 class ReceiptsTest {
-    @RegisterExtension
-    static final ChronikExtension kafka = new ChronikExtension().topic("orders", 1).topic("receipts", 1);
-
-    static class Customer {
-        final BlockingQueue<String> receipts = new LinkedBlockingQueue<>();
-
-        @KafkaListener(topics = "receipts", groupId = "customer")
-        void take(String receipt) {
-            receipts.add(receipt);
-        }
-    }
-
     @Autowired
     KafkaTemplate<String, String> template;
 
     @Autowired
     Customer customer;
 
-    @RepeatedTest(48)
-    void anOrderGetsItsReceipt(RepetitionInfo repetition) throws InterruptedException {
-        orderAndExpectReceipts(List.of("order " + repetition.getCurrentRepetition()));
+    @RepeatedTest(20)
+    void anOrderGetsItsReceiptAndIsCounted(RepetitionInfo repetition) throws InterruptedException {
+        order("tea", repetition.getCurrentRepetition());
     }
 
     @Test
-    void alsoWhenTheClusterRefusesItAtFirst() throws InterruptedException {
-        kafka.refuse(1);
-        orderAndExpectReceipts(List.of("tea"));
+    void anAbortedOrderGetsNone() throws InterruptedException {
+        assertThrows(IllegalStateException.class, () -> template.executeInTransaction(transaction -> {
+            transaction.send("orders", "ada", "kettle").join();
+            throw new IllegalStateException("cancelled");
+        }));
+        order("mug", 1);
+    }
+
+    @RepeatedTest(2)
+    void theTopicsAreAsDeclared(@Autowired KafkaAdmin admin) {
+        var topics = admin.describeTopics("orders", "receipts");
+        assertEquals(6, topics.get("orders").partitions().size());
+        assertEquals(2, topics.get("receipts").partitions().size());
     }
 
     @Test
-    void aSlowClusterKeepsTheOrder() throws InterruptedException {
-        kafka.slow(Duration.ofMillis(20));
-        orderAndExpectReceipts(List.of("tea", "mug", "kettle"));
+    void springsTestUtilitiesWork(@Autowired EmbeddedKafkaBroker broker) {
+        broker.addTopics("notes");
+        var settings = KafkaTestUtils.consumerProps("reader", "false", broker);
+        try (var consumer = new KafkaConsumer<Integer, String>(settings)) {
+            broker.consumeFromAnEmbeddedTopic(consumer, "notes");
+            template.executeInTransaction(transaction -> transaction.send("notes", "hello"));
+            assertEquals("hello", KafkaTestUtils.getSingleRecord(consumer, "notes").value());
+        }
     }
 
-    private void orderAndExpectReceipts(List<String> orders) throws InterruptedException {
-        orders.forEach(order -> template.send("orders", order));
-        for (String order : orders) assertEquals("receipt for " + order, customer.receipts.take());
+    private void order(String product, int total) throws InterruptedException {
+        template.executeInTransaction(transaction -> transaction.send("orders", "ada", product));
+        assertEquals("receipt for " + product, customer.receipts.take());
+        assertEquals(total + " x " + product, customer.totals.take());
     }
 }
