@@ -24,6 +24,7 @@ image:
   pullSecrets: []
 
 # More lines of server.properties, such as `num.partitions: 6`. A change restarts the pods one at a time.
+# Whoever may read the pods can read these, so pass secrets through `extraEnv`.
 config: {}
 # More ports for the services and the network policy, such as `jmx: 9999`. Those that `config` opens are added already.
 extraPorts: {}

@@ -85,18 +85,27 @@ class Container:
         directory.chmod(0o2775)
         if claim:
             (directory / "lost+found").mkdir(0o700, exist_ok=True)
-        files = {}
-        if source := volume.get("configMap"):
-            data = api(f"/api/v1/namespaces/default/configmaps/{source['name']}")["data"]
-            files = {name: text.encode() for name, text in data.items()}
-        elif source := volume.get("secret"):
-            data = api(f"/api/v1/namespaces/default/secrets/{source['secretName']}")["data"]
-            files = {name: base64.b64decode(text) for name, text in data.items()}
-        elif source := volume.get("projected"):
-            token = run("kubectl", "create", "token", self.pod["spec"]["serviceAccountName"])
-            authority = Path("certificates/apiserver.crt").read_bytes()
-            files = {"token": token.encode(), "ca.crt": authority, "namespace": b"default"}
-        for name, content in files.items():
-            (directory / name).write_bytes(content)
-            (directory / name).chmod(source["defaultMode"])
+        if settings := volume.get("projected") or volume.get("configMap") or volume.get("secret"):
+            for source in settings.get("sources", [volume]):
+                for name, content in self.files(source).items():
+                    (directory / name).write_bytes(content)
+                    (directory / name).chmod(settings["defaultMode"])
         return directory
+
+    def files(self, source: dict) -> dict[str, bytes]:
+        if "serviceAccountToken" in source:
+            return {"token": run("kubectl", "create", "token", self.pod["spec"]["serviceAccountName"]).encode()}
+        if "secret" in source:
+            data = api(f"/api/v1/namespaces/default/secrets/{source['secret']['secretName']}")["data"]
+            return {name: base64.b64decode(text) for name, text in data.items()}
+        if "downwardAPI" in source:
+            annotations = self.pod["metadata"]["annotations"]
+            fields = {f"metadata.annotations['{name}']": text for name, text in annotations.items()}
+            fields["metadata.namespace"] = "default"
+            items = source["downwardAPI"]["items"]
+            return {each["path"]: fields[each["fieldRef"]["fieldPath"]].encode() for each in items}
+        if source["configMap"]["name"] == "kube-root-ca.crt":
+            return {"ca.crt": Path("certificates/apiserver.crt").read_bytes()}
+        data = api(f"/api/v1/namespaces/default/configmaps/{source['configMap']['name']}")["data"]
+        paths = {each["path"]: data[each["key"]] for each in source["configMap"].get("items", [])}
+        return {name: text.encode() for name, text in (paths or data).items()}

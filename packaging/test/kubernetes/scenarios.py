@@ -116,6 +116,7 @@ def install_secured() -> None:
         run("kubectl", "wait", "--for=condition=Established", "-f", definition)
     helm("chronik", f"{SECURED},{QUICK}")
     expect("three nodes in three racks", ["zone-a", "zone-b", "zone-c"], sorted(node["rack"] for node in nodes()))
+    expect("the alerts are installed", True, "ChronikNoQuorum" in run("kubectl", "get", "prometheusrules", "-oyaml"))
     chronik("topic create records -p 6")
     chronik("security user set ann", "of-ann")
     chronik("security acl add ann read,write topic:records")
@@ -220,6 +221,9 @@ def update_with_a_single_replica() -> None:
     change("chronik", "config.num\\.partitions=6")
     await_status("would have no leader")
     expect("nor is it restarted", before, kubelet.containers)
+    config = next(each for each in before["chronik-1"].pod["spec"]["volumes"] if each["name"] == "config")
+    refreshed = (before["chronik-1"].directory(config) / "server.properties").read_text()
+    expect("a pod that waits keeps its settings", True, "num.partitions=5" in refreshed)
     helm("chronik", "safety.restartUnreplicated=true")
 
 
@@ -335,7 +339,7 @@ def main() -> None:
     load.finish()
     restart_all()
     load.verify()
-    change("chronik", "replicas=4,drainedNodes=null")
+    run("helm", "upgrade", "--reuse-values", "chronik", CHART, "--set", "replicas=4", "--set-json", "drainedNodes=[]")
     service = "/api/v1/namespaces/default/services/chronik-external-3"
     wait_for("the service's owner", lambda: "ownerReferences" in api(service)["metadata"])
     run("kubectl", "scale", "statefulset/chronik", "--replicas=0")

@@ -53,7 +53,8 @@ spec:
         resourceNames: [{{ quote $name }}]
   validations:
     - expression: >-
-        !(object.spec.?replicas.orValue(0) in [1, 2]) || oldObject.spec.?replicas.orValue(0) <= object.spec.replicas
+        !(object.spec.?replicas.orValue(0) in [1, 2]) || oldObject.spec.?replicas.orValue(0) == object.spec.replicas
+        {{- if eq (int .Values.replicas) 1 }} || oldObject.spec.?replicas.orValue(0) == 0{{ end }}
       message: fewer replicas would leave the metadata quorum without its majority; keep at least 3
 {{- range list "pods" "replicas" }}
 ---

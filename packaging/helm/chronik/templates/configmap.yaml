@@ -6,6 +6,7 @@ metadata:
   labels:
     {{- include "chronik.labels" . | nindent 4 }}
 data:
+  # The pods of earlier charts mount these files.
   {{- include "chronik.files" . | nindent 2 }}
-  # Not part of the pods' checksum, so that a single node grows into a cluster without a restart.
+  # Not part of the pod template, so that a single node grows into a cluster without a restart.
   initial-voters: {{ include "chronik.initialVoters" . | quote }}

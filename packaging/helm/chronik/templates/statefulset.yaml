@@ -34,7 +34,11 @@ spec:
         chronik/guarded: {{ include "chronik.name" . | quote }}
         {{- end }}
       annotations:
-        {{- merge (dict "checksum/config" (include "chronik.files" . | sha256sum)) .Values.podAnnotations | toYaml | nindent 8 }}
+        {{- $files := dict }}
+        {{- range $file, $text := include "chronik.files" . | fromYaml }}
+        {{- $_ := set $files (print "chronik/" $file) $text }}
+        {{- end }}
+        {{- merge dict $files .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       # The variables of a service named kafka or chronik would look like settings.
       enableServiceLinks: false
@@ -107,9 +111,18 @@ spec:
             {{- toYaml . | nindent 12 }}
             {{- end }}
       volumes:
+        # The files come from the pod itself. From the config map, a wrong setting would also reach the pods that wait.
         - name: config
-          configMap:
-            name: {{ include "chronik.name" . }}
+          projected:
+            sources:
+              - downwardAPI:
+                  items:
+                    {{- range $annotation, $_ := $files }}
+                    - {path: {{ base $annotation }}, fieldRef: {apiVersion: v1, fieldPath: "metadata.annotations['{{ $annotation }}']"}}
+                    {{- end }}
+              - configMap:
+                  name: {{ include "chronik.name" . }}
+                  items: [{key: initial-voters, path: initial-voters}]
         - name: tmp
           emptyDir:
             medium: Memory

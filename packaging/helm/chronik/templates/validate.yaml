@@ -15,7 +15,7 @@
 {{- /* An entry that is left over would let a later scale-down stop that node without a drain. */ -}}
 {{- range .Values.drainedNodes -}}
 {{- if lt (int .) $replicas -}}
-{{- fail (printf "drainedNodes lists node %d, which replicas=%d would run; remove it from the list, or lower replicas" (int .) $replicas) -}}
+{{- fail (printf "drainedNodes lists node %d, which replicas=%d would run; remove it from the list (--set-json 'drainedNodes=[]'), or lower replicas" (int .) $replicas) -}}
 {{- end -}}
 {{- end -}}
 {{- if and (or .Values.auth.secretName .Values.tls.internalSecretName) (not .Values.tls.secretName) -}}

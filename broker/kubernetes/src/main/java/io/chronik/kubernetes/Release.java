@@ -18,7 +18,11 @@ record Release(String name, int replicas, NavigableMap<Integer, Pod> pods, boole
         return id >= Math.max(INITIAL_VOTERS, replicas);
     }
 
-    String podName(int id) {
+    boolean isReady() {
+return pods.size() == replicas && pods.values().stream().allMatch(Pod::isReady);
+}
+
+String podName(int id) {
         return name + "-" + id;
     }
 }

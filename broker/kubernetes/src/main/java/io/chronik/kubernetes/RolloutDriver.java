@@ -1,6 +1,7 @@
 package io.chronik.kubernetes;
 
 import io.chronik.admin.cluster.Quorum;
+import io.chronik.api.FindingKind;
 import io.chronik.metadata.NodeImage;
 import io.chronik.protocol.Failure;
 import io.chronik.server.feature.ClusterContext;
@@ -10,11 +11,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Set;
-import org.slf4j.event.Level;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Carries out the [RolloutPlan] in rounds, while this node is the active one with the lowest id. That node is updated
 /// last and removed last. Each round reads everything anew, so another node can take over at any time.
@@ -40,7 +41,7 @@ final class RolloutDriver implements AutoCloseable {
         RolloutDriver driver = new RolloutDriver(serving, statefulSet);
         NodeContext node = serving.node();
         node.lifecycle().onStop(driver);
-        node.health().add(() -> driver.isInCharge() ? driver.status.findings(node.clock().nowMs()) : List.of());
+        node.health().add(FindingKind.ROLLOUT, () -> driver.isInCharge() ? driver.status.findings(node.clock().nowMs()) : List.of());
         node.lanes().everyOnOwnThread("rollout", () -> driver.pauseMs, () -> driver.isInCharge() || driver.clients != null, driver::round);
     }
 
@@ -74,13 +75,18 @@ final class RolloutDriver implements AutoCloseable {
         ClusterState state = cluster.state(quorum).orElse(null);
         if (release == null || state == null || !isInCharge()) return;
         RolloutPlan plan = new RolloutPlan(release, state);
-        for (Step step : plan.steps()) take(step, objects, cluster);
+        try {
+for (Step step : plan.steps()) take(step, objects, cluster);
+} catch (Failure e) {
+objects.setStatus(String.valueOf(e.getMessage()));
+throw e;
+}
         if (!plan.steps().isEmpty()) {
             pauseMs = PAUSE_AFTER_STEPS_MS;
             return;
         }
         String waits = String.join("; ", plan.waits());
-        String text = waits.isEmpty() ? "up to date" : waits;
+        String text = !waits.isEmpty() ? waits : release.isReady() ? "up to date" : "not all pods are ready";
         if (!text.equals(release.status())) objects.setStatus(text);
         if (release.pods().size() > Release.INITIAL_VOTERS) objects.adoptServices();
         report(Level.INFO, waits);

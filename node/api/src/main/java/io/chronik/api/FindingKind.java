@@ -22,6 +22,7 @@ public enum FindingKind {
     SQL,
     SEARCH,
     ICEBERG,
+    ROLLOUT,
     /// A feature has failed, or has no kind of its own.
     FEATURE;
 

@@ -73,7 +73,7 @@ class HelmChartTest {
                     .exempt("docker load", "needs a container engine and a registry")
                     .exempt("--from-file=tls.crt", "needs Kubernetes")
                     .exempt("chronik-recovery", "needs Kubernetes")
-                    .exempt("chronik-rollout", "needs Kubernetes");
+                    .exempt("get configmap chronik-rollout", "needs Kubernetes");
 
             assertThat(page.run("helm install").out()).contains("registry.example.com/chronik:1", "storage: 100Gi");
             assertThat(page.run("cluster health").out()).startsWith("healthy");
