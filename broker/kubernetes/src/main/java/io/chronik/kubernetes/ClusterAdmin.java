@@ -42,27 +42,47 @@ final class ClusterAdmin implements AutoCloseable {
         if (image.appliedIndex() < quorum.highWatermark() - 1) return Optional.empty();
         List<Integer> voters = quorum.voters().stream().map(Quorum.Replica::id).toList();
         if (state == null || !state.isOf(image, voters, quorum.workingVoters())) {
-            var configs = new EffectiveConfig(new KafkaConfigCatalog(), image, cluster.nodeId(), cluster.node().config().settings().set());
-            state = new ClusterState(image, voters, quorum.workingVoters(),
-                    topic -> Integer.parseInt(configs.topicValue(topic, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG).orElseThrow().strip()));
+            var configs = new EffectiveConfig(
+                    new KafkaConfigCatalog(),
+                    image,
+                    cluster.nodeId(),
+                    cluster.node().config().settings().set());
+            state = new ClusterState(
+                    image,
+                    voters,
+                    quorum.workingVoters(),
+                    topic -> Integer.parseInt(configs.topicValue(topic, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)
+                            .orElseThrow()
+                            .strip()));
         }
         return Optional.of(state);
     }
 
     /// Asks the controller, because a client would ask the node itself, which may be down.
     void setDrain(int node, boolean isOn) {
-        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource().setResourceType(ConfigResource.Type.BROKER.id()).setResourceName(String.valueOf(node));
-        resource.configs().add(new IncrementalAlterConfigsRequestData.AlterableConfig().setName(ConfigAlteration.DRAIN).setValue("true")
-                .setConfigOperation((isOn ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE).id()));
+        var resource = new IncrementalAlterConfigsRequestData.AlterConfigsResource()
+                .setResourceType(ConfigResource.Type.BROKER.id())
+                .setResourceName(String.valueOf(node));
+        resource.configs()
+                .add(new IncrementalAlterConfigsRequestData.AlterableConfig()
+                        .setName(ConfigAlteration.DRAIN)
+                        .setValue("true")
+                        .setConfigOperation((isOn ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE).id()));
         var request = new IncrementalAlterConfigsRequestData();
         request.resources().add(resource);
-        var result = AdminResults.await(cluster.metadata().submit(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request)).responses().getFirst();
-        if (result.errorCode() != 0) throw new Failure("cannot change the drain of node " + node + ": " + result.errorMessage());
+        var result = AdminResults.await(
+                        cluster.metadata().submit(ControllerRequests.INCREMENTAL_ALTER_CONFIGS, request))
+                .responses()
+                .getFirst();
+        if (result.errorCode() != 0)
+            throw new Failure("cannot change the drain of node " + node + ": " + result.errorMessage());
     }
 
     void removeVoter(int node) {
         for (Quorum.Replica voter : quorum().voters())
-            if (voter.id() == node) AdminResults.await(admin.removeRaftVoter(node, Uuid.fromString(voter.directoryId())).all());
+            if (voter.id() == node)
+                AdminResults.await(admin.removeRaftVoter(node, Uuid.fromString(voter.directoryId()))
+                        .all());
     }
 
     void unregister(int node) {

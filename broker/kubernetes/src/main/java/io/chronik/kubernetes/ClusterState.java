@@ -30,7 +30,8 @@ final class ClusterState {
     private final ToIntFunction<String> minInSync;
     private final Map<Query, List<String>> verdicts = new HashMap<>();
 
-    ClusterState(ClusterImage image, List<Integer> voters, List<Integer> workingVoters, ToIntFunction<String> minInSync) {
+    ClusterState(
+            ClusterImage image, List<Integer> voters, List<Integer> workingVoters, ToIntFunction<String> minInSync) {
         this.image = image;
         this.voters = voters;
         this.workingVoters = workingVoters;
@@ -38,7 +39,9 @@ final class ClusterState {
     }
 
     boolean isOf(ClusterImage other, List<Integer> otherVoters, List<Integer> otherWorking) {
-        return image.appliedIndex() == other.appliedIndex() && voters.equals(otherVoters) && workingVoters.equals(otherWorking);
+        return image.appliedIndex() == other.appliedIndex()
+                && voters.equals(otherVoters)
+                && workingVoters.equals(otherWorking);
     }
 
     ClusterImage image() {
@@ -51,23 +54,30 @@ final class ClusterState {
 
     /// Empty if the node is safe to stop. It relies only on nodes that are active and whose pods are ready.
     List<String> reasonsNotToStop(int node, Release release) {
-        Set<Integer> ready = release.pods().values().stream().filter(Pod::isReady).map(Pod::id).collect(Collectors.toSet());
+        Set<Integer> ready = release.pods().values().stream()
+                .filter(Pod::isReady)
+                .map(Pod::id)
+                .collect(Collectors.toSet());
         return verdicts.computeIfAbsent(new Query(node, ready, release.restartsUnreplicated()), this::verdict);
     }
 
     private List<String> verdict(Query query) {
         List<Integer> active = image.nodes().values().stream()
-                .filter(node -> node.id() == query.node ? !node.fenced() : node.mayLead() && query.ready.contains(node.id()))
+                .filter(node ->
+                        node.id() == query.node ? !node.fenced() : node.mayLead() && query.ready.contains(node.id()))
                 .map(NodeImage::id)
                 .toList();
         List<TopicDescription> topics = new ArrayList<>();
         Map<String, Integer> needed = new HashMap<>();
         for (TopicImage topic : image.topicsOf(query.node)) {
             int min = minInSync.applyAsInt(topic.name());
-            needed.put(topic.name(), query.restartsUnreplicated ? Math.min(min, Math.max(1, topic.replicationFactor() - 1)) : min);
+            needed.put(
+                    topic.name(),
+                    query.restartsUnreplicated ? Math.min(min, Math.max(1, topic.replicationFactor() - 1)) : min);
             topics.add(describe(topic, query.restartsUnreplicated ? 2 : 1));
         }
-        return new StopCheck(new ClusterNodes("", null, nodes(active)), voters, workingVoters, topics, needed).reasonsNotToStop(query.node);
+        return new StopCheck(new ClusterNodes("", null, nodes(active)), voters, workingVoters, topics, needed)
+                .reasonsNotToStop(query.node);
     }
 
     private static TopicDescription describe(TopicImage topic, int minReplicas) {
@@ -88,17 +98,21 @@ final class ClusterState {
     Optional<String> dataOn(int node, Release release) {
         long replicas = image.replicas().replicasOn(node);
         if (replicas > 0)
-            return Optional.of("it has " + replicas + " replicas left to move" + image.topicsOf(node).stream()
-                    .filter(topic -> topic.replicationFactor() > release.replicas())
-                    .findFirst()
-                    .map(topic -> "; lower the replication factor of topic " + topic.name() + " to " + release.replicas())
-                    .orElse(""));
+            return Optional.of("it has " + replicas + " replicas left to move"
+                    + image.topicsOf(node).stream()
+                            .filter(topic -> topic.replicationFactor() > release.replicas())
+                            .findFirst()
+                            .map(topic -> "; lower the replication factor of topic " + topic.name() + " to "
+                                    + release.replicas())
+                            .orElse(""));
         // A drain does not move the trash.
         return image.trash().topics().values().stream()
                 .filter(topic -> topic.partitions().stream()
                         .map(PartitionImage::candidates)
-                        .anyMatch(copies -> copies.contains(node) && copies.stream().allMatch(release::isSurplus)))
+                        .anyMatch(copies ->
+                                copies.contains(node) && copies.stream().allMatch(release::isSurplus)))
                 .min(TrashedTopic.OLDEST_FIRST)
-                .map(topic -> "it has a last copy of the deleted topic " + topic.name() + "; restore or purge that topic, or wait until it expires");
+                .map(topic -> "it has a last copy of the deleted topic " + topic.name()
+                        + "; restore or purge that topic, or wait until it expires");
     }
 }

@@ -6,10 +6,10 @@ import io.chronik.base.JsonFactories;
 import io.chronik.host.isolation.Causes;
 import io.chronik.protocol.Failure;
 import io.chronik.tls.InvalidKeysException;
-import io.chronik.tls.Pem;
 import io.chronik.tls.JdkTls;
-import java.net.URI;
+import io.chronik.tls.Pem;
 import java.io.IOException;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -35,7 +35,8 @@ final class KubernetesApi implements AutoCloseable {
     KubernetesApi() {
         String host = System.getenv("KUBERNETES_SERVICE_HOST");
         if (host == null) throw new Failure("the variable KUBERNETES_SERVICE_HOST is not set");
-        server = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":" + System.getenv("KUBERNETES_SERVICE_PORT");
+        server = "https://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
+                + System.getenv("KUBERNETES_SERVICE_PORT");
         try {
             http = HttpClient.newBuilder()
                     .version(HttpClient.Version.HTTP_1_1)
@@ -65,17 +66,25 @@ final class KubernetesApi implements AutoCloseable {
     private JsonNode send(String method, String resource, @Nullable Object body) {
         String group = resource.startsWith("statefulsets") ? "/apis/apps/v1" : "/api/v1";
         try {
-            HttpRequest request = HttpRequest.newBuilder(URI.create(server + group + "/namespaces/" + namespace + "/" + resource))
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create(server + group + "/namespaces/" + namespace + "/" + resource))
                     // The kubelet renews the token.
                     .header("Authorization", "Bearer " + read("token"))
-                    .header("Content-Type", method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
-                    .method(method, HttpRequest.BodyPublishers.ofString(body == null ? "" : JSON.writeValueAsString(body)))
+                    .header(
+                            "Content-Type",
+                            method.equals("PATCH") ? "application/merge-patch+json" : "application/json")
+                    .method(
+                            method,
+                            HttpRequest.BodyPublishers.ofString(body == null ? "" : JSON.writeValueAsString(body)))
                     .build();
             // The client's own timeout would not cover the response's body.
-            HttpResponse<byte[]> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+            HttpResponse<byte[]> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray())
+                    .orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
+                    .join();
             JsonNode result = JSON.readTree(response.body());
             if (response.statusCode() / 100 == 2) return result;
-            throw new Failure("Kubernetes rejected " + method + " " + resource + ": " + result.path("message").asText());
+            throw new Failure("Kubernetes rejected " + method + " " + resource + ": "
+                    + result.path("message").asText());
         } catch (IOException | CompletionException e) {
             throw new Failure("a request to Kubernetes at " + server + " failed: " + Causes.describe(e), e);
         }

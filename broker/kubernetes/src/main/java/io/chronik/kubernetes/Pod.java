@@ -1,6 +1,5 @@
 package io.chronik.kubernetes;
 
-
 /// A pod of the StatefulSet.
 ///
 /// @param id its ordinal, which is its node's id

@@ -10,7 +10,13 @@ import java.util.Set;
 /// @param restartsUnreplicated whether a restart may interrupt the partitions that never have a replica to spare
 /// @param ownDrains the nodes whose drain a scale-down has started, and not an operator
 /// @param status the last published one
-record Release(String name, int replicas, NavigableMap<Integer, Pod> pods, boolean restartsUnreplicated, Set<Integer> ownDrains, String status) {
+record Release(
+        String name,
+        int replicas,
+        NavigableMap<Integer, Pod> pods,
+        boolean restartsUnreplicated,
+        Set<Integer> ownDrains,
+        String status) {
     /// The pods below this ordinal have bootstrapped the cluster, and are never removed.
     static final int INITIAL_VOTERS = 3;
 
@@ -19,10 +25,10 @@ record Release(String name, int replicas, NavigableMap<Integer, Pod> pods, boole
     }
 
     boolean isReady() {
-return pods.size() == replicas && pods.values().stream().allMatch(Pod::isReady);
-}
+        return pods.size() == replicas && pods.values().stream().allMatch(Pod::isReady);
+    }
 
-String podName(int id) {
+    String podName(int id) {
         return name + "-" + id;
     }
 }

@@ -21,7 +21,9 @@ record ReleaseObjects(KubernetesApi api, String name) {
 
     void setHold(Pod pod, Pod.Hold hold) {
         Map<String, @Nullable String> labels = new HashMap<>();
-        labels.put(ReleaseParser.HOLD_LABEL, hold == Pod.Hold.NONE ? null : hold.name().toLowerCase(Locale.ROOT));
+        labels.put(
+                ReleaseParser.HOLD_LABEL,
+                hold == Pod.Hold.NONE ? null : hold.name().toLowerCase(Locale.ROOT));
         api.patch(path(pod), Map.of("metadata", Map.of("uid", pod.uid(), "labels", labels)));
     }
 
@@ -49,7 +51,8 @@ record ReleaseObjects(KubernetesApi api, String name) {
         Map<String, JsonNode> services = externalServices();
         JsonNode bootstrap = services.get(name + "-external");
         if (bootstrap == null) return;
-        Map<String, Object> owner = Map.of("apiVersion", "v1", "kind", "Service", "name", bootstrap.path("name"), "uid", bootstrap.path("uid"));
+        Map<String, Object> owner = Map.of(
+                "apiVersion", "v1", "kind", "Service", "name", bootstrap.path("name"), "uid", bootstrap.path("uid"));
         services.forEach((service, metadata) -> {
             if (metadata.path("annotations").has("chronik/adopt") && !metadata.has("ownerReferences"))
                 api.patch("services/" + service, Map.of("metadata", Map.of("ownerReferences", List.of(owner))));
@@ -59,7 +62,8 @@ record ReleaseObjects(KubernetesApi api, String name) {
     /// Their metadata, by name.
     private Map<String, JsonNode> externalServices() {
         Map<String, JsonNode> services = new HashMap<>();
-        for (JsonNode service : api.get("services" + ofRelease()).path("items")) services.put(service.at("/metadata/name").asText(), service.path("metadata"));
+        for (JsonNode service : api.get("services" + ofRelease()).path("items"))
+            services.put(service.at("/metadata/name").asText(), service.path("metadata"));
         return services;
     }
 

@@ -41,14 +41,28 @@ final class RolloutDriver implements AutoCloseable {
         RolloutDriver driver = new RolloutDriver(serving, statefulSet);
         NodeContext node = serving.node();
         node.lifecycle().onStop(driver);
-        node.health().add(FindingKind.ROLLOUT, () -> driver.isInCharge() ? driver.status.findings(node.clock().nowMs()) : List.of());
-        node.lanes().everyOnOwnThread("rollout", () -> driver.pauseMs, () -> driver.isInCharge() || driver.clients != null, driver::round);
+        node.health()
+                .add(
+                        FindingKind.ROLLOUT,
+                        () -> driver.isInCharge()
+                                ? driver.status.findings(node.clock().nowMs())
+                                : List.of());
+        node.lanes()
+                .everyOnOwnThread(
+                        "rollout",
+                        () -> driver.pauseMs,
+                        () -> driver.isInCharge() || driver.clients != null,
+                        driver::round);
     }
 
     private boolean isInCharge() {
         ClusterContext cluster = serving.cluster();
         return serving.obstacle().get().isEmpty()
-                && cluster.metadata().image().nodes().values().stream().filter(NodeImage::mayLead).mapToInt(NodeImage::id).min().equals(OptionalInt.of(cluster.nodeId()));
+                && cluster.metadata().image().nodes().values().stream()
+                        .filter(NodeImage::mayLead)
+                        .mapToInt(NodeImage::id)
+                        .min()
+                        .equals(OptionalInt.of(cluster.nodeId()));
     }
 
     private void round() {
@@ -60,7 +74,9 @@ final class RolloutDriver implements AutoCloseable {
         }
         try {
             Clients open = clients;
-            if (open == null) clients = open = new Clients(new ReleaseObjects(new KubernetesApi(), statefulSet), new ClusterAdmin(serving));
+            if (open == null)
+                clients = open =
+                        new Clients(new ReleaseObjects(new KubernetesApi(), statefulSet), new ClusterAdmin(serving));
             advance(open.objects, open.cluster);
         } catch (Failure | KafkaException e) {
             // New clients also read a renewed CA.
@@ -76,11 +92,11 @@ final class RolloutDriver implements AutoCloseable {
         if (release == null || state == null || !isInCharge()) return;
         RolloutPlan plan = new RolloutPlan(release, state);
         try {
-for (Step step : plan.steps()) take(step, objects, cluster);
-} catch (Failure e) {
-objects.setStatus(String.valueOf(e.getMessage()));
-throw e;
-}
+            for (Step step : plan.steps()) take(step, objects, cluster);
+        } catch (Failure e) {
+            objects.setStatus(String.valueOf(e.getMessage()));
+            throw e;
+        }
         if (!plan.steps().isEmpty()) {
             pauseMs = PAUSE_AFTER_STEPS_MS;
             return;
@@ -93,7 +109,9 @@ throw e;
     }
 
     private static void take(Step step, ReleaseObjects objects, ClusterAdmin cluster) {
-        LOG.atLevel(step instanceof Step.SetHold ? Level.DEBUG : Level.INFO).addKeyValue("step", step).log("changing the Helm release");
+        LOG.atLevel(step instanceof Step.SetHold ? Level.DEBUG : Level.INFO)
+                .addKeyValue("step", step)
+                .log("changing the Helm release");
         switch (step) {
             case Step.SetHold(Pod pod, Pod.Hold hold) -> objects.setHold(pod, hold);
             case Step.Stop(Pod pod) -> objects.delete(pod);

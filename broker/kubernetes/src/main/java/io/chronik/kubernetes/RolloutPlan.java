@@ -69,10 +69,12 @@ final class RolloutPlan {
 
     /// The first wanted pod other than `pod` that is missing or `matches`.
     private OptionalInt firstOther(Pod pod, Predicate<Pod> matches) {
-        return IntStream.range(0, release.replicas()).filter(id -> {
-            Pod other = release.pods().get(id);
-            return id != pod.id() && (other == null || matches.test(other));
-        }).findFirst();
+        return IntStream.range(0, release.replicas())
+                .filter(id -> {
+                    Pod other = release.pods().get(id);
+                    return id != pod.id() && (other == null || matches.test(other));
+                })
+                .findFirst();
     }
 
     private List<String> reasonsNotToStop(int node) {
@@ -95,7 +97,8 @@ final class RolloutPlan {
     }
 
     private boolean isOfRelease(NodeImage node) {
-        return node.endpoints().stream().anyMatch(endpoint -> endpoint.host().startsWith(release.podName(node.id()) + "."));
+        return node.endpoints().stream()
+                .anyMatch(endpoint -> endpoint.host().startsWith(release.podName(node.id()) + "."));
     }
 
     /// Whoever drains a node by hand also decommissions it, so such a node only loses its pod.
@@ -103,8 +106,10 @@ final class RolloutPlan {
         NavigableSet<Integer> leaving = new TreeSet<>(release.ownDrains());
         pods().map(Pod::id).filter(release::isSurplus).forEach(leaving::add);
         for (int node : leaving.reversed()) {
-            Optional<String> obstacle = cluster.dataOn(node, release).or(() -> reasonsNotToStop(node).stream().findFirst());
-            if (obstacle.isPresent()) waits.add("the removal of " + release.podName(node) + " waits: " + obstacle.get());
+            Optional<String> obstacle = cluster.dataOn(node, release)
+                    .or(() -> reasonsNotToStop(node).stream().findFirst());
+            if (obstacle.isPresent())
+                waits.add("the removal of " + release.podName(node) + " waits: " + obstacle.get());
             else if (steps.isEmpty()) removeEmpty(node);
         }
     }
@@ -112,8 +117,10 @@ final class RolloutPlan {
     private void removeEmpty(int node) {
         Pod pod = release.pods().get(node);
         if (cluster.isVoter(node)) steps.add(new Step.RemoveVoter(node));
-        else if (pod != null && pod.state() != Pod.State.TERMINATING) steps.addAll(List.of(new Step.DeleteService(node), new Step.Stop(pod)));
-        else if (pod == null && cluster.image().node(node).filter(NodeImage::fenced).isPresent())
+        else if (pod != null && pod.state() != Pod.State.TERMINATING)
+            steps.addAll(List.of(new Step.DeleteService(node), new Step.Stop(pod)));
+        else if (pod == null
+                && cluster.image().node(node).filter(NodeImage::fenced).isPresent())
             steps.addAll(List.of(new Step.DeleteService(node), new Step.Unregister(node)));
         else waits.add("the removal of " + release.podName(node) + " waits until it has stopped");
     }
@@ -121,7 +128,9 @@ final class RolloutPlan {
     /// A pod that is down or not ready goes first, because the change may be what repairs it.
     private void restartPod() {
         pods().filter(pod -> pod.isOutdated() && pod.id() < release.replicas())
-                .min(Comparator.comparing(Pod::isReady).thenComparing(pod -> pod.state() != Pod.State.DOWN).thenComparing(Pod::id, Comparator.reverseOrder()))
+                .min(Comparator.comparing(Pod::isReady)
+                        .thenComparing(pod -> pod.state() != Pod.State.DOWN)
+                        .thenComparing(Pod::id, Comparator.reverseOrder()))
                 .ifPresent(this::restart);
     }
 
@@ -131,7 +140,9 @@ final class RolloutPlan {
             case DOWN, UNREADY, READY -> pod.isReady() || !other.isOutdated();
             case AVAILABLE -> false;
         });
-        List<String> reasons = awaited.isPresent() ? List.of(release.podName(awaited.getAsInt()) + " is not available") : reasonsNotToStop(pod.id());
+        List<String> reasons = awaited.isPresent()
+                ? List.of(release.podName(awaited.getAsInt()) + " is not available")
+                : reasonsNotToStop(pod.id());
         if (reasons.isEmpty()) steps.add(new Step.Stop(pod));
         else waits.add("the restart of " + release.podName(pod.id()) + " waits: " + String.join("; ", reasons));
     }

@@ -20,6 +20,7 @@ final class RolloutStatus {
 
     synchronized List<String> findings(long nowMs) {
         if (obstacle.isEmpty() || nowMs - sinceMs < WARN_AFTER_MS) return List.of();
-        return List.of("changes of the Helm release have been blocked for " + (nowMs - sinceMs) / 60_000 + " minutes: " + obstacle);
+        return List.of("changes of the Helm release have been blocked for " + (nowMs - sinceMs) / 60_000 + " minutes: "
+                + obstacle);
     }
 }

@@ -36,20 +36,30 @@ class ReleaseParserTest {
     }
 
     private static Optional<Release> parse(int observedGeneration, String... pods) throws IOException {
-        return ReleaseParser.parse(JSON.readTree(SET.formatted(observedGeneration)), JSON.readTree("{\"items\": " + List.of(pods) + "}"),
-                JSON.valueToTree(Map.of("data", Map.of("draining", "3,10"))), Instant.ofEpochSecond(100));
+        return ReleaseParser.parse(
+                JSON.readTree(SET.formatted(observedGeneration)),
+                JSON.readTree("{\"items\": " + List.of(pods) + "}"),
+                JSON.valueToTree(Map.of("data", Map.of("draining", "3,10"))),
+                Instant.ofEpochSecond(100));
     }
 
     @Test
     void itReadsTheStatefulSetsOwnPods() throws IOException {
-        Release release = parse(2, pod("c-0", "set", "old", readySince(70)), pod("c-1", "set", "old", readySince(71)),
-                pod("c-2", "set", "new", container("running")), pod("c-10", "set", "new", container("waiting")), pod("debug", "other", "new", "")).orElseThrow();
+        Release release = parse(
+                        2,
+                        pod("c-0", "set", "old", readySince(70)),
+                        pod("c-1", "set", "old", readySince(71)),
+                        pod("c-2", "set", "new", container("running")),
+                        pod("c-10", "set", "new", container("waiting")),
+                        pod("debug", "other", "new", ""))
+                .orElseThrow();
         assertThat(release.ownDrains()).containsOnly(3, 10);
-        assertThat(release.pods().values()).containsExactly(
-                new Pod(0, "u", Pod.State.AVAILABLE, false, Pod.Hold.NEEDED),
-                new Pod(1, "u", Pod.State.READY, true, Pod.Hold.NEEDED),
-                new Pod(2, "u", Pod.State.UNREADY, false, Pod.Hold.NEEDED),
-                new Pod(10, "u", Pod.State.DOWN, false, Pod.Hold.NEEDED));
+        assertThat(release.pods().values())
+                .containsExactly(
+                        new Pod(0, "u", Pod.State.AVAILABLE, false, Pod.Hold.NEEDED),
+                        new Pod(1, "u", Pod.State.READY, true, Pod.Hold.NEEDED),
+                        new Pod(2, "u", Pod.State.UNREADY, false, Pod.Hold.NEEDED),
+                        new Pod(10, "u", Pod.State.DOWN, false, Pod.Hold.NEEDED));
     }
 
     @Test

@@ -73,7 +73,9 @@ class RolloutPlanTest {
     /// Takes the planned steps until there are none, and returns what the plan then waits for.
     private String settle() {
         for (int round = 0; round < 50; round++) {
-            var plan = new RolloutPlan(new Release("c", replicas, pods, restartsUnreplicated, ownDrains, ""), new ClusterState(image, voters, voters, _ -> 2));
+            var plan = new RolloutPlan(
+                    new Release("c", replicas, pods, restartsUnreplicated, ownDrains, ""),
+                    new ClusterState(image, voters, voters, _ -> 2));
             if (plan.steps().isEmpty()) return String.join("; ", plan.waits());
             plan.steps().forEach(this::take);
         }
@@ -82,9 +84,13 @@ class RolloutPlanTest {
 
     private void take(Step step) {
         switch (step) {
-            case Step.SetHold(Pod pod, Pod.Hold hold) -> pods.put(pod.id(), new Pod(pod.id(), pod.uid(), pod.state(), pod.isOutdated(), hold));
+            case Step.SetHold(Pod pod, Pod.Hold hold) ->
+                pods.put(pod.id(), new Pod(pod.id(), pod.uid(), pod.state(), pod.isOutdated(), hold));
             case Step.Stop(Pod pod) -> {
-                if (replicas > 0) assertThat(pods.values()).as("pods that can be evicted").noneMatch(other -> other.isReady() && other.hold() == Pod.Hold.NONE);
+                if (replicas > 0)
+                    assertThat(pods.values())
+                            .as("pods that can be evicted")
+                            .noneMatch(other -> other.isReady() && other.hold() == Pod.Hold.NONE);
                 stopped.add(pod.id());
                 pod(pod.id(), Pod.State.TERMINATING, pod.isOutdated());
             }
@@ -223,7 +229,10 @@ class RolloutPlanTest {
         settle();
         replicas = 5;
         assertThat(settle()).isEmpty();
-        assertThat(image.nodes().values()).filteredOn(NodeImage::draining).extracting(NodeImage::id).containsExactly(4);
+        assertThat(image.nodes().values())
+                .filteredOn(NodeImage::draining)
+                .extracting(NodeImage::id)
+                .containsExactly(4);
     }
 
     @Test

@@ -144,8 +144,13 @@ final class HealthAlerts {
                         inCluster(kind),
                         "A restore cannot download partitions, or the restored cluster is not secured.",
                         "Run `chronik health`, which names the next step.");
-            case ROLLOUT -> warning("RolloutBlocked", inCluster(kind), "Changes of the Helm release have been blocked for 15 minutes.", "Run `chronik health`, which says what they wait for.");
-case LINK ->
+            case ROLLOUT ->
+                warning(
+                        "RolloutBlocked",
+                        inCluster(kind),
+                        "Changes of the Helm release have been blocked for 15 minutes.",
+                        "Run `chronik health`, which says what they wait for.");
+            case LINK ->
                 warning(
                         "LinkProblem",
                         inCluster(kind),

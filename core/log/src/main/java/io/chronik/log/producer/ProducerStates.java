@@ -75,8 +75,8 @@ public final class ProducerStates {
     /// appended.
     ///
     /// The errors keep librdkafka from losing or repeating records (`docs/contributing/protocol.md`). It takes an
-    /// accepted batch as proof that the earlier ones are written. After OUT_OF_ORDER_SEQUENCE_NUMBER, it either sends
-    /// them again in a new epoch, even if they are, or stops for good.
+    /// accepted batch as proof that the earlier ones are written. After OUT_OF_ORDER_SEQUENCE_NUMBER, it either
+    /// sends them again in a new epoch, even if they are, or stops for good.
     Optional<AppendResult> check(
             ByteBuffer buffer, int at, LogSettings settings, BooleanSupplier complete, long nowMs) {
         ProducerEntry entry = entries.get(BatchHeader.producerId(buffer, at));
