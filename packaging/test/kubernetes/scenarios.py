@@ -261,7 +261,9 @@ def scale_down_by_manifests() -> None:
     expect("no pod is evicted meanwhile", False, "no failure" in rejections)
     chronik("topic alter everywhere --replication-factor 3")
     await_three_nodes("rendered manifests drain and remove two nodes")
-    expect("they cannot go below three", True, "at least 3" in failure_of(lambda: apply_rendered("chronik", "replicas=1")))
+    expect(
+        "they cannot go below three", True, "at least 3" in failure_of(lambda: apply_rendered("chronik", "replicas=1"))
+    )
     apply_rendered("chronik", "replicas=3")
 
 

@@ -336,6 +336,15 @@ groups:
           summary: 'An Iceberg table is failing, is stopped, or has a gap.'
           description: 'An Iceberg table is failing, is stopped, or has a gap. Run `chronik iceberg status`.'
           runbook_url: 'docs/alerts.md#chronikicebergtablefailing'
+      - alert: ChronikRolloutBlocked
+        expr: 'max by (cluster, namespace, job) (max_over_time(chronik_health_findings{job="chronik",kind="rollout"}[90s])) > 0'
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'Changes of the Helm release have been blocked for 15 minutes.'
+          description: 'Changes of the Helm release have been blocked for 15 minutes. Run `chronik health`, which says what they wait for.'
+          runbook_url: 'docs/alerts.md#chronikrolloutblocked'
       - alert: ChronikFeatureFailed
         expr: 'max_over_time(chronik_health_findings{job="chronik",kind="feature"}[90s]) > 0'
         for: 5m

@@ -1,6 +1,7 @@
 package io.chronik.kubernetes;
 
 import io.chronik.admin.cluster.Quorum;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -42,18 +43,12 @@ final class ClusterAdmin implements AutoCloseable {
         if (image.appliedIndex() < quorum.highWatermark() - 1) return Optional.empty();
         List<Integer> voters = quorum.voters().stream().map(Quorum.Replica::id).toList();
         if (state == null || !state.isOf(image, voters, quorum.workingVoters())) {
-            var configs = new EffectiveConfig(
-                    new KafkaConfigCatalog(),
-                    image,
-                    cluster.nodeId(),
-                    cluster.node().config().settings().set());
+            
             state = new ClusterState(
                     image,
                     voters,
                     quorum.workingVoters(),
-                    topic -> Integer.parseInt(configs.topicValue(topic, TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)
-                            .orElseThrow()
-                            .strip()));
+                    topic -> TopicSettings.of(image, topic, cluster.node().config()).minInSyncReplicas());
         }
         return Optional.of(state);
     }
