@@ -85,8 +85,8 @@ class HelmChartTest {
             assertThat(page.run("serviceMonitor").out()).contains("kind: ServiceMonitor", "kind: PrometheusRule");
             assertThat(page.run("image.tag=2").out()).contains("registry.example.com/chronik:2");
             page.run("finalize");
-            assertThat(page.run("replicas=4").out()).contains("chronik-external-3");
-            assertThat(page.run("drainedNodes").out()).doesNotContain("chronik-external-3");
+            assertThat(page.run("replicas=4").out()).contains("name: chronik-external-3");
+            assertThat(page.run("drainedNodes").out()).doesNotContain("name: chronik-external-3");
             page.assertEveryCommandCovered();
             assertThat(Pages.get(node.httpAddress(), "/readyz?inSync=true").statusCode())
                     .isEqualTo(200);
