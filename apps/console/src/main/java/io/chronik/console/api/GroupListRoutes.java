@@ -36,7 +36,7 @@ public record GroupListRoutes(ClientPool clients, Rates rates) {
                 Route.get("/v1/groups", READ, "Lists consumer groups with their lag.")
                         .with(NamePage.PARAMETERS)
                         .with(SORTING.parameter())
-                        .json(GroupList.class, clients.inTurn(this::all)),
+                        .json(GroupList.class, clients.inTurnIf(Sorting::readsAll, this::all)),
                 Route.get("/v1/topics/{topic}/groups", READ, "Lists the consumer groups of a topic with their lag.")
                         .with(TopicRoutes.TOPIC)
                         .with(NamePage.PARAMETERS)

@@ -1,6 +1,7 @@
 package io.chronik.console.api;
 
 import io.chronik.base.Cap;
+import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.JsonObject;
@@ -66,6 +67,11 @@ public final class Sorting<R> {
         if (key(parameters).equals(NAME)) return NamePage.ofSorted(isDescending ? names.reversed() : names, parameters);
         Stream<R> rows = ROWS_PER_READ.split(names).stream().flatMap(some -> read.apply(some).stream());
         return NamePage.ofSorted(ranked(rows, column(parameters), isDescending, name), parameters);
+    }
+
+    /// Whether the requested order needs the rows of all pages.
+    static boolean readsAll(Call call) {
+        return !key(call.parameters()).equals(NAME);
     }
 
     private static String key(JsonObject parameters) {

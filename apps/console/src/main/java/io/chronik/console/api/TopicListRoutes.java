@@ -25,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -37,6 +38,8 @@ import org.apache.kafka.common.acl.AclOperation;
 /// The list of topics, and the sizes and rates of topics and their partitions.
 public record TopicListRoutes(ClientPool clients, Supplier<ServingContext> localNode, Rates rates) {
     private static final Parameter INTERNAL = Parameter.flag("internal", "Includes internal topics. Default: false.");
+    private static final Parameter USAGE =
+            Parameter.flag("usage", "Measures sizes and rates, as any `sort` but `name` does. Default: false.");
     private static final Sorting<Measured> SORTING = Sorting.<Measured>byName(row -> row.topic.name())
             .or("partitions", row -> row.topic.partitions().size())
             .or("replicas", Measured::replicas)
@@ -80,13 +83,17 @@ public record TopicListRoutes(ClientPool clients, Supplier<ServingContext> local
 
     public List<Route> routes() {
         return List.of(
-                Route.get("/v1/topics", READ, "Lists topics with their sizes and rates.")
+                Route.get("/v1/topics", READ, "Lists topics.")
                         .with(NamePage.PARAMETERS)
-                        .with(INTERNAL, SORTING.parameter())
-                        .json(TopicList.class, clients.inTurn(this::list)),
+                        .with(INTERNAL, USAGE, SORTING.parameter())
+                        .json(TopicList.class, clients.inTurnIf(TopicListRoutes::measures, this::list)),
                 Route.get("/v1/topics/{topic}/usage", READ, "Returns the sizes and rates of a topic's partitions.")
                         .with(TopicRoutes.TOPIC)
                         .json(TopicUsage.class, this::usage));
+    }
+
+    private static boolean measures(Call call) {
+        return USAGE.isSet(call) || Sorting.readsAll(call);
     }
 
     /// Measures the topics of all pages, so that their rates are known when the user sorts or turns the page.
@@ -94,10 +101,11 @@ public record TopicListRoutes(ClientPool clients, Supplier<ServingContext> local
         Admin admin = clients.admin(call);
         JsonObject parameters = call.parameters();
         VisibleTopics visible = VisibleTopics.of(admin, localNode.get(), INTERNAL.isSet(call));
-        LeaderReports reports = reports(call, Optional.empty());
+        Function<TopicImage, LogUsage> usage =
+                measures(call) ? reports(call, Optional.empty())::ofTopic : _ -> LogUsage.UNKNOWN;
         List<Measured> all = NamePage.matching(visible.topics().stream().map(TopicImage::name), parameters).stream()
                 .flatMap(name -> visible.image().topic(name).stream())
-                .map(topic -> new Measured(topic, reports.ofTopic(topic)))
+                .map(topic -> new Measured(topic, usage.apply(topic)))
                 .toList();
         List<Measured> page = NamePage.slice(SORTING.sorted(all, parameters), parameters);
         Map<String, Long> unreported = unreportedRecords(admin, page);
@@ -107,7 +115,7 @@ public record TopicListRoutes(ClientPool clients, Supplier<ServingContext> local
                 page.stream().map(topic -> row(topic, unreported, mirrors)).toList());
     }
 
-    /// For topics with a partition that is offline, or whose leader runs an older release.
+    /// For topics that were not measured, have an offline partition, or have a leader that runs an older release.
     private static Map<String, Long> unreportedRecords(Admin admin, List<Measured> page) {
         List<String> names = page.stream()
                 .filter(row -> row.usage.records() == null)

@@ -23,6 +23,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
@@ -64,6 +65,11 @@ public final class ClientPool {
     /// For a handler that reads all partitions or all groups into the heap. Only a few of those run at a time.
     public <T> Function<Call, T> inTurn(Function<Call, T> handler) {
         return call -> inTurn(List.of(call.principal(), call.request().client().address()), () -> handler.apply(call));
+    }
+
+    /// The same, if only some of the handler's requests read that much. The others do not wait.
+    public <T> Function<Call, T> inTurnIf(Predicate<Call> readsAll, Function<Call, T> handler) {
+        return call -> (readsAll.test(call) ? inTurn(handler) : handler).apply(call);
     }
 
     <T> T inTurn(Object client, Supplier<T> work) {

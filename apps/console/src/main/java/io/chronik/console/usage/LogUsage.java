@@ -13,5 +13,5 @@ public record LogUsage(
         @Nullable Long sizeBytes,
         @Nullable Double recordsIn,
         @Nullable Double bytesIn) {
-    static final LogUsage UNKNOWN = new LogUsage(null, null, null, null);
+    public static final LogUsage UNKNOWN = new LogUsage(null, null, null, null);
 }

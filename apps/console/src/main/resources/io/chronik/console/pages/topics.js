@@ -62,7 +62,7 @@ const Topics = view(({ query, session }) => {
       UrlField({ title: "Name contains", name: "filter", query }),
       Check("Internal topics", internal === "true", (on) => go({ internal: on || null, skip: null })),
     ),
-    Loaded(useList("topics", { filter, internal }), ({ topics, total }) => [
+    Loaded(useList("topics", { filter, internal, usage: true }), ({ topics, total }) => [
       List(
         "Topics",
         topics.map((topic) => ({ ...topic, ...topic.usage })),

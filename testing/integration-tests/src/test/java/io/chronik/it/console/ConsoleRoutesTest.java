@@ -167,6 +167,18 @@ class ConsoleRoutesTest {
     }
 
     @Test
+    void topicsAreMeasuredOnlyOnRequest() {
+        http.ask("POST", "topics", "{'topic':'measured','partitions':1}").json();
+        http.ask("POST", "topics/measured/records", "{'value':1}").json();
+
+        for (String query : List.of("", "&sort=-name", "&usage=true", "&sort=sizeBytes")) {
+            var topic = http.get("topics?filter=measured" + query).at("/topics/0");
+            assertThat(topic.get("records").asLong()).as(query).isOne();
+            assertThat(topic.at("/usage/sizeBytes").isNull()).as(query).isEqualTo(query.matches("|.*name"));
+        }
+    }
+
+    @Test
     void aSecretSettingIsNotAcceptedWithoutTlsFromAnotherMachine() {
         String secret = "{'configs':{'listener.name.plaintext.ssl.key.password':'x'}}";
 
