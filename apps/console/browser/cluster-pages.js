@@ -37,6 +37,20 @@ export function testClusterPages({ page, dialog, open, see, button, fill, cells,
     chronik(["topic", "delete", "--purge", ...names, "sorted-wide"]);
   });
 
+  test("figures are marked as old while their refresh hangs", async () => {
+    for (const name of ["topics", "overview"]) {
+      await open(name === "overview" ? "" : name);
+      await page.locator("td").first().waitFor();
+      let resume;
+      const resumed = new Promise((done) => (resume = done));
+      await page.route(`**/v1/${name}*`, (route) => resumed.then(() => route.continue()));
+      await see("the data below may be old");
+      resume();
+      await page.getByText("the data below may be old").waitFor({ state: "detached" });
+      await page.unrouteAll({ behavior: "ignoreErrors" });
+    }
+  });
+
   test("quotas are added, changed and removed", async () => {
     await open("quotas");
     await button("Add a quota").click();

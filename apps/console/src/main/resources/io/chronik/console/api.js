@@ -3,6 +3,7 @@ import { useEffect, useState } from "./view.js";
 
 const REFRESH_MS = 5000;
 const TYPING_MS = 150;
+const OVERDUE_MS = 3000;
 const TIMEOUT_MS = 45000;
 const TOKEN = "chronik-token";
 
@@ -92,7 +93,7 @@ export function useNews(type, source = news) {
 /**
  * Returns `{ data, error }` for a path. Refreshes it unless `once` is set, and less often if the node is slow, unless
  * it is `live`. Live data also goes away when a refresh fails. With `keep`, the previous path's data stays, marked as
- * `busy`, until the new one's arrives.
+ * `busy`, until the new one's arrives. Data is `overdue` while a request to replace it takes unusually long.
  */
 export function useData(path, { once = false, live = false, keep = false } = {}) {
   const [state, setState] = useState({});
@@ -104,10 +105,13 @@ export function useData(path, { once = false, live = false, keep = false } = {})
       if (keep && state.path) await rest(TYPING_MS);
       while (path && !end.signal.aborted) {
         const began = performance.now();
+        const markOverdue = () => setState((before) => ({ ...before, overdue: true }));
+        const timer = setTimeout(markOverdue, OVERDUE_MS);
         const got = await request("GET", path, { signal: end.signal }).then(
           (data) => ({ data }),
           (error) => ({ error }),
         );
+        clearTimeout(timer);
         if (end.signal.aborted) return;
         const retriable = got.error && isRetriable(got.error);
         setState((before) => ({
@@ -123,5 +127,5 @@ export function useData(path, { once = false, live = false, keep = false } = {})
     return () => end.abort();
   }, [path, once || changes]);
   if (state.path === path) return state;
-  return keep ? { data: state.data, busy: true } : {};
+  return keep ? { data: state.data, overdue: state.overdue, busy: true } : {};
 }

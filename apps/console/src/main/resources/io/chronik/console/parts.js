@@ -28,11 +28,12 @@ export const Facts = (facts) =>
   );
 
 /** Renders a result of `useData`: its error, if any, and `show` of the latest data. */
-export function Loaded({ data, error, busy }, show) {
+export function Loaded({ data, error, busy, overdue }, show) {
   const again = error && isRetriable(error) && `. Trying again${data ? "; the data below may be out of date" : ""}.`;
   return div(
     { class: "stack", "aria-busy": busy },
     error && Notice("bad", oneLine(error.message), again),
+    overdue && data && !error && p({ class: "notice warn" }, "Waiting for a response; the data below may be old."),
     data ? show(data) : !error && p({ class: "soft", "aria-busy": true }, "Loading…"),
   );
 }
