@@ -301,7 +301,12 @@ public final class Router implements HttpApi {
             awaitReady();
         }
         var _ = call.parameters(); // Rejects a malformed body before the handler changes anything.
-        return route.handle(call);
+        try {
+            return route.handle(call);
+        } catch (HttpError error) {
+            if (error.status() != 503) throw error;
+            return notReadyReason.get().flatMap(route::resultWhileNotReady).orElseThrow(() -> error);
+        }
     }
 
     /// Waits for a controller failover, but not for a lost quorum, in which a Kafka client would run into its timeout.

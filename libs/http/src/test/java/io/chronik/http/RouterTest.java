@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.http.auth.AnonymousAccess;
 import io.chronik.http.auth.UserDirectory;
+import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
 import io.chronik.protocol.Failure;
@@ -205,6 +206,19 @@ class RouterTest {
         router.authenticateWith(new OneUser(), AnonymousAccess.NOBODY);
         // Then
         assertThat(send("GET /v1/status")).startsWith("401");
+        assertThat(send("GET /v1/status", ANN)).isEqualTo("200 {} {'reason':'no controller'}");
+    }
+
+    @Test
+    void aRouteAlsoGivesItsSubstituteIfTheQuorumIsLostDuringTheRequest() throws IOException {
+        router.authenticateWith(new OneUser(), AnonymousAccess.NOBODY);
+        router.add(List.of(Route.get("/v1/status", READ, "")
+                .whileNotReady(Waiting.class, Waiting::new)
+                .action(_ -> {
+                    notReady.set(Optional.of("no controller"));
+                    throw new HttpError(503, "this node is not ready");
+                })));
+
         assertThat(send("GET /v1/status", ANN)).isEqualTo("200 {} {'reason':'no controller'}");
     }
 
