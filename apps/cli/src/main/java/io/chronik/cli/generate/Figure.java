@@ -10,6 +10,8 @@ import java.util.stream.Stream;
 ///
 /// @param color that of the values that are not `special`
 record Figure(String title, String expression, String color, List<Special> special) {
+    private static final String CONTROLLERS = "max(kafka_controller_kafkacontroller_activecontrollercount{$nodes})";
+
     record Special(int value, String text, String color) {}
 
     static List<Figure> all() {
@@ -17,17 +19,14 @@ record Figure(String title, String expression, String color, List<Special> speci
         return List.of(
                 status(),
                 new Figure("Nodes serving", "max(kafka_brokers{$nodes}) or vector(0)", "blue", none),
-                new Figure(
-                        "Active controllers",
-                        "max(kafka_controller_kafkacontroller_activecontrollercount{$nodes}) or vector(0)",
-                        "green",
-                        none),
+                new Figure("Active controllers", CONTROLLERS + " or vector(0)", "green", none),
                 partitions("Offline partitions", ClusterFault.OFFLINE),
                 partitions("Under min ISR", ClusterFault.UNDER_MIN_ISR),
                 partitions("Under-replicated", ClusterFault.UNDER_REPLICATED));
     }
 
-    /// The first alternative that has a value applies.
+    /// The first alternative that has a value applies. During an upgrade, the quorum may consist of nodes that do not
+    /// export `chronik_quorum_connected`.
     private static Figure status() {
         String outages = Stream.of(ClusterFault.values())
                 .filter(ClusterFault::isOutage)
@@ -35,10 +34,10 @@ record Figure(String title, String expression, String color, List<Special> speci
                 .collect(Collectors.joining("|"));
         return new Figure(
                 "Status",
-                "3 * group(max(chronik_quorum_connected{$nodes}) == 0)"
+                "3 * group(max(chronik_quorum_connected{$nodes}) == 0 unless " + CONTROLLERS + " > 0)"
                         + " or 2 * group(chronik_cluster_faults{$nodes,kind=~\"" + outages + "\"} > 0)"
                         + " or group(chronik_cluster_faults{$nodes} > 0 or chronik_health_findings{$nodes} > 0)"
-                        + " or 0 * group(chronik_quorum_connected{$nodes})"
+                        + " or 0 * group(chronik_quorum_connected{$nodes} == 1)"
                         + " or -1 * group(kafka_brokers{$nodes})" // Nodes of an earlier release.
                         + " or vector(4)",
                 "red",

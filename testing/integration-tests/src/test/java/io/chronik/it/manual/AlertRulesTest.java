@@ -2,6 +2,7 @@ package io.chronik.it.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.chronik.api.FindingKind;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Command;
@@ -64,6 +65,27 @@ class AlertRulesTest {
                 .toList();
         var test = Map.of("interval", "1m", "input_series", series, "promql_expr_test", checks);
         promtool("test", Json.line(Map.of("rule_files", List.of("rules.yml"), "tests", List.of(test))));
+    }
+
+    @Test
+    void theDashboardDoesNotMissTheQuorumOfAnEarlierRelease() throws IOException {
+        // Given an upgraded node that is starting, and an older controller that resigns after a minute
+        var series = List.of(
+                Map.of("series", "chronik_quorum_connected", "values", "0 0"),
+                Map.of("series", "kafka_brokers", "values", "2 2"),
+                Map.of("series", "kafka_controller_kafkacontroller_activecontrollercount", "values", "1 0"));
+        String status = new JsonMapper()
+                .readTree(Cli.run("generate", "grafana-dashboard").out())
+                .at("/panels/0/targets/0/expr")
+                .asText()
+                .replaceAll("\\$(job|namespace)", "");
+
+        // Then it is "Unknown", and only later "No quorum"
+        var checks = List.of(
+                Map.of("expr", status, "eval_time", "0m", "exp_samples", List.of(Map.of("labels", "{}", "value", -1))),
+                Map.of("expr", status, "eval_time", "1m", "exp_samples", List.of(Map.of("labels", "{}", "value", 3))));
+        var test = Map.of("interval", "1m", "input_series", series, "promql_expr_test", checks);
+        promtool("test", Json.line(Map.of("tests", List.of(test))));
     }
 
     private static Map<String, String> series(String metric, String kind) {
