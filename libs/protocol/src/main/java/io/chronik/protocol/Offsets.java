@@ -35,12 +35,7 @@ public final class Offsets {
         return lookUp(partitions, OffsetSpec.latest());
     }
 
-    /// Like [#starts], but omits partitions whose lookup fails, such as those of deleted topics.
-    public Map<TopicPartition, Long> startsOfExisting(Collection<TopicPartition> partitions) {
-        return lookUpEach(existing(partitions), OffsetSpec.earliest());
-    }
-
-    /// Like [#ends], but omits partitions whose lookup fails.
+    /// Like [#ends], but omits partitions whose lookup fails, such as those of deleted topics.
     public Map<TopicPartition, Long> endsOfExisting(Collection<TopicPartition> partitions) {
         return lookUpEach(existing(partitions), OffsetSpec.latest());
     }
