@@ -1,5 +1,6 @@
 package io.chronik.junit;
 
+import java.lang.reflect.Constructor;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -19,8 +20,7 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.junit.jupiter.api.extension.TestInstanceFactoryContext;
-import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
+
 
 /// A JUnit extension that runs a real node for a test class, in a child process. Each test starts with empty topics
 /// and no injected faults. What a running application has created or is using stays.
@@ -33,8 +33,7 @@ import org.junit.jupiter.api.extension.TestInstancePreConstructCallback;
 /// With `@ExtendWith` or [EmbeddedChronik], tests get the extension as a parameter or as a Spring bean. Tests that
 /// share a node run one at a time.
 public final class ChronikExtension
-        implements TestInstancePreConstructCallback,
-                BeforeAllCallback,
+        implements BeforeAllCallback,
                 BeforeEachCallback,
                 AfterEachCallback,
                 AfterAllCallback,
@@ -130,9 +129,16 @@ public final class ChronikExtension
         cluster().hosted().heal();
     }
 
-    /// With `PER_CLASS`, the instance and its application are created before [#beforeAll].
     @Override
-    public void preConstructTestInstance(TestInstanceFactoryContext factory, ExtensionContext context) {
+    public <T> T interceptTestClassConstructor(
+            Invocation<T> invocation, ReflectiveInvocationContext<Constructor<T>> constructor, ExtensionContext context)
+            throws Throwable {
+        beforeConstruction(context);
+        return invocation.proceed();
+    }
+
+    /// With `PER_CLASS`, the instance and its application are created before [#beforeAll].
+    private void beforeConstruction(ExtensionContext context) {
         boolean isPerClass = context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS));
         if (isPerClass && context.getTestMethod().isEmpty()) scopes.enterClass(context);
     }
@@ -187,6 +193,7 @@ public final class ChronikExtension
     @Override
     public Object resolveParameter(ParameterContext parameter, ExtensionContext context) {
         if (parameter.getParameter().getType() == ChronikExtension.class) return this;
+        beforeConstruction(context);
         return SpringBroker.of(cluster(), annotation(context).orElseThrow());
     }
 

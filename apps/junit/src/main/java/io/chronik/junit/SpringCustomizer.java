@@ -1,5 +1,9 @@
 package io.chronik.junit;
 
+import org.springframework.test.context.TestContextBootstrapper;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ClassUtils;
+import java.util.Objects;
 import io.chronik.junit.process.HostProcess;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
@@ -37,7 +41,7 @@ record SpringCustomizer(
         @Override
         protected MergedContextConfiguration computeValue(Class<?> testClass) {
             var configuration =
-                    BootstrapUtils.resolveTestContextBootstrapper(testClass).buildMergedContextConfiguration();
+                    bootstrapperOf(testClass).buildMergedContextConfiguration();
             while (configuration.getParent() != null) configuration = configuration.getParent();
             return configuration;
         }
@@ -69,6 +73,16 @@ record SpringCustomizer(
 
     static boolean resolves(ParameterContext parameter, ExtensionContext context) {
         return new SpringExtension().supportsParameter(parameter, context);
+    }
+
+    private static TestContextBootstrapper bootstrapperOf(Class<?> testClass) {
+        try {
+            return BootstrapUtils.resolveTestContextBootstrapper(testClass);
+        } catch (IllegalAccessError notPublicInSpring5) {
+            Class<?> utils = ClassUtils.resolveClassName("org.springframework.test.context.BootstrapUtils", null);
+            Object bootstrap = ReflectionTestUtils.invokeMethod(utils, "createBootstrapContext", testClass);
+            return Objects.requireNonNull(ReflectionTestUtils.invokeMethod(utils, "resolveTestContextBootstrapper", bootstrap));
+        }
     }
 
     private ClusterLease lease(Class<?> testClass, UnaryOperator<String> placeholders) {

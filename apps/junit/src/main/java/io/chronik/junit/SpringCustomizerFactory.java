@@ -13,7 +13,7 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
         if (!ClassUtils.isPresent(
-                "org.junit.jupiter.api.extension.TestInstancePreConstructCallback", testClass.getClassLoader()))
+                "org.junit.jupiter.api.extension.InvocationInterceptor", testClass.getClassLoader()))
             return null;
         TestDeclarations test = new TestDeclarations(testClass);
         return test.usesChronik() ? SpringCustomizer.of(test) : null;
