@@ -26,9 +26,10 @@ record Usage(
         Set<String> topics,
         Set<String> positioned,
         Set<String> groups,
+        Set<String> streamsGroups,
         Set<String> transactionalIds) {
     Usage() {
-        this(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
+        this(new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>(), new HashSet<>());
     }
 
     void add(ApiMessage request, ClusterImage image) {
@@ -46,9 +47,11 @@ record Usage(
             groups.add(commit.groupId());
         } else if (request instanceof JoinGroupRequestData join) {
             groups.add(join.groupId());
+            if (join.protocols().find("stream") != null) streamsGroups.add(join.groupId());
         } else if (request instanceof ConsumerGroupHeartbeatRequestData heartbeat) {
             groups.add(heartbeat.groupId());
         } else if (request instanceof StreamsGroupHeartbeatRequestData heartbeat) {
+            streamsGroups.add(heartbeat.groupId());
             groups.add(heartbeat.groupId());
         } else if (request instanceof TxnOffsetCommitRequestData commit) {
             groups.add(commit.groupId());
@@ -62,6 +65,7 @@ record Usage(
         topics.addAll(other.topics);
         positioned.addAll(other.positioned);
         groups.addAll(other.groups);
+        streamsGroups.addAll(other.streamsGroups);
         transactionalIds.addAll(other.transactionalIds);
     }
 
@@ -69,7 +73,7 @@ record Usage(
     boolean isStreamsState(String topic) {
         return topic.matches(
                         ".*-(changelog|repartition|subscription-(registration|response)-topic|SUBSCRIPTION-.*-topic)")
-                && groups.stream().anyMatch(group -> topic.startsWith(group + "-"));
+                && streamsGroups.stream().anyMatch(group -> topic.startsWith(group + "-"));
     }
 
     /// A request identifies a topic by name or by ID, depending on its version. Empty for an unknown ID.

@@ -3,6 +3,7 @@ package io.chronik.it.junit;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import org.apache.kafka.clients.consumer.RangeAssignor;
 import io.chronik.it.node.Clients;
 import io.chronik.junit.ChronikExtension;
 import java.net.URI;
@@ -41,7 +42,8 @@ class RunningApplicationTest {
             .topic("declared", 3)
             .topic("payments", 1)
             .topic("prices", 1, Map.of("cleanup.policy", "compact"))
-            .topic("shop-totals-changelog", 1);
+            .topic("shop-changelog", 1)
+            .topic("counter-totals-changelog", 1);
 
     private final String addressAtConstruction = System.getProperty("spring.kafka.bootstrap-servers");
     private final ExtensionNode node = new ExtensionNode(KAFKA);
@@ -137,9 +139,28 @@ class RunningApplicationTest {
     }
 
     @RepeatedTest(2)
-    void theChangelogOfARunningGroupKeepsItsRecords(RepetitionInfo repetition) {
-        assertThat(send("shop-totals-changelog")).isEqualTo(repetition.getCurrentRepetition() - 1);
-        assertThat(startOffset("shop-totals-changelog")).isZero();
+    void theChangelogOfRunningStreamsKeepsItsRecords(RepetitionInfo repetition) {
+        if (repetition.getCurrentRepetition() == 1) {
+            var streams = Clients.consumer(node, "group.id", "counter", "auto.offset.reset", "earliest", "partition.assignment.strategy", NamedAsInStreams.class.getName());
+            clients.add(streams);
+            send("clicks");
+            streams.subscribe(List.of("clicks"));
+            Clients.poll(streams, 1);
+        }
+        assertThat(send("counter-totals-changelog")).isEqualTo(repetition.getCurrentRepetition() - 1);
+        assertThat(startOffset("counter-totals-changelog")).isZero();
+    }
+
+    public static final class NamedAsInStreams extends RangeAssignor {
+        @Override
+        public String name() {
+            return "stream";
+        }
+    }
+
+    @RepeatedTest(2)
+    void aTopicThatIsOnlyNamedLikeAChangelogIsEmptied() {
+        assertThat(send("shop-changelog")).isZero();
     }
 
     @RepeatedTest(2)
