@@ -21,6 +21,7 @@ final class TestCleanup {
     private final Map<String, DeclaredTopic> fixtures = new HashMap<>();
 
     private Map<String, DeclaredTopic> lastSeen = Map.of();
+    private Set<String> positioned = Set.of();
     private int applications;
     private boolean isDirty;
 
@@ -74,7 +75,8 @@ final class TestCleanup {
         isDirty = true;
     }
 
-    /// `known` has the topics that the coming code must expect to exist.
+    /// `known` has the topics that the coming code must expect to exist. A client with a position in a topic would
+    /// skip the first records of its replacement.
     private void prepare(Map<String, DeclaredTopic> known) {
         Set<String> deleted = new HashSet<>(lastSeen.keySet());
         fixtures.putAll(takeChanges());
@@ -83,7 +85,7 @@ final class TestCleanup {
         fixtures.keySet().removeAll(deleted);
         if (isDirty) clean();
         kept.allowReplacing(lastSeen.keySet().stream()
-                .filter(name -> !known.containsKey(name))
+                .filter(name -> !known.containsKey(name) && !positioned.contains(name))
                 .toList());
     }
 
@@ -114,6 +116,7 @@ final class TestCleanup {
                                 .toList(),
                         kept);
         lastSeen = nodes.get().topics();
+        positioned = running.positioned();
         isDirty = false;
     }
 

@@ -2,6 +2,7 @@ package io.chronik.it.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import io.chronik.it.node.Clients;
@@ -52,7 +53,8 @@ class RunningApplicationTest {
     private final KafkaConsumer<String, String> listener = Clients.consumer(
             node, "group.id", "shop", "auto.offset.reset", "earliest", "isolation.level", "read_committed");
     private final KafkaConsumer<String, String> behind = Clients.consumer(node, "auto.offset.reset", "none");
-    private final List<AutoCloseable> clients = new ArrayList<>(List.of(producer, transactional, listener, behind));
+    private final KafkaConsumer<String, String> reader = Clients.consumer(node, "auto.offset.reset", "earliest");
+    private final List<AutoCloseable> clients = new ArrayList<>(List.of(producer, transactional, listener, behind, reader));
 
     @BeforeAll
     void start() {
@@ -128,6 +130,15 @@ class RunningApplicationTest {
             started.partitionsFor("prices");
         }
         assertThat(node.partitions("lazy")).isEqualTo(6);
+    }
+
+    @RepeatedTest(2)
+    void aTopicIsNotReplacedUnderItsConsumer(RepetitionInfo repetition) {
+        Throwable rejection = catchThrowable(() -> node.create("ensured", 1, Map.of()));
+        long offset = node.send("ensured");
+        reader.assign(List.of(new TopicPartition("ensured", 0)));
+        assertThat(Clients.poll(reader, 1)).extracting(ConsumerRecord::offset).containsExactly(offset);
+        if (repetition.getCurrentRepetition() > 1) assertThat(rejection).hasStackTraceContaining("already exists");
     }
 
     @RepeatedTest(2)
