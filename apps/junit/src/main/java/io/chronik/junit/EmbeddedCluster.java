@@ -70,10 +70,7 @@ final class EmbeddedCluster {
     /// Hands the cluster to an unrelated test class with the same settings.
     synchronized void reuseFor(ClusterSpec next) {
         spec = next;
-        enqueue(() -> {
-            hosted.reset();
-            hosted.declare(next.topics());
-        });
+        enqueue(() -> hosted.reset(next.topics()));
     }
 
     /// Adds what was not known at the start. Other settings take a restart, which keeps addresses and data.

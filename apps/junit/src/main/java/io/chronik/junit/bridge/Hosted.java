@@ -29,8 +29,8 @@ public interface Hosted {
     /// Provides these topics from now on.
     void declare(List<DeclaredTopic> topics);
 
-    /// Forgets the topics that earlier test classes have declared or set up.
-    void reset();
+    /// Forgets the topics that earlier test classes have declared or set up, and declares these.
+    void reset(List<DeclaredTopic> topics);
 
     /// A test class or an application is about to be set up.
     void onSetUp();

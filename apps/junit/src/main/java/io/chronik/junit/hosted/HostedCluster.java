@@ -114,9 +114,9 @@ final class HostedCluster implements Hosted {
     }
 
     @Override
-    public synchronized void reset() {
+    public synchronized void reset(List<DeclaredTopic> topics) {
         heal();
-        cleanup.reset();
+        cleanup.reset(topics);
     }
 
     @Override

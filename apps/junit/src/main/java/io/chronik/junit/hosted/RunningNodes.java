@@ -1,5 +1,8 @@
 package io.chronik.junit.hosted;
 
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import java.util.stream.Stream;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -90,6 +93,18 @@ record RunningNodes(List<Node> nodes, Admin admin) implements AutoCloseable {
                         throw new IllegalStateException(
                                 "cannot create the topic " + name + ": " + AdminResults.reason(error));
                 }));
+        awaitMetadata();
+    }
+
+    /// Leaves the topic with only these settings, unless the cluster rejects that change.
+    void reconfigure(DeclaredTopic topic, Map<String, String> configs) {
+        if (topic.configs().equals(configs)) return;
+        var changes = Stream.concat(topic.configs().keySet().stream(), configs.keySet().stream())
+                .distinct()
+                .map(name -> new AlterConfigOp(new ConfigEntry(name, configs.get(name)), configs.containsKey(name) ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE))
+                .toList();
+        var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+        AdminResults.errorOf(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
         awaitMetadata();
     }
 

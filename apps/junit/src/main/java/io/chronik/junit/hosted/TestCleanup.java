@@ -46,11 +46,13 @@ final class TestCleanup {
         }
     }
 
-    void reset() {
+    void reset(List<DeclaredTopic> topics) {
         takeChanges();
         declared.clear();
         fixtures.clear();
+        declare(topics.stream().filter(topic -> topic.equals(lastSeen.get(topic.name()))).toList());
         clean();
+        declare(topics);
     }
 
     void onSetUp() {
@@ -110,6 +112,10 @@ final class TestCleanup {
         replace(fixtures.values().stream()
                 .filter(topic -> !existing.containsKey(topic.name()))
                 .toList());
+        for (DeclaredTopic topic : existing.values()) {
+            DeclaredTopic fixture = fixtures.getOrDefault(topic.name(), topic);
+            if (declared.containsKey(topic.name())) nodes.get().reconfigure(topic, fixture.configs());
+        }
         logs().empty(
                         existing.keySet().stream()
                                 .filter(name -> !running.isStreamsState(name))

@@ -2,6 +2,8 @@ package io.chronik.it.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.kafka.clients.producer.ProducerRecord;
+import java.util.ArrayList;
 import io.chronik.it.node.Clients;
 import io.chronik.junit.ChronikExtension;
 import io.chronik.junit.EmbeddedChronik;
@@ -49,6 +51,26 @@ class ExtensionLifecyclesTest {
                         .extracting(ConsumerRecord::offset)
                         .containsExactly(0L);
             }
+        }
+    }
+
+    @Nested
+    class WithProducersLeftOpen {
+        private static final List<AutoCloseable> OPEN = new ArrayList<>();
+
+        @RegisterExtension
+        final ChronikExtension kafka = new ChronikExtension().topic("orders", 1);
+
+        @RepeatedTest(2)
+        void aDeclaredTopicStartsAtZeroOnAReusedNode() {
+            var producer = Clients.producer(new ExtensionNode(kafka));
+            OPEN.add(producer);
+            assertThat(Clients.get(producer.send(new ProducerRecord<>("orders", "tea"))).offset()).isZero();
+        }
+
+        @AfterAll
+        static void close() throws Exception {
+            for (AutoCloseable producer : OPEN) producer.close();
         }
     }
 

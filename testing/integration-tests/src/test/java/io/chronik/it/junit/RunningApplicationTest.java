@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.consumer.RangeAssignor;
 import io.chronik.it.node.Clients;
 import io.chronik.junit.ChronikExtension;
@@ -105,6 +107,18 @@ class RunningApplicationTest {
         abandoned.beginTransaction();
         Clients.get(abandoned.send(new ProducerRecord<>("payments", "open")));
         abandoned.close(Duration.ZERO);
+    }
+
+    @RepeatedTest(2)
+    void aDeclaredTopicGetsItsSettingsBackUnderItsListener() {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, "prices");
+        try (var admin = Clients.admin(node)) {
+            assertThat(Clients.get(admin.describeConfigs(List.of(topic)).all()).values())
+                    .extracting(config -> config.get("max.message.bytes").value())
+                    .doesNotContain("1000");
+            var limit = new AlterConfigOp(new ConfigEntry("max.message.bytes", "1000"), AlterConfigOp.OpType.SET);
+            Clients.get(admin.incrementalAlterConfigs(Map.of(topic, List.of(limit))).all());
+        }
     }
 
     @RepeatedTest(2)
