@@ -140,7 +140,7 @@ public final class ChronikExtension
     /// With `PER_CLASS`, the instance and its application are created before [#beforeAll].
     private void beforeConstruction(ExtensionContext context) {
         boolean isPerClass = context.getTestInstanceLifecycle().equals(Optional.of(TestInstance.Lifecycle.PER_CLASS));
-        if (isPerClass && context.getTestMethod().isEmpty()) scopes.enterClass(context);
+        if (isPerClass && context.getTestMethod().isEmpty()) scopes.enterClassBeforeConstruction(context);
     }
 
     @Override

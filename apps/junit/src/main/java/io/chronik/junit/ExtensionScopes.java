@@ -23,6 +23,15 @@ final class ExtensionScopes {
     /// `context` is null if a program calls the callbacks itself.
     private record Scope(@Nullable ExtensionContext context, boolean isTest, Thread thread, ClusterLease lease) {}
 
+    /// JUnit closes this with its context. Before 5.13, it closes only a `CloseableResource`.
+    @SuppressWarnings("deprecation")
+    private record OnClose(Runnable action) implements AutoCloseable, ExtensionContext.Store.CloseableResource {
+        @Override
+        public void close() {
+            action.run();
+        }
+    }
+
     ExtensionScopes(ChronikExtension extension) {
         this.extension = extension;
     }
@@ -51,6 +60,12 @@ final class ExtensionScopes {
         cluster.require(extension.spec());
         cluster.onSetUp();
         if (!isSpringTest(context)) cluster.hosted();
+    }
+
+    /// JUnit skips `afterAll` if it cannot create the instance.
+    void enterClassBeforeConstruction(ExtensionContext context) {
+        context.getStore(ExtensionContext.Namespace.create(this)).put(OnClose.class, new OnClose(() -> leaveClass(context)));
+        enterClass(context);
     }
 
     void enterTest(@Nullable ExtensionContext context) {
