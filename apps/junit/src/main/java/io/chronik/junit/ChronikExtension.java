@@ -1,7 +1,7 @@
 package io.chronik.junit;
 
-import java.lang.reflect.Constructor;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Method;
 import java.time.Duration;
 import java.util.List;
@@ -20,7 +20,6 @@ import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-
 
 /// A JUnit extension that runs a real node for a test class, in a child process. Each test starts with empty topics
 /// and no injected faults. What a running application has created or is using stays.

@@ -64,7 +64,8 @@ final class ExtensionScopes {
 
     /// JUnit skips `afterAll` if it cannot create the instance.
     void enterClassBeforeConstruction(ExtensionContext context) {
-        context.getStore(ExtensionContext.Namespace.create(this)).put(OnClose.class, new OnClose(() -> leaveClass(context)));
+        context.getStore(ExtensionContext.Namespace.create(this))
+                .put(OnClose.class, new OnClose(() -> leaveClass(context)));
         enterClass(context);
     }
 

@@ -1,15 +1,12 @@
 package io.chronik.junit;
 
-import org.springframework.test.context.TestContextBootstrapper;
-import org.springframework.test.util.ReflectionTestUtils;
-import org.springframework.util.ClassUtils;
-import java.util.Objects;
 import io.chronik.junit.process.HostProcess;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.extension.ExtensionContext;
@@ -22,7 +19,10 @@ import org.springframework.core.env.StandardEnvironment;
 import org.springframework.test.context.BootstrapUtils;
 import org.springframework.test.context.ContextCustomizer;
 import org.springframework.test.context.MergedContextConfiguration;
+import org.springframework.test.context.TestContextBootstrapper;
 import org.springframework.test.context.junit.jupiter.SpringExtension;
+import org.springframework.test.util.ReflectionTestUtils;
+import org.springframework.util.ClassUtils;
 
 /// Gives an application context a cluster of its own, for as long as it lives. The components are part of the key
 /// under which Spring caches the context, so classes that ask for different clusters get different contexts.
@@ -40,8 +40,7 @@ record SpringCustomizer(
     private static final ClassValue<MergedContextConfiguration> CACHE_KEYS = new ClassValue<>() {
         @Override
         protected MergedContextConfiguration computeValue(Class<?> testClass) {
-            var configuration =
-                    bootstrapperOf(testClass).buildMergedContextConfiguration();
+            var configuration = bootstrapperOf(testClass).buildMergedContextConfiguration();
             while (configuration.getParent() != null) configuration = configuration.getParent();
             return configuration;
         }
@@ -80,8 +79,10 @@ record SpringCustomizer(
             return BootstrapUtils.resolveTestContextBootstrapper(testClass);
         } catch (IllegalAccessError notPublicInSpring5) {
             Class<?> utils = ClassUtils.resolveClassName("org.springframework.test.context.BootstrapUtils", null);
-            Object bootstrap = ReflectionTestUtils.invokeMethod(utils, "createBootstrapContext", testClass);
-            return Objects.requireNonNull(ReflectionTestUtils.invokeMethod(utils, "resolveTestContextBootstrapper", bootstrap));
+            Object bootstrap = Objects.requireNonNull(
+                    ReflectionTestUtils.invokeMethod(utils, "createBootstrapContext", testClass));
+            return Objects.requireNonNull(
+                    ReflectionTestUtils.invokeMethod(utils, "resolveTestContextBootstrapper", bootstrap));
         }
     }
 

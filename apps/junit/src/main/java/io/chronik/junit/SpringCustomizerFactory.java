@@ -12,8 +12,7 @@ final class SpringCustomizerFactory implements ContextCustomizerFactory {
     @Override
     public @Nullable ContextCustomizer createContextCustomizer(
             Class<?> testClass, List<ContextConfigurationAttributes> attributes) {
-        if (!ClassUtils.isPresent(
-                "org.junit.jupiter.api.extension.InvocationInterceptor", testClass.getClassLoader()))
+        if (!ClassUtils.isPresent("org.junit.jupiter.api.extension.InvocationInterceptor", testClass.getClassLoader()))
             return null;
         TestDeclarations test = new TestDeclarations(testClass);
         return test.usesChronik() ? SpringCustomizer.of(test) : null;

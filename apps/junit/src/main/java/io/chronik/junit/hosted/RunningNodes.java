@@ -1,8 +1,5 @@
 package io.chronik.junit.hosted;
 
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import java.util.stream.Stream;
 import io.chronik.junit.bridge.Hosted.DeclaredTopic;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -17,7 +14,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -101,10 +101,13 @@ record RunningNodes(List<Node> nodes, Admin admin) implements AutoCloseable {
         if (topic.configs().equals(configs)) return;
         var changes = Stream.concat(topic.configs().keySet().stream(), configs.keySet().stream())
                 .distinct()
-                .map(name -> new AlterConfigOp(new ConfigEntry(name, configs.get(name)), configs.containsKey(name) ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE))
+                .map(name -> new AlterConfigOp(
+                        new ConfigEntry(name, configs.get(name)),
+                        configs.containsKey(name) ? AlterConfigOp.OpType.SET : AlterConfigOp.OpType.DELETE))
                 .toList();
         var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
-        AdminResults.errorOf(admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
+        AdminResults.errorOf(
+                admin.incrementalAlterConfigs(Map.of(resource, changes)).all());
         awaitMetadata();
     }
 

@@ -50,7 +50,9 @@ final class TestCleanup {
         takeChanges();
         declared.clear();
         fixtures.clear();
-        declare(topics.stream().filter(topic -> topic.equals(lastSeen.get(topic.name()))).toList());
+        declare(topics.stream()
+                .filter(topic -> topic.equals(lastSeen.get(topic.name())))
+                .toList());
         clean();
         declare(topics);
     }

@@ -2,14 +2,14 @@ package io.chronik.it.junit;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import org.apache.kafka.clients.producer.ProducerRecord;
-import java.util.ArrayList;
 import io.chronik.it.node.Clients;
 import io.chronik.junit.ChronikExtension;
 import io.chronik.junit.EmbeddedChronik;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
@@ -65,7 +65,9 @@ class ExtensionLifecyclesTest {
         void aDeclaredTopicStartsAtZeroOnAReusedNode() {
             var producer = Clients.producer(new ExtensionNode(kafka));
             OPEN.add(producer);
-            assertThat(Clients.get(producer.send(new ProducerRecord<>("orders", "tea"))).offset()).isZero();
+            assertThat(Clients.get(producer.send(new ProducerRecord<>("orders", "tea")))
+                            .offset())
+                    .isZero();
         }
 
         @AfterAll

@@ -4,9 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.consumer.RangeAssignor;
 import io.chronik.it.node.Clients;
 import io.chronik.junit.ChronikExtension;
 import java.net.URI;
@@ -19,8 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.RangeAssignor;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -56,7 +56,8 @@ class RunningApplicationTest {
             node, "group.id", "shop", "auto.offset.reset", "earliest", "isolation.level", "read_committed");
     private final KafkaConsumer<String, String> behind = Clients.consumer(node, "auto.offset.reset", "none");
     private final KafkaConsumer<String, String> reader = Clients.consumer(node, "auto.offset.reset", "earliest");
-    private final List<AutoCloseable> clients = new ArrayList<>(List.of(producer, transactional, listener, behind, reader));
+    private final List<AutoCloseable> clients =
+            new ArrayList<>(List.of(producer, transactional, listener, behind, reader));
 
     @BeforeAll
     void start() {
@@ -117,7 +118,8 @@ class RunningApplicationTest {
                     .extracting(config -> config.get("max.message.bytes").value())
                     .doesNotContain("1000");
             var limit = new AlterConfigOp(new ConfigEntry("max.message.bytes", "1000"), AlterConfigOp.OpType.SET);
-            Clients.get(admin.incrementalAlterConfigs(Map.of(topic, List.of(limit))).all());
+            Clients.get(
+                    admin.incrementalAlterConfigs(Map.of(topic, List.of(limit))).all());
         }
     }
 
@@ -166,7 +168,14 @@ class RunningApplicationTest {
     @RepeatedTest(2)
     void theChangelogOfRunningStreamsKeepsItsRecords(RepetitionInfo repetition) {
         if (repetition.getCurrentRepetition() == 1) {
-            var streams = Clients.consumer(node, "group.id", "counter", "auto.offset.reset", "earliest", "partition.assignment.strategy", NamedAsInStreams.class.getName());
+            var streams = Clients.consumer(
+                    node,
+                    "group.id",
+                    "counter",
+                    "auto.offset.reset",
+                    "earliest",
+                    "partition.assignment.strategy",
+                    NamedAsInStreams.class.getName());
             clients.add(streams);
             send("clicks");
             streams.subscribe(List.of("clicks"));
