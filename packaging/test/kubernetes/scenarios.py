@@ -225,6 +225,7 @@ def update_with_a_single_replica() -> None:
     refreshed = (before["chronik-1"].directory(config) / "server.properties").read_text()
     expect("a pod that waits keeps its settings", True, "num.partitions=5" in refreshed)
     helm("chronik", "safety.restartUnreplicated=true")
+    chronik("topic delete lone")
 
 
 def await_three_nodes(what: str) -> None:
@@ -236,17 +237,17 @@ def await_three_nodes(what: str) -> None:
 
 def roll_back_a_scale_up() -> None:
     helm("chronik", "replicas=6")
+    wait_for("the load to move", lambda: any(each["leader"] > 2 for each in metadata()["topics"][0]["partitions"]))
     chronik("topic create spread -p 12 -r 1")
     lines = [str(number) for number in range(300)]
     admin = [*KCAT, "-X", "sasl.mechanism=PLAIN", "-X", "sasl.username=admin", "-X", f"sasl.password={PASSWORD}"]
     run(*admin, "-P", "-t", "spread", "-K:", text="".join(f"{line}:{line}\n" for line in lines))
-    wait_for("the load to move", lambda: any(each["leader"] > 2 for each in metadata()["topics"][0]["partitions"]))
     chronik("node add-voter 4")
     run("helm", "rollback", "chronik")
     await_three_nodes("a rollback drains and removes three nodes, one of them a voter")
     kept = run(*admin, "-C", "-e", "-q", "-t", "spread").split()
     expect("partitions with one replica keep their records", sorted(lines), sorted(kept))
-    chronik("topic delete lone spread")
+    chronik("topic delete spread")
 
 
 def scale_down_by_manifests() -> None:

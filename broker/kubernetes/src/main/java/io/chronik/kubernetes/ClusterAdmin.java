@@ -3,8 +3,6 @@ package io.chronik.kubernetes;
 import io.chronik.admin.cluster.Quorum;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.config.EffectiveConfig;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.configs.ConfigAlteration;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
@@ -18,7 +16,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.jspecify.annotations.Nullable;
 
@@ -43,12 +40,13 @@ final class ClusterAdmin implements AutoCloseable {
         if (image.appliedIndex() < quorum.highWatermark() - 1) return Optional.empty();
         List<Integer> voters = quorum.voters().stream().map(Quorum.Replica::id).toList();
         if (state == null || !state.isOf(image, voters, quorum.workingVoters())) {
-            
+
             state = new ClusterState(
                     image,
                     voters,
                     quorum.workingVoters(),
-                    topic -> TopicSettings.of(image, topic, cluster.node().config()).minInSyncReplicas());
+                    topic -> TopicSettings.of(image, topic, cluster.node().config())
+                            .minInSyncReplicas());
         }
         return Optional.of(state);
     }

@@ -15,7 +15,7 @@ class ReleaseParserTest {
     private static final String SET = """
             {"metadata": {"name": "c", "uid": "set", "generation": 2},
              "spec": {"replicas": 3, "minReadySeconds": 30, "updateStrategy": {"rollingUpdate": {"partition": 1}}},
-             "status": {"observedGeneration": %d, "updateRevision": "new"}}""";
+             "status": {"observedGeneration": 2, "updateRevision": "new"}}""";
 
     private static String pod(String name, String owner, String revision, String status) {
         return """
@@ -35,9 +35,9 @@ class ReleaseParserTest {
                                       {"name": "chronik", "state": {"%s": {}}}]""".formatted(state);
     }
 
-    private static Optional<Release> parse(int observedGeneration, String... pods) throws IOException {
+    private static Optional<Release> parse(String set, String... pods) throws IOException {
         return ReleaseParser.parse(
-                JSON.readTree(SET.formatted(observedGeneration)),
+                JSON.readTree(set),
                 JSON.readTree("{\"items\": " + List.of(pods) + "}"),
                 JSON.valueToTree(Map.of("data", Map.of("draining", "3,10"))),
                 Instant.ofEpochSecond(100));
@@ -46,7 +46,7 @@ class ReleaseParserTest {
     @Test
     void itReadsTheStatefulSetsOwnPods() throws IOException {
         Release release = parse(
-                        2,
+                        SET,
                         pod("c-0", "set", "old", readySince(70)),
                         pod("c-1", "set", "old", readySince(71)),
                         pod("c-2", "set", "new", container("running")),
@@ -64,6 +64,6 @@ class ReleaseParserTest {
 
     @Test
     void aChangeThatKubernetesHasNotSeenYetIsNotActedOn() throws IOException {
-        assertThat(parse(1)).isEmpty();
+        assertThat(parse(SET.replace("\"generation\": 2", "\"generation\": 3"))).isEmpty();
     }
 }
