@@ -31,7 +31,7 @@ groups:
           description: 'Every node is fenced. Read /readyz on each node, which says what it waits for.'
           runbook_url: 'docs/alerts.md#chroniknoactivenode'
       - alert: ChronikNoQuorum
-        expr: 'max by (cluster, namespace, job) (chronik_quorum_connected{job="chronik"}) == 0 or min by (cluster, namespace, job) (chronik_cluster_faults{job="chronik",kind="no_controller"}) > 0'
+        expr: '(max by (cluster, namespace, job) (chronik_quorum_connected{job="chronik"}) == 0 unless on (cluster, namespace, job) kafka_controller_kafkacontroller_activecontrollercount{job="chronik"} > 0) or min by (cluster, namespace, job) (chronik_cluster_faults{job="chronik",kind="no_controller"}) > 0'
         for: 1m
         labels:
           severity: critical

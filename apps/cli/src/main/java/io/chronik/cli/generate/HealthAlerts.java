@@ -31,7 +31,9 @@ final class HealthAlerts {
             case NO_CONTROLLER ->
                 critical(
                         "NoQuorum",
-                        "max by ($cluster) (chronik_quorum_connected{$nodes}) == 0"
+                        // During an upgrade, the controller may not export the first metric.
+                        "(max by ($cluster) (chronik_quorum_connected{$nodes}) == 0 unless on ($cluster)"
+                                + " kafka_controller_kafkacontroller_activecontrollercount{$nodes} > 0)"
                                 + " or min by ($cluster) (chronik_cluster_faults{$nodes,kind=\"no_controller\"}) > 0",
                         "No node reaches a controller, so nothing is served.",
                         "Start the missing nodes, or repair their network. /readyz on a running node names them.");

@@ -19,13 +19,17 @@ class MinIsrPagesTest {
     void theSettingsOfManyTopicsAreReadInSeveralRequests(@TempDir Path directory) {
         Map<String, Integer> wanted = Map.of("a", 1, "b", 2, "c", 3);
         AtomicInteger requests = new AtomicInteger();
-        try (TestCluster cluster = TestCluster.unstarted(directory, 1).aroundRequests(node -> request -> {
-            if (request.header().apiKey() == ApiKeys.DESCRIBE_CONFIGS) requests.incrementAndGet();
-            node.handle(request);
-        }).start()) {
-            wanted.forEach((topic, min) -> cluster.createTopic(topic, 1, Map.of("min.insync.replicas", min.toString())));
+        try (TestCluster cluster = TestCluster.unstarted(directory, 1)
+                .aroundRequests(node -> request -> {
+                    if (request.header().apiKey() == ApiKeys.DESCRIBE_CONFIGS) requests.incrementAndGet();
+                    node.handle(request);
+                })
+                .start()) {
+            wanted.forEach(
+                    (topic, min) -> cluster.createTopic(topic, 1, Map.of("min.insync.replicas", min.toString())));
             for (int seed = 0; seed < 8; seed++)
-                assertThat(Cap.withSeed(seed, () -> MinIsr.of(cluster.admin(), wanted.keySet()))).isEqualTo(wanted);
+                assertThat(Cap.withSeed(seed, () -> MinIsr.of(cluster.admin(), wanted.keySet())))
+                        .isEqualTo(wanted);
             assertThat(requests).hasValueGreaterThan(8);
         }
     }
