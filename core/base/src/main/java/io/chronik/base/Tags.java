@@ -27,6 +27,7 @@ public final class Tags {
     public static final int ICEBERG = 30_200;
     public static final int ICEBERG_FILES = 30_203;
     public static final int WEAK_TOPICS = 30_220;
+    public static final int IDENTITY = 30_280;
 
     // Requests between nodes, in DescribeCluster on the internal listener.
     public static final int PEER_REGISTRY = 30_042;
@@ -62,6 +63,7 @@ public final class Tags {
     public static final int DECIDE_STORE_CLAIM = 30_083;
     public static final int DECIDE_LOADED = 30_088;
     public static final int DECIDE_RESTORE = 30_089;
+    public static final int DECIDE_IDENTITY = 30_281;
 
     // Additions to Kafka's own messages and records.
     public static final int REQUESTER = 30_017;

@@ -1,10 +1,10 @@
 package io.chronik.security.sasl;
 
 /// An OAuth token was rejected. The message is written to the log, so it never contains any part of the token.
-final class InvalidTokenException extends Exception {
+public final class InvalidTokenException extends Exception {
     private static final long serialVersionUID = 1L;
 
-    InvalidTokenException(String reason) {
+    public InvalidTokenException(String reason) {
         super(reason, null, false, false);
     }
 }

@@ -1,0 +1,2 @@
+/// The messages about groups of users, logins and revoked users. Start reading at [IdentityRequest].
+package io.chronik.protocol.identity;
