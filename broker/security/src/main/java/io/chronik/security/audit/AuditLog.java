@@ -95,7 +95,7 @@ public final class AuditLog {
     private Set<Long> recent = new HashSet<>();
 
     /// Decisions beyond their address's allowance. The first stays until it is written.
-    private final Queue<Entry> backlog = new ArrayDeque<>();
+    private final Queue<Runnable> backlog = new ArrayDeque<>();
 
     public AuditLog(Lane lane) {
         this.lane = lane;
@@ -104,24 +104,38 @@ public final class AuditLog {
     // ---- Decisions ----
 
     public void add(Entry entry) {
-        if (admit(entry)) write(entry);
+        ResourcePermission requested = entry.requested();
+        String event = entry.allowed() + " " + requested.permission() + " " + requested.name();
+        Runnable line = () -> write(entry);
+        if (admit(entry.origin(), event, true, line)) line.run();
     }
 
-    /// True when the caller is to write the entry; otherwise it is queued or left out.
-    private synchronized boolean admit(Entry entry) {
+    /// Bounded like decisions. A success is written once in [#RECENT_MS], since HTTP authenticates each request.
+    ///
+    /// @param user the name that the client gave; empty if it is unknown
+    /// @param failure the reason, without any secret; null for a success
+    public void addAuthentication(Origin origin, String user, String mechanism, @Nullable String failure) {
+        Runnable line = () -> writeAuthentication(origin, user, mechanism, failure);
+        if (admit(origin, mechanism + " " + (failure == null) + " " + user, failure != null, line)) line.run();
+    }
+
+    /// True when the caller is to write the line; otherwise it is queued or left out.
+    private synchronized boolean admit(Origin origin, String event, boolean writesRepeats, Runnable line) {
+        String address = origin.from().getHostAddress();
+        long fingerprint = fingerprint(origin, address, event);
+        if (!writesRepeats && recent.contains(fingerprint)) return false;
         if (sources.isEmpty()) lane.after(PERIOD_MS, this::endPeriod);
         if (recent.isEmpty()) lane.after(RECENT_MS, this::forgetRecent);
-        String address = entry.origin().from().getHostAddress();
         String source = sources.size() < MAX_SOURCES || sources.containsKey(address) ? address : "others";
         Count count = sources.computeIfAbsent(source, _ -> new Count());
-        boolean isNew = recent.size() < MAX_RECENT && recent.add(fingerprint(entry, address));
+        boolean isNew = recent.size() < MAX_RECENT && recent.add(fingerprint);
         if (count.lines < LINES_IN_PERIOD) {
             count.lines++;
             return true;
         }
         if (isNew) {
             if (backlog.isEmpty()) lane.after(0, this::writeBacklog);
-            backlog.add(entry);
+            backlog.add(line);
         } else {
             count.leftOut++;
         }
@@ -129,23 +143,21 @@ public final class AuditLog {
     }
 
     /// Without the client id, which a client can change with each request.
-    private static long fingerprint(Entry entry, String address) {
-        Origin origin = entry.origin();
-        String text = origin.principal() + " " + address + " " + origin.api() + " " + entry.allowed() + " "
-                + entry.requested().permission() + " " + entry.requested().name();
+    private static long fingerprint(Origin origin, String address, String event) {
+        String text = origin.principal() + " " + address + " " + origin.api() + " " + event;
         long hash = 0;
         for (int i = 0; i < text.length(); i++) hash = (hash ^ text.charAt(i)) * 0x100000001b3L;
         return hash;
     }
 
     private void writeBacklog() {
-        Entry entry = firstOfBacklog();
-        if (entry == null) return;
-        write(entry);
+        Runnable line = firstOfBacklog();
+        if (line == null) return;
+        line.run();
         if (removeFirstOfBacklog()) lane.execute(this::writeBacklog);
     }
 
-    private synchronized @Nullable Entry firstOfBacklog() {
+    private synchronized @Nullable Runnable firstOfBacklog() {
         return backlog.peek();
     }
 
@@ -162,6 +174,14 @@ public final class AuditLog {
                 .addKeyValue("name", entry.requested().name())
                 .addKeyValue("rule", entry.rule()::get)
                 .log(entry.allowed() ? "allowed" : "denied");
+    }
+
+    private static void writeAuthentication(Origin origin, String user, String mechanism, @Nullable String failure) {
+        LoggingEventBuilder line = withOrigin(failure == null ? LOG.atInfo() : LOG.atWarn(), origin)
+                .addKeyValue("user", user)
+                .addKeyValue("mechanism", mechanism);
+        if (failure == null) line.log("authenticated");
+        else line.addKeyValue("reason", failure).log("authentication failed");
     }
 
     private void endPeriod() {
