@@ -4,20 +4,18 @@ import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.security.quota.ThrottleMeter;
-import io.chronik.security.sasl.AuthenticationMeter;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /// Counts authentication attempts and throttled requests. Thread-safe.
-final class SecurityMetrics implements AuthenticationMeter, ThrottleMeter {
+final class SecurityMetrics implements ThrottleMeter {
     private record Outcome(String listener, String mechanism, boolean accepted) {}
 
     private final Map<Outcome, LongAdder> authentications = new ConcurrentHashMap<>();
     private final Map<QuotaKind, LongAdder> throttles = new ConcurrentHashMap<>();
 
-    @Override
-    public void onAuthentication(String listener, String mechanism, boolean accepted) {
+    void onAuthentication(String listener, String mechanism, boolean accepted) {
         authentications
                 .computeIfAbsent(new Outcome(listener, mechanism, accepted), _ -> new LongAdder())
                 .increment();

@@ -6,6 +6,7 @@ import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ScramLogin;
+import io.chronik.base.Lazy;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
@@ -20,17 +21,24 @@ import io.chronik.net.tls.Encryption;
 import io.chronik.partitions.fetch.ReadAuthorizer;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.security.authorization.RequestAuthorizer;
+import io.chronik.security.identity.IdentityService;
+import io.chronik.security.identity.LoginStore;
 import io.chronik.security.quota.ClientQuotas;
 import io.chronik.security.quota.ConnectionQuotas;
+import io.chronik.security.sasl.CredentialStore;
+import io.chronik.security.sasl.IdentityProvider;
 import io.chronik.security.sasl.MetadataCredentialStore;
 import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.TopicLookup;
+import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import io.chronik.server.security.NodeSecurity;
 import io.chronik.tls.NodeTls;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
@@ -44,17 +52,29 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
     private final MetadataService metadata;
     private final RequestAuthorizer authorizer;
     private final NodeAuthenticator authenticator;
+    private final NodeContext node;
+    private final Optional<IdentityProvider> provider;
+    private final CredentialStore credentials;
+    private final Lazy<LoginStore> loginStore;
+    private final Lazy<TlsClients> tlsClients;
     private final ClientQuotas clientQuotas;
     private final ConnectionQuotas connectionQuotas;
 
     /// @param sasl the result of [NodeAuthenticator#readConfig]
     SecurityServices(
-            NodeContext node, SaslListeners sasl, NodeTls tls, MetadataService metadata, AuthorizationTable table) {
+            NodeContext node,
+            SaslListeners sasl,
+            Optional<IdentityProvider> provider,
+            NodeTls tls,
+            MetadataService metadata,
+            AuthorizationTable table) {
         NodeConfig config = node.config();
         SecurityMetrics metrics = new SecurityMetrics();
         node.metrics().register(metrics::collect);
         this.settings = config.settings();
         this.sasl = sasl;
+        this.node = node;
+        this.provider = provider;
         this.tls = tls;
         this.metadata = metadata;
         this.authorizer = new RequestAuthorizer(
@@ -62,10 +82,17 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
                 table,
                 new TopicLookup(metadata::image, config.topics().autoCreate()),
                 node.lanes().lane("audit"));
+        this.loginStore = new Lazy<>(() -> new LoginStore(metadata, node.clock()::nowMs));
+        this.credentials = new MetadataCredentialStore(
+                metadata::image, loginStore, metadata.clusterId(), TokenSecret.of(settings.set()), node.clock()::nowMs);
+        this.tlsClients = new Lazy<>(() -> new TlsClients(credentials, authorizer));
         this.authenticator = new NodeAuthenticator(
-                new MetadataCredentialStore(
-                        metadata::image, metadata.clusterId(), TokenSecret.of(settings.set()), node.clock()::nowMs),
-                metrics,
+                credentials,
+                provider,
+                (client, user, mechanism, failure) -> {
+                    metrics.onAuthentication(client.listener(), mechanism, failure == null);
+                    authorizer.auditAuthentication(Caller.ofConnection(client), user, mechanism, failure);
+                },
                 node.clock()::nowMs);
         this.clientQuotas = new ClientQuotas(settings, System::nanoTime, metrics);
         this.connectionQuotas = new ConnectionQuotas(settings, System::nanoTime);
@@ -75,6 +102,10 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
                 config.listeners().internal().bind(),
                 authorizer::isEnabled,
                 () -> tls.nodes().mode() == Encryption.Mode.REQUIRED));
+        metadata.addListener(delta -> {
+            if (loginStore.ifBuilt().isPresent()) loginStore.get().onImage(delta);
+            if (tlsClients.ifBuilt().isPresent()) tlsClients.get().onImage(delta);
+        });
         metadata.addListener(authenticator);
         metadata.addListener(clientQuotas);
         metadata.addListener(connectionQuotas);
@@ -112,12 +143,26 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
 
     @Override
     public MonitoringAuthorizer monitoringAuthorizer() {
-        return authorizer.forHttp(authenticator::verifyPassword);
+        return authorizer::authorizeMonitoring;
     }
 
     @Override
     public UserDirectory httpUsers() {
-        return new HttpUsers(authenticator, authorizer, metadata::image);
+        return new HttpUsers(authenticator, authorizer, this::logins, metadata::image, node.clock()::nowMs);
+    }
+
+    NodeLogins logins() {
+        return new NodeLogins(node, loginStore, credentials, authenticator, authorizer);
+    }
+
+    IdentityService identities(ClusterContext cluster) {
+        return new IdentityService(
+                cluster, loginStore.get(), provider.map(IdentityProvider::userPrefix), authenticator::isInJaas);
+    }
+
+    @Override
+    public boolean isCertificateRevoked(KafkaPrincipal certified, long notBeforeMs) {
+        return credentials.revocation(certified.getName()).rejectsCertificate(notBeforeMs);
     }
 
     @Override
@@ -135,7 +180,7 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
         SecurityProtocol protocol = SecurityProtocol.forName(listener.securityProtocol());
         ConnectionAuthenticator authentication = switch (protocol) {
             case PLAINTEXT -> optionalSasl(listener);
-            case SSL -> ConnectionAuthenticator.NONE;
+            case SSL -> tlsClients.get()::watch;
             case SASL_PLAINTEXT, SASL_SSL -> authenticator.of(sasl.of(listener), true);
         };
         return new ListenerSecurity(
@@ -151,7 +196,9 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
             if (created.get() == null)
                 created.compareAndSet(
                         null, authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
-            return requireNonNull(created.get()).wrap(connection, requests);
+            return tlsClients
+                    .get()
+                    .watch(connection, requireNonNull(created.get()).wrap(connection, requests));
         };
     }
 
@@ -163,5 +210,6 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
     @Override
     public void close() {
         authenticator.close();
+        loginStore.close();
     }
 }

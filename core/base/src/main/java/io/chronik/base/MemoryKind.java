@@ -7,7 +7,7 @@ public enum MemoryKind {
     CONFIGS("configs", "topic and group configs", 3, "Remove configs"),
     ACLS("acls", "ACLs", 4, "Delete ACLs"),
     USERS("users", "SCRAM users and quotas", 2, "Delete users or quotas"),
-    TOKENS("tokens", "delegation tokens", 1, "Expire tokens"),
+    TOKENS("tokens", "delegation tokens and logins", 1, "Expire tokens or revoke logins"),
     GROUPS("groups", "groups, their members and offsets", 10, "Delete groups or offsets"),
     TRANSACTIONS("transactions", "transactional ids", 3, "Lower transactional.id.expiration.ms"),
     SCHEMAS("schemas", "schemas and subjects", 10, "Delete subjects permanently"),

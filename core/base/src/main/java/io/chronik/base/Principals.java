@@ -94,7 +94,9 @@ public final class Principals {
 
     /// `Type:name`, or with groups a compressed form in Base64.
     public static String encode(KafkaPrincipal principal) {
-        return principal instanceof Member member ? member.encoded : principal.toString();
+        if (principal instanceof Member member) return member.encoded;
+        // The owner of a delegation token can have any type, and must not pass for a user with groups.
+        return principal.toString().startsWith(ENCODED) ? "Not" + principal : principal.toString();
     }
 
     /// Only for text that a node has encoded, because it can claim any group.
@@ -103,7 +105,8 @@ public final class Principals {
     public static KafkaPrincipal decode(String text) {
         if (!text.startsWith(ENCODED)) return SecurityUtils.parseKafkaPrincipal(text);
         byte[] bytes = Base64.getDecoder().decode(text.substring(ENCODED.length()));
-        try (var in = new DataInputStream(new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(bytes))))) {
+        try (var in = new DataInputStream(
+                new BufferedInputStream(new InflaterInputStream(new ByteArrayInputStream(bytes))))) {
             String name = in.readUTF();
             Set<String> groups = new LinkedHashSet<>();
             for (int left = in.readInt(); left > 0; left--) groups.add(in.readUTF());

@@ -46,7 +46,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short FAULT_TOLERANCE = 8;
 
     /// The former data directories of nodes, Raft's epochs in snapshots, the gaps of mirrors, and certificates that
-    /// nodes renew. An older node would present a node's issuer as part of its chain.
+    /// nodes renew. An older node would present a node's issuer as part of its chain. Also user groups, logins and
+    /// revocations, which it would not enforce.
     public static final short LONG_ABSENCES = 9;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -58,6 +59,11 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         return switch (command) {
             case BalancingCommand _ -> OPERATIONS;
             case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _, Command.RaftEpoch _ -> LONG_ABSENCES;
+            case SecurityCommand.SetMembers _,
+                    SecurityCommand.SetRevocation _,
+                    SecurityCommand.AddLogin _,
+                    SecurityCommand.RemoveLogin _ -> LONG_ABSENCES;
+            case SecurityCommand.SetToken set when !set.token().groups().isEmpty() -> LONG_ABSENCES;
             case SecurityCommand _ -> SECURITY;
             case TierCommand _ -> TIERS;
             case RecoveryCommand _ -> OPERATIONS;
@@ -120,7 +126,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case FAULT_TOLERANCE ->
                         "eligible leader replicas, consistent backup points, and encrypted link credentials";
                     case LONG_ABSENCES ->
-                        "data directories that return, certificates that nodes renew, and new Iceberg formats";
+                        "data directories that return, certificates that nodes renew, new Iceberg formats, user groups"
+                                + " and logins";
                     default -> null;
                 });
     }

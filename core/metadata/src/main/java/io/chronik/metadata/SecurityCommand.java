@@ -2,6 +2,8 @@ package io.chronik.metadata;
 
 import io.chronik.base.Cap;
 import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.Login;
+import io.chronik.metadata.security.Revocation;
 import io.chronik.metadata.security.ScramKeys;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -13,7 +15,7 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 
-/// Changes to credentials, ACLs, delegation tokens and quotas. All require [MetadataVersions#SECURITY].
+/// Changes to credentials, ACLs, delegation tokens, quotas, groups and logins.
 public sealed interface SecurityCommand extends Command {
     Cap MAX_ACLS = Cap.of("metadata.acls-per-command", 1_000, 1);
 
@@ -54,4 +56,17 @@ public sealed interface SecurityCommand extends Command {
             removed = List.copyOf(removed);
         }
     }
+
+    record SetMembers(String group, List<String> added, List<String> removed) implements SecurityCommand {
+        public SetMembers {
+            added = List.copyOf(added);
+            removed = List.copyOf(removed);
+        }
+    }
+
+    record SetRevocation(String user, Revocation revocation) implements SecurityCommand {}
+
+    record AddLogin(Login login) implements SecurityCommand {}
+
+    record RemoveLogin(String id) implements SecurityCommand {}
 }

@@ -26,6 +26,20 @@ final class SecurityCommandApplier {
                 Invariant.check(image.tokens().containsKey(id), "a removed token must exist");
                 yield image.withTokens(image.tokens().minus(id));
             }
+            case SecurityCommand.SetMembers(String group, var added, var removed) ->
+                image.withAccounts(image.accounts()
+                        .withMembers(
+                                group,
+                                image.accounts()
+                                        .membersOf(group)
+                                        .minusAll(removed)
+                                        .plusAll(added)));
+            case SecurityCommand.SetRevocation set ->
+                image.withAccounts(image.accounts().withRevocation(set.user(), set.revocation()));
+            case SecurityCommand.AddLogin(var login) ->
+                image.withLogins(image.logins().plus(login.id(), login));
+            case SecurityCommand.RemoveLogin(String id) ->
+                image.withLogins(image.logins().minus(id));
             case SecurityCommand.SetQuotas set ->
                 image.withQuotas(
                         set.entity(),

@@ -23,6 +23,15 @@ final class SecuritySnapshot {
     private SecuritySnapshot() {}
 
     static void write(SecurityImage image, Consumer<Command> out) {
+        // What takes access away comes first, because a restore can apply these commands in parts.
+        new TreeMap<>(image.accounts().revocations())
+                .forEach((user, revocation) -> out.accept(new SecurityCommand.SetRevocation(user, revocation)));
+        new TreeMap<>(image.accounts().groups()).forEach((group, members) -> {
+            for (var part :
+                    SecurityCommand.MAX_ACLS.split(members.stream().sorted().toList()))
+                out.accept(new SecurityCommand.SetMembers(group, part, List.of()));
+        });
+        new TreeMap<>(image.logins()).values().forEach(login -> out.accept(new SecurityCommand.AddLogin(login)));
         new TreeMap<>(image.credentials())
                 .forEach((user, ofUser) -> new TreeMap<>(ofUser)
                         .forEach((mechanism, keys) ->

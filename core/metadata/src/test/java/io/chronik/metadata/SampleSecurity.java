@@ -1,6 +1,9 @@
 package io.chronik.metadata;
 
+import io.chronik.base.Principals;
 import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.Login;
+import io.chronik.metadata.security.Revocation;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecretBytes;
 import java.util.HashMap;
@@ -30,7 +33,23 @@ final class SampleSecurity {
         AclBinding read = acl(PatternType.PREFIXED, "orders-", "User:bob", AclOperation.READ);
         AclBinding write = acl(PatternType.LITERAL, "*", "User:CN=räck \"b\"\n,O=x", AclOperation.WRITE);
         DelegationToken token = new DelegationToken(
-                "token-1", user("alice"), user("admin"), List.of(user("bob"), user("a:b")), 1_000, 2_000, 3_000);
+                "token-1",
+                user("alice"),
+                user("admin"),
+                List.of(user("bob"), user("a:b")),
+                1_000,
+                2_000,
+                3_000,
+                List.of());
+        Login login = new Login(
+                "login-1",
+                Principals.user("sso:ann", List.of("/team/ä", "web")),
+                Login.Method.SSO,
+                "10.0.0.1",
+                1_000,
+                2_000,
+                SECRETS.get(1),
+                Map.of(ScramMechanism.SCRAM_SHA_256, keys));
         return List.of(
                 new SecurityCommand.SetCredential("alice", ScramMechanism.SCRAM_SHA_256, keys),
                 new SecurityCommand.SetCredential("alice", ScramMechanism.SCRAM_SHA_512, keys),
@@ -49,7 +68,16 @@ final class SampleSecurity {
                         List.of()),
                 new SecurityCommand.SetQuotas(
                         defaultUser(), new TreeMap<>(Map.of("request_percentage", 200.0)), List.of()),
-                new SecurityCommand.SetQuotas(defaultUser(), new TreeMap<>(), List.of("request_percentage")));
+                new SecurityCommand.SetQuotas(defaultUser(), new TreeMap<>(), List.of("request_percentage")),
+                new SecurityCommand.SetToken(
+                        new DelegationToken("token-2", user("a"), user("a"), List.of(), 1, 2, 3, List.of("web"))),
+                new SecurityCommand.SetMembers("web", List.of("alice", "bob"), List.of()),
+                new SecurityCommand.SetMembers("web", List.of("CN=carl"), List.of("bob")),
+                new SecurityCommand.SetRevocation("bob", new Revocation(true, 1_000, 2_000)),
+                new SecurityCommand.SetRevocation("CN=carl", new Revocation(false, Long.MIN_VALUE, 2_000)),
+                new SecurityCommand.AddLogin(login),
+                new SecurityCommand.RemoveLogin("login-1"),
+                new SecurityCommand.AddLogin(login));
     }
 
     private static AclBinding acl(PatternType type, String topic, String principal, AclOperation operation) {

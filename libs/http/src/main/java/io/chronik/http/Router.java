@@ -8,6 +8,7 @@ import io.chronik.http.RouteTable.Match;
 import io.chronik.http.auth.AnonymousAccess;
 import io.chronik.http.auth.Authenticator;
 import io.chronik.http.auth.CrossSiteCheck;
+import io.chronik.http.auth.MonitoringAccess;
 import io.chronik.http.auth.MonitoringAuthorizer;
 import io.chronik.http.auth.UserDirectory;
 import io.chronik.http.protocol.HttpError;
@@ -147,8 +148,8 @@ public final class Router implements HttpApi {
     }
 
     /// Must be called before a [AccessLevel#MONITORING] route can reveal anything about the cluster.
-    public void authorizeMonitoringWith(MonitoringAuthorizer authorizer) {
-        gate.authorizeMonitoringWith(authorizer);
+    public void authorizeMonitoringWith(UserDirectory users, MonitoringAuthorizer authorizer) {
+        gate.authorizeMonitoringWith(new MonitoringAccess(users, authorizer));
     }
 
     /// Makes the API routes available. Until then they respond with status 503.
@@ -226,8 +227,11 @@ public final class Router implements HttpApi {
             }
             if (!route.hasMethodOf(request))
                 return ownRejection(request).orElseGet(() -> Response.allowing(request, allowedMethods(matches)));
-            Object result = run(match, request, gate.admit(route, request, isSafeHost));
-            return result instanceof Response response ? GuardedBody.around(response, route.guard()) : json(result);
+            UserDirectory.User user = gate.admit(route, request, isSafeHost);
+            Object result = run(match, request, user.principal());
+            if (!(result instanceof Response response)) return json(result);
+            Response guarded = GuardedBody.around(response, route.guard());
+            return route.access() == AccessLevel.READ ? RevocableBody.around(guarded, user) : guarded;
         } catch (HttpError error) {
             return failed(route, error);
         } catch (Failure failure) {

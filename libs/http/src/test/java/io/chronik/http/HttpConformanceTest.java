@@ -149,9 +149,9 @@ class HttpConformanceTest {
         assertThat(exchange("GET /" + "a".repeat(9_000) + " HTTP/1.1~Host: x~~"))
                 .startsWith("HTTP/1.1 414")
                 .contains("8192 bytes");
-        assertThat(exchange("GET / HTTP/1.1~Host: x~" + "A: b~".repeat(5_000) + "~"))
+        assertThat(exchange("GET / HTTP/1.1~Host: x~" + "A: b~".repeat(10_000) + "~"))
                 .startsWith("HTTP/1.1 431")
-                .contains("16384 bytes");
+                .contains("32768 bytes");
         assertThat(exchange(chunked + mebibyte.repeat(4) + "0~~")).contains("size=4194304");
         assertThat(exchange(chunked + mebibyte.repeat(5) + "0~~"))
                 .startsWith("HTTP/1.1 413")

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.host.config.HttpConfig;
-import io.chronik.http.auth.MonitoringAuthorizer.Decision;
 import io.chronik.http.protocol.RequestKind;
 import io.chronik.http.protocol.Response;
 import io.chronik.net.NetworkMeter;
@@ -19,6 +18,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
@@ -171,22 +171,23 @@ class HttpServerTest {
     @Test
     void monitoringRoutesNeedAuthorization() throws Exception {
         // Given
-        router.authorizeMonitoringWith((path, credentials) -> {
-            assertThat(path).isEqualTo("/metrics");
-            assertThat(credentials.isPrivate()).isTrue();
-            if (credentials.login() == null) return Decision.UNAUTHENTICATED;
-            return credentials.login().password().equals("s:3") ? Decision.ALLOWED : Decision.DENIED;
-        });
+        AtomicReference<String> allowed = new AtomicReference<>("ann");
+        router.authorizeMonitoringWith(
+                new OneUser(),
+                (path, user, _) -> path.equals("/metrics") && user.getName().equals(allowed.get()));
         // Then
         assertThat(get("/readyz", "localhost")).startsWith("HTTP/1.1 200");
         assertThat(get("/metrics", "localhost")).startsWith("HTTP/1.1 401").contains("Www-authenticate: Basic ");
         assertThat(get("/metrics", "localhost\r\nAuthorization: Basic YW5uOnM6Mw=="))
                 .startsWith("HTTP/1.1 200");
-        assertThat(get("/metrics", "localhost\r\nAuthorization: Basic YW5uOg=="))
-                .startsWith("HTTP/1.1 403");
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Bearer ann's")).startsWith("HTTP/1.1 200");
         assertThat(get("/metrics", "localhost\r\nAuthorization: Basic %%%")).startsWith("HTTP/1.1 401");
         assertThat(get("/metrics", "localhost\r\nAuthorization: Bearer YW5uOnM6Mw=="))
                 .startsWith("HTTP/1.1 401");
+        allowed.set("ANONYMOUS");
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Bearer ann's")).startsWith("HTTP/1.1 403");
+        assertThat(get("/metrics", "localhost\r\nAuthorization: Bearer the-scraper's-own"))
+                .startsWith("HTTP/1.1 200");
     }
 
     @Test

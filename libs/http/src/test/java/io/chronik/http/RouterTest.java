@@ -8,7 +8,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.http.auth.AnonymousAccess;
-import io.chronik.http.auth.UserDirectory;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
@@ -26,7 +25,6 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.errors.TopicExistsException;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
 
 class RouterTest {
@@ -35,34 +33,6 @@ class RouterTest {
     private record Echo(String user, Map<String, Optional<String>> parameters) {}
 
     private record Waiting(String reason) {}
-
-    private static final class OneUser implements UserDirectory {
-        @Override
-        public boolean isAuthorizationEnabled() {
-            return true;
-        }
-
-        @Override
-        public Optional<KafkaPrincipal> authenticateClient(String name, String password) {
-            return authenticate(name, password).map(User::principal);
-        }
-
-        @Override
-        public Optional<KafkaPrincipal> authenticateBearer(String token) {
-            return Optional.empty();
-        }
-
-        @Override
-        public boolean hasUsers() {
-            return true;
-        }
-
-        @Override
-        public Optional<User> authenticate(String name, String password) {
-            return Optional.of(new User(new KafkaPrincipal("User", name), () -> true))
-                    .filter(_ -> name.equals("ann") && password.equals("secret"));
-        }
-    }
 
     private final AtomicReference<Optional<String>> notReady = new AtomicReference<>(Optional.empty());
     private final Router router = new Router(7, notReady::get);

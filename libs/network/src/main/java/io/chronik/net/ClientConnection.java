@@ -24,6 +24,11 @@ public interface ClientConnection {
     /// [KafkaPrincipal#ANONYMOUS] until the client has authenticated with a certificate or SASL.
     KafkaPrincipal principal();
 
+    /// When the validity of the client's certificate starts, in milliseconds since the epoch; 0 without one.
+    default long certificateNotBeforeMs() {
+        return 0;
+    }
+
     /// A listener may accept several protocols, so this is final only once the first request has arrived.
     SecurityProtocol protocol();
 

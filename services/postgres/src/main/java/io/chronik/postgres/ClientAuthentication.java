@@ -2,12 +2,12 @@ package io.chronik.postgres;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.chronik.api.authorization.AdminChange;
-import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientSecurity;
 import io.chronik.api.authorization.ScramLogin;
+import io.chronik.base.Principals;
 import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.http.auth.UserDirectory;
 import io.chronik.http.auth.UserDirectory.User;
 import io.chronik.postgres.wire.Body;
 import io.chronik.postgres.wire.PgError;
@@ -18,15 +18,11 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
@@ -48,10 +44,16 @@ final class ClientAuthentication {
         /// The principal of its certificate, if that identifies it.
         KafkaPrincipal certified();
 
+        long certificateNotBeforeMs();
+
         Replies replies();
 
         /// The next authentication message.
         Body receive() throws IOException;
+    }
+
+    private interface Check {
+        User run() throws UserDirectory.Rejection, IOException;
     }
 
     private final ClientSecurity security;
@@ -72,19 +74,29 @@ final class ClientAuthentication {
     User authenticate(Client client, String name) throws IOException {
         KafkaPrincipal certified = client.certified();
         if (!certified.equals(KafkaPrincipal.ANONYMOUS) && certified.getName().equals(name))
-            return new User(certified, () -> true);
+            return attempt(client, name, "TLS", () -> byCertificate(client));
         // A client always sends a name, so an unsecured cluster ignores it.
         boolean wantsAnonymous = !security.isAuthorizationEnabled() || name.equals(KafkaPrincipal.ANONYMOUS.getName());
-        if (wantsAnonymous && anonymous.admits(client.address())) return new User(KafkaPrincipal.ANONYMOUS, () -> true);
+        if (wantsAnonymous
+                && anonymous.admits(client.address())
+                && security.httpUsers().admitsAnonymous(client.address())) return User.ANONYMOUS;
         ScramLogin login = security.scramLogin(name);
         boolean isPrivate = client.isEncrypted() || client.address().isLoopbackAddress();
         return login.needsPlainPassword() && isPrivate ? byPassword(client, name) : byScram(client, name, login);
     }
 
+    private User byCertificate(Client client) throws UserDirectory.Rejection {
+        User user = new User(
+                client.certified(),
+                () -> !security.isCertificateRevoked(client.certified(), client.certificateNotBeforeMs()));
+        if (!user.isValid().getAsBoolean()) throw new UserDirectory.Rejection("the client certificate was revoked");
+        return user;
+    }
+
     private User byPassword(Client client, String name) throws IOException {
         client.replies().send('R', new Fields().int32(3));
         String password = client.receive().string();
-        return attempt(client, name, () -> security.httpUsers().authenticate(name, password));
+        return attempt(client, name, "PLAIN", () -> security.httpUsers().authenticate(name, password));
     }
 
     private User byScram(Client client, String name, ScramLogin login) throws IOException {
@@ -98,25 +110,40 @@ final class ClientAuthentication {
                 UUID.randomUUID().toString());
         client.replies().send('R', new Fields().int32(11).raw(scram.challenge().getBytes(UTF_8)));
         String proof = Body.utf8(client.receive().rest());
-        String signature = attempt(client, name, () -> scram.verify(proof));
-        client.replies().send('R', new Fields().int32(12).raw(signature.getBytes(UTF_8)));
-        return new User(new KafkaPrincipal(KafkaPrincipal.USER_TYPE, name), login.isCurrent());
+        return attempt(client, name, MECHANISM, () -> {
+            String signature =
+                    scram.verify(proof).orElseThrow(() -> new UserDirectory.Rejection(UserDirectory.WRONG_PASSWORD));
+            client.replies().send('R', new Fields().int32(12).raw(signature.getBytes(UTF_8)));
+            return new User(Principals.user(name), login.isCurrent());
+        });
     }
 
-    private <T> T attempt(Client client, String name, Supplier<Optional<T>> check) throws IOException {
+    private User attempt(Client client, String name, String mechanism, Check check) throws IOException {
         Semaphore permits = attempts.get(Math.floorMod(client.address().hashCode(), attempts.size()));
         try {
             if (!permits.tryAcquire(ClientConnection.STARTUP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS))
                 throw PgError.fatal(
                         SqlState.TOO_MANY_CONNECTIONS, "too many failed attempts to authenticate; try again later");
             try {
-                Optional<T> result = check.get();
-                if (result.isPresent()) return result.get();
-                report(client, name.substring(0, Math.min(name.length(), MAX_LOGGED_NAME_LENGTH)));
+                User user = check.run();
+                security.httpUsers()
+                        .audit(
+                                PostgresPort.NAME,
+                                client.address(),
+                                user.principal().getName(),
+                                mechanism,
+                                null);
+                return user;
+            } catch (UserDirectory.Rejection rejection) {
+                report(
+                        client,
+                        name.substring(0, Math.min(name.length(), MAX_LOGGED_NAME_LENGTH)),
+                        mechanism,
+                        rejection.reason());
                 Thread.sleep(FAILURE_DELAY);
                 throw PgError.fatal(
                         SqlState.INVALID_PASSWORD,
-                        "password authentication failed for user \"" + name + "\": unknown user or wrong password");
+                        "password authentication failed for user \"" + name + "\": " + rejection.reason());
             } finally {
                 permits.release();
             }
@@ -126,17 +153,13 @@ final class ClientAuthentication {
         }
     }
 
-    private void report(Client client, String name) {
+    private void report(Client client, String name, String mechanism, String reason) {
         FAILURES.line()
                 .addKeyValue("listener", PostgresPort.NAME)
                 .addKeyValue("peer", client.address().getHostAddress())
                 .addKeyValue("user", name)
-                .addKeyValue("reason", "unknown user or wrong password")
+                .addKeyValue("reason", reason)
                 .log("authentication failed");
-        Caller caller = new Caller(
-                KafkaPrincipal.ANONYMOUS, client.address(), SecurityProtocol.PLAINTEXT, "", PostgresPort.NAME);
-        var _ = security.audit(
-                caller,
-                AdminChange.of("authentication failed", Errors.NONE.code()).with("user", name));
+        security.httpUsers().audit(PostgresPort.NAME, client.address(), name, mechanism, reason);
     }
 }

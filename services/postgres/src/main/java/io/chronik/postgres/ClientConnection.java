@@ -3,6 +3,7 @@ package io.chronik.postgres;
 import io.chronik.api.authorization.Caller;
 import io.chronik.http.auth.UserDirectory.User;
 import io.chronik.net.tls.Encryption;
+import io.chronik.net.tls.TlsHandshake;
 import io.chronik.postgres.session.ClientSession;
 import io.chronik.postgres.wire.Body;
 import io.chronik.postgres.wire.ClientMessage;
@@ -36,6 +37,9 @@ final class ClientConnection implements ClientAuthentication.Client {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);
     private static final int MAX_STARTUP_BYTES = 10_000;
+    /// PostgreSQL's own limit, which leaves room for an OAuth token.
+    private static final int MAX_PASSWORD_BYTES = 65_535;
+
     private static final int CANCEL_REQUEST = 1234 << 16 | 5678;
     private static final int SSL_REQUEST = 1234 << 16 | 5679;
     private static final int GSS_REQUEST = 1234 << 16 | 5680;
@@ -48,6 +52,7 @@ final class ClientConnection implements ClientAuthentication.Client {
     private final long startupDeadlineNs = System.nanoTime() + STARTUP_TIMEOUT.toNanos();
     private boolean isEncrypted;
     private boolean isAuthenticated;
+    private long certificateNotBeforeMs;
     private KafkaPrincipal certified = KafkaPrincipal.ANONYMOUS;
 
     ClientConnection(ClientChannel channel, InetAddress address, PostgresPort.Shared port) {
@@ -95,6 +100,7 @@ final class ClientConnection implements ClientAuthentication.Client {
         try {
             SSLSession tls = channel.startTls(port.encryption().context(), startupTimeLeft());
             isEncrypted = true;
+            certificateNotBeforeMs = TlsHandshake.notBeforeMs(tls);
             if (port.trustsCertificates()) certified = port.encryption().principal(tls, address, PostgresPort.NAME);
         } catch (IOException | RuntimeException e) {
             port.rejections().add(address, String.valueOf(e.getMessage()));
@@ -170,7 +176,8 @@ final class ClientConnection implements ClientAuthentication.Client {
         if (lacksTls()) return Optional.of("the cluster now requires TLS");
         return user.isValid().getAsBoolean()
                 ? Optional.empty()
-                : Optional.of("the user was deleted, or its password has changed");
+                : Optional.of(
+                        "the user was deleted, or its password has changed, or its credential has expired or was revoked");
     }
 
     private boolean lacksTls() {
@@ -197,6 +204,11 @@ final class ClientConnection implements ClientAuthentication.Client {
     }
 
     @Override
+    public long certificateNotBeforeMs() {
+        return certificateNotBeforeMs;
+    }
+
+    @Override
     public Replies replies() {
         return replies;
     }
@@ -204,7 +216,7 @@ final class ClientConnection implements ClientAuthentication.Client {
     @Override
     public Body receive() throws IOException {
         replies.flush();
-        ClientMessage message = ClientMessage.read(channel, MAX_STARTUP_BYTES, startupTimeLeft());
+        ClientMessage message = ClientMessage.read(channel, MAX_PASSWORD_BYTES, startupTimeLeft());
         if (message.type() != 'p') throw PgError.fatal(SqlState.PROTOCOL_VIOLATION, "expected a password");
         return message.body();
     }

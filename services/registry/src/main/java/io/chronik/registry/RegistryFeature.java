@@ -17,7 +17,7 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.http.HttpApi;
 import io.chronik.http.Mount;
 import io.chronik.http.auth.AnonymousAccess;
-import io.chronik.http.auth.ClientAuthenticator;
+import io.chronik.http.auth.Authenticator;
 import io.chronik.http.protocol.Request;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
@@ -126,15 +126,16 @@ public final class RegistryFeature implements Service {
     private Lazy<HttpApi> httpApi(ServiceNode node, @Nullable HostPort bind) {
         return new Lazy<>(() -> {
             AnonymousAccess anonymous = AnonymousAccess.of(node.config(), bind);
-            return new RegistryHttpApi(() -> started(anonymous), node.router().buffers());
+            Lazy<Authenticator> users = new Lazy<>(() -> new Authenticator(
+                    requireNonNull(serving).cluster().security().httpUsers(), anonymous));
+            return new RegistryHttpApi(() -> started(users), node.router().buffers());
         });
     }
 
-    private Optional<RegistryHttpApi.Started> started(AnonymousAccess anonymous) {
+    private Optional<RegistryHttpApi.Started> started(Lazy<Authenticator> users) {
         return Optional.ofNullable(serving)
-                .map(node -> new RegistryHttpApi.Started(
-                        requireNonNull(registry).get().service(),
-                        new ClientAuthenticator(node.cluster().security().httpUsers(), anonymous)));
+                .map(_ -> new RegistryHttpApi.Started(
+                        requireNonNull(registry).get().service(), users.get()));
     }
 
     /// `/` also has the console's page and a list of the probes, so the registry gets it only if JSON is accepted.

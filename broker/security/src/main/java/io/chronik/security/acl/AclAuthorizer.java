@@ -1,5 +1,7 @@
 package io.chronik.security.acl;
 
+import io.chronik.base.Principals;
+import io.chronik.metadata.security.Accounts;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,17 +16,43 @@ import org.apache.kafka.common.metrics.internals.PluginMetricsImpl;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.metadata.authorizer.StandardAcl;
 import org.apache.kafka.metadata.authorizer.StandardAuthorizer;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
+import org.jspecify.annotations.Nullable;
 
 /// Evaluates an [AclPolicy] with Kafka's own `StandardAuthorizer`, so that ACLs mean exactly what they mean in
 /// Kafka. One thread updates it; any thread may query it.
+///
+/// That authorizer takes one principal, and does not tell a DENY from a missing ACL, so it cannot be asked once per
+/// group. Where a policy names groups, [AclPolicy] decides for their members instead.
 public final class AclAuthorizer {
+    /// @param members the users that the cluster lists in some group
+    private record WithGroups(AclPolicy policy, AclIndex index, Set<String> members) {
+        static WithGroups of(AclPolicy policy) {
+            Set<String> members = new HashSet<>();
+            policy.accounts().groups().values().forEach(members::addAll);
+            return new WithGroups(policy, new AclIndex(policy.acls()), members);
+        }
+
+        boolean concerns(KafkaPrincipal principal) {
+            return !Principals.groups(principal).isEmpty() || members.contains(principal.getName());
+        }
+
+        AclPolicy.Verdict decide(
+                AuthorizableRequestContext request, AclOperation operation, ResourceType type, String name) {
+            return policy.decide(
+                    index.matching(type, name), request.principal(), hostOf(request), operation, type, name);
+        }
+    }
+
     private final StandardAuthorizer authorizer = new StandardAuthorizer();
     private final Map<AclBinding, Uuid> known = new HashMap<>();
+    private volatile @Nullable WithGroups withGroups;
+    private volatile Accounts accounts = Accounts.EMPTY;
 
     public AclAuthorizer() {
         authorizer.withPluginMetrics(new PluginMetricsImpl(new Metrics(), Map.of()));
@@ -34,6 +62,15 @@ public final class AclAuthorizer {
     /// Applies the difference to the previous policy. A concurrent query can see a partial update. New ACLs are
     /// added before old ones are removed, so replacing one DENY by another never leaves a gap.
     public void update(AclPolicy policy) {
+        accounts = policy.accounts();
+        // Members are never left to Kafka's authorizer while it has ACLs that were meant to go with their groups.
+        WithGroups next = policy.namesGroups() ? WithGroups.of(policy) : null;
+        if (next != null) withGroups = next;
+        updateKafkas(policy);
+        withGroups = next;
+    }
+
+    private void updateKafkas(AclPolicy policy) {
         authorizer.configure(Map.of(
                 StandardAuthorizer.SUPER_USERS_CONFIG,
                 String.join(";", policy.superUsers()),
@@ -61,6 +98,10 @@ public final class AclAuthorizer {
     }
 
     public boolean allows(AuthorizableRequestContext request, AclOperation operation, ResourceType type, String name) {
+        if (accounts.isBlocked(request.principal())) return false;
+        WithGroups groups = withGroups;
+        if (groups != null && groups.concerns(request.principal()))
+            return groups.decide(request, operation, type, name).allowed();
         ResourcePattern resource = new ResourcePattern(type, name, PatternType.LITERAL);
         Action action = new Action(operation, resource, 1, false, false); // Logged by AuditLog.
         return authorizer.authorize(request, List.of(action)).getFirst() == AuthorizationResult.ALLOWED;
@@ -68,6 +109,21 @@ public final class AclAuthorizer {
 
     /// Whether `operation` is allowed on at least one possible resource of this type.
     public boolean allowsAny(AuthorizableRequestContext request, AclOperation operation, ResourceType type) {
+        if (accounts.isBlocked(request.principal())) return false;
+        WithGroups groups = withGroups;
+        if (groups != null && groups.concerns(request.principal()))
+            return groups.policy
+                    .decideAny(
+                            request.principal(),
+                            hostOf(request),
+                            operation,
+                            type,
+                            name -> groups.decide(request, operation, type, name))
+                    .allowed();
         return authorizer.authorizeByResourceType(request, operation, type) == AuthorizationResult.ALLOWED;
+    }
+
+    private static String hostOf(AuthorizableRequestContext request) {
+        return request.clientAddress().getHostAddress();
     }
 }

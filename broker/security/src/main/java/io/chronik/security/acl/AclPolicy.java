@@ -1,11 +1,17 @@
 package io.chronik.security.acl;
 
+import io.chronik.base.Principals;
+import io.chronik.metadata.security.Accounts;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
 import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashSet;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -22,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param superUsers principals as `Type:name` that are allowed everything
 /// @param allowIfNoAcl the decision for a resource that no ACL matches (`allow.everyone.if.no.acl.found`)
-public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boolean allowIfNoAcl) {
+public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boolean allowIfNoAcl, Accounts accounts) {
     private static final String ANY = "*";
     private static final String ANY_USER = KafkaPrincipal.USER_TYPE + ":" + ANY;
     /// Part of no topic's name, so that only wildcards and prefixes match it.
@@ -30,6 +36,11 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
 
     private static final Set<AclOperation> IMPLY_DESCRIBE =
             Set.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
+
+    /// For principals that carry all their groups.
+    public AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boolean allowIfNoAcl) {
+        this(acls, superUsers, allowIfNoAcl, Accounts.EMPTY);
+    }
 
     /// A decision, and the ACL or setting that caused it.
     public record Verdict(boolean allowed, String rule) {}
@@ -53,11 +64,31 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
     /// Decides whether `principal`, connecting from `host`, may perform `operation` on a resource. Scans all ACLs.
     public Verdict decide(
             KafkaPrincipal principal, String host, AclOperation operation, ResourceType type, String name) {
-        String who = principal.getPrincipalType() + ":" + principal.getName();
-        if (superUsers.contains(who)) return new Verdict(true, "super.users");
+        return decide(acls, principal, host, operation, type, name);
+    }
+
+    /// `candidates` must include all ACLs that match the resource.
+    Verdict decide(
+            Collection<AclBinding> candidates,
+            KafkaPrincipal principal,
+            String host,
+            AclOperation operation,
+            ResourceType type,
+            String name) {
+        if (accounts.isBlocked(principal)) return new Verdict(false, "the user is revoked");
+        Optional<String> superUser = superUserEntry(principal);
+        if (superUser.isPresent())
+            return new Verdict(
+                    true,
+                    "super.users"
+                            + superUser
+                                    .filter(entry -> entry.startsWith(Principals.GROUP))
+                                    .map(group -> " has " + group)
+                                    .orElse(""));
+        Predicate<String> who = namesOf(principal);
         @Nullable AclBinding allowing = null;
         boolean anyAclMatches = false;
-        for (AclBinding acl : acls) {
+        for (AclBinding acl : candidates) {
             if (!matches(acl.pattern(), type, name)) continue;
             anyAclMatches = true;
             if (!appliesTo(acl.entry(), who, host, operation)) continue;
@@ -73,27 +104,58 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
 
     /// Decides whether `operation` is allowed on any possible resource of `type`, by trying a name for each ALLOW.
     Verdict decideAny(KafkaPrincipal principal, String host, AclOperation operation, ResourceType type) {
-        Verdict unnamed = decide(principal, host, operation, type, UNNAMED);
+        return decideAny(principal, host, operation, type, name -> decide(principal, host, operation, type, name));
+    }
+
+    Verdict decideAny(
+            KafkaPrincipal principal,
+            String host,
+            AclOperation operation,
+            ResourceType type,
+            Function<String, Verdict> decide) {
+        Predicate<String> who = namesOf(principal);
+        Verdict unnamed = decide.apply(UNNAMED);
         if (unnamed.allowed()) return unnamed;
         Verdict denial = new Verdict(false, "no ACL allows it");
         for (AclBinding acl : acls) {
             if (acl.pattern().resourceType() != type
                     || acl.entry().permissionType() != AclPermissionType.ALLOW
-                    || !appliesTo(acl.entry(), principal.toString(), host, operation)) continue;
+                    || !appliesTo(acl.entry(), who, host, operation)) continue;
             String name = acl.pattern().name();
             boolean isOneName = acl.pattern().patternType() == PatternType.LITERAL;
-            Verdict verdict = decide(
-                    principal, host, operation, type, !isOneName ? name + UNNAMED : name.equals(ANY) ? UNNAMED : name);
+            Verdict verdict = decide.apply(!isOneName ? name + UNNAMED : name.equals(ANY) ? UNNAMED : name);
             if (verdict.allowed()) return verdict;
             denial = verdict;
         }
         return denial;
     }
 
-    private static boolean appliesTo(AccessControlEntry entry, String who, String host, AclOperation operation) {
-        return (entry.principal().equals(who) || entry.principal().equals(ANY_USER))
-                && covers(entry, operation)
-                && AclHost.matches(entry.host(), host);
+    /// The entry of `super.users` that names the user or one of its groups.
+    public Optional<String> superUserEntry(KafkaPrincipal principal) {
+        if (superUsers.contains(principal.toString())) return Optional.of(principal.toString());
+        for (String entry : superUsers) {
+            // As `User:*` makes nobody a super user.
+            if (!entry.equals(Principals.GROUP + ANY) && accounts.isMember(principal, entry)) return Optional.of(entry);
+        }
+        return Optional.empty();
+    }
+
+    /// Matches the principals of the ACLs that apply to `principal`.
+    public Predicate<String> namesOf(KafkaPrincipal principal) {
+        String own = principal.toString();
+        return name -> name.equals(own) || name.equals(ANY_USER) || accounts.isMember(principal, name);
+    }
+
+    boolean namesGroups() {
+        return Stream.concat(
+                        superUsers.stream(),
+                        acls.stream().map(acl -> acl.entry().principal()))
+                .anyMatch(name -> name.startsWith(Principals.GROUP));
+    }
+
+    private static boolean appliesTo(
+            AccessControlEntry entry, Predicate<String> who, String host, AclOperation operation) {
+        return who.test(entry.principal()) && covers(entry, operation) && AclHost.matches(entry.host(), host);
     }
 
     /// Whether an ACL on the resource names `principal`, or all users, and applies to some addresses only.

@@ -4,14 +4,21 @@ import io.chronik.api.authorization.Permission;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.security.Accounts;
+import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.metadata.security.SecurityMode;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -30,12 +37,18 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
 
     /// `settings` are the effective ones of a node.
     public static AuthorizationState of(Map<String, String> settings, Collection<AclBinding> acls, boolean hasUsers) {
+        return of(settings, acls, hasUsers, Accounts.EMPTY);
+    }
+
+    private static AuthorizationState of(
+            Map<String, String> settings, Collection<AclBinding> acls, boolean hasUsers, Accounts accounts) {
         String mode = SecurityMode.of(settings);
         boolean hasAuthorizer = !settings.getOrDefault(AUTHORIZER, "").isBlank();
         AclPolicy policy = new AclPolicy(
                 acls,
                 AclPolicy.principals(settings.getOrDefault(SUPER_USERS, "")),
-                Boolean.parseBoolean(settings.getOrDefault(ALLOW_EVERYONE, "").strip()));
+                Boolean.parseBoolean(settings.getOrDefault(ALLOW_EVERYONE, "").strip()),
+                accounts);
         return new AuthorizationState(
                 mode,
                 hasAuthorizer || policy.enablesAuthorization(mode, hasUsers),
@@ -50,7 +63,22 @@ public record AuthorizationState(String mode, boolean enabled, boolean exemptsAn
             settings.text(name).ifPresent(value -> effective.putIfAbsent(name, value));
         effective.put(AUTHORIZER, settings.text(AUTHORIZER).orElse(""));
         SecurityImage security = image.security();
-        return of(effective, security.acls(), !security.credentials().isEmpty());
+        return of(effective, security.acls(), !security.credentials().isEmpty(), security.accounts());
+    }
+
+    /// The hosts, as ACLs write them, from which a client may stay without credentials. Once security is required,
+    /// those are the ones from which it could be allowed something.
+    public Set<String> anonymousHosts() {
+        if (!enabled
+                || !mode.equals(SecurityMode.REQUIRED)
+                || policy.allowIfNoAcl()
+                || policy.superUserEntry(KafkaPrincipal.ANONYMOUS).isPresent()) return Set.of(AclHost.ANY);
+        Predicate<String> anonymous = policy.namesOf(KafkaPrincipal.ANONYMOUS);
+        return policy.acls().stream()
+                .map(AclBinding::entry)
+                .filter(entry -> entry.permissionType() == AclPermissionType.ALLOW && anonymous.test(entry.principal()))
+                .map(AccessControlEntry::host)
+                .collect(Collectors.toSet());
     }
 
     /// Whether such a client is exempt from the ACLs.

@@ -2,6 +2,7 @@ package io.chronik.security.api;
 
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
+import io.chronik.base.Principals;
 import io.chronik.net.ClientConnection;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.PermissionCheck;
@@ -65,7 +66,10 @@ public final class SecurityAuthorization {
                     String owner = request.data().ownerPrincipalName();
                     if (owner == null || owner.isEmpty() || !mayHaveTokens(request.connection())) return null;
                     KafkaPrincipal named = new KafkaPrincipal(request.data().ownerPrincipalType(), owner);
-                    return named.equals(request.permissions().principal()) ? null : CREATE_TOKENS.on(named.toString());
+                    return named.equals(Principals.withoutGroups(
+                                    request.permissions().principal()))
+                            ? null
+                            : CREATE_TOKENS.on(named.toString());
                 }));
     }
 
@@ -91,7 +95,7 @@ public final class SecurityAuthorization {
     /// on its owner.
     private static boolean maySee(ClientPermissions permissions, DescribedDelegationToken token) {
         KafkaPrincipal owner = new KafkaPrincipal(token.principalType(), token.principalName());
-        KafkaPrincipal principal = permissions.principal();
+        KafkaPrincipal principal = Principals.withoutGroups(permissions.principal());
         return principal.equals(owner)
                 || principal.equals(
                         new KafkaPrincipal(token.tokenRequesterPrincipalType(), token.tokenRequesterPrincipalName()))

@@ -34,7 +34,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the changes to ACLs, users, quotas and delegation tokens for the audit log.
-final class SecurityChanges implements ChangeReader {
+public final class SecurityChanges implements ChangeReader {
     static final ChangeReader READER = new SecurityChanges();
 
     private SecurityChanges() {}
@@ -82,7 +82,7 @@ final class SecurityChanges implements ChangeReader {
                                         CreateAclsRequest.aclCreation(DeleteAclsResponse.aclBinding(acl)))));
     }
 
-    private static AdminChange acl(String what, short errorCode, AclCreation acl) {
+    public static AdminChange acl(String what, short errorCode, AclCreation acl) {
         return AdminChange.of(what, errorCode)
                 .with("permission", AclPermissionType.fromCode(acl.permissionType()))
                 .with("principal", acl.principal())

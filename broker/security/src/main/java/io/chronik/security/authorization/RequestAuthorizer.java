@@ -4,12 +4,11 @@ import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
-import io.chronik.api.authorization.ResourcePermission;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lane;
 import io.chronik.host.config.NodeSettings;
-import io.chronik.http.auth.MonitoringAuthorizer;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
@@ -28,17 +27,13 @@ import io.chronik.server.authorization.TopicLookup;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.BiFunction;
-import java.util.function.Supplier;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
 
@@ -60,6 +55,7 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
     private final AclAuthorizer acls = new AclAuthorizer();
     private final Map<Long, DecisionCache> byConnection = new ConcurrentHashMap<>();
     private volatile AuthorizationState state;
+    private volatile Set<String> anonymousHosts = Set.of(AclHost.ANY);
 
     /// `lane` must be used for nothing but the audit log.
     public RequestAuthorizer(NodeSettings settings, AuthorizationTable table, TopicLookup topics, Lane lane) {
@@ -76,6 +72,7 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
         AuthorizationState now = AuthorizationState.of(settings, delta.after());
         if (now.equals(state)) return;
         if (now.enabled()) acls.update(now.policy());
+        anonymousHosts = now.anonymousHosts();
         state = now;
     }
 
@@ -131,9 +128,20 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
         return written;
     }
 
-    /// The authorizer for HTTP endpoints. `passwords` authenticates a user by name and password.
-    public MonitoringAuthorizer forHttp(BiFunction<String, String, Optional<KafkaPrincipal>> passwords) {
-        return new HttpAuthorizer(this, passwords);
+    /// `failure` is null if the client has authenticated.
+    public void auditAuthentication(Caller caller, String user, String mechanism, @Nullable String failure) {
+        audit.addAuthentication(AuditLog.Origin.of(caller), user, mechanism, failure);
+    }
+
+    public boolean admitsAnonymous(InetAddress from) {
+        for (String host : anonymousHosts) if (AclHost.matches(host, from.getHostAddress())) return true;
+        return false;
+    }
+
+    /// Whether the client may read the HTTP routes that describe the cluster. `path` is for the audit log.
+    public boolean authorizeMonitoring(String path, KafkaPrincipal principal, InetAddress from) {
+        return permissionsOf(Caller.ofHttp(principal, from).withApi(path))
+                .authorize(Permission.ofCluster(AclOperation.DESCRIBE).onCluster());
     }
 
     /// Whether authorization is enabled. Before the first metadata image the node's settings decide, so that an
@@ -143,27 +151,6 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
         return now.equals(BEFORE_FIRST_IMAGE)
                 ? AuthorizationState.of(settings, topics.image().get()).enabled()
                 : now.enabled();
-    }
-
-    /// Authorizes an operation that is not a Kafka request. `what` names it in the audit log.
-    boolean authorize(ResourcePermission requested, AuthorizableRequestContext who, String what) {
-        AuthorizationState now = state;
-        boolean allowed = now.isExempt(who.principal(), who.securityProtocol())
-                || acls.allows(
-                        who,
-                        requested.permission().operation(),
-                        requested.permission().type(),
-                        requested.name());
-        if (!allowed) {
-            AuditLog.Origin origin = new AuditLog.Origin(who.principal(), who.clientAddress(), "", what);
-            audit.add(AuditLog.Entry.explained(origin, requested, false, now, who.securityProtocol()));
-        }
-        return allowed;
-    }
-
-    void logDenial(
-            String what, KafkaPrincipal who, InetAddress from, ResourcePermission requested, Supplier<String> rule) {
-        audit.add(new AuditLog.Entry(new AuditLog.Origin(who, from, "", what), requested, false, rule));
     }
 
     private RequestPermissions permissions(AuthorizationState now, ClientRequest request, boolean logsAllowed) {

@@ -29,14 +29,14 @@ final class ThrottlingHandler implements RequestHandler {
             @Nullable Quota fetch,
             @Nullable Quota time) {
         static Quotas of(QuotaTable table, KafkaPrincipal principal, String client) {
-            String user = principal.getName();
+
             return new Quotas(
                     table,
                     principal,
                     client,
-                    table.find(QuotaKind.PRODUCE, user, client),
-                    table.find(QuotaKind.FETCH, user, client),
-                    table.find(QuotaKind.REQUEST, user, client));
+                    table.find(QuotaKind.PRODUCE, principal, client),
+                    table.find(QuotaKind.FETCH, principal, client),
+                    table.find(QuotaKind.REQUEST, principal, client));
         }
     }
 

@@ -1,10 +1,13 @@
 package io.chronik.security.sasl;
 
-/// Counts authentication attempts. Called on any thread; must be cheap and must not throw.
+import io.chronik.net.ClientConnection;
+import org.jspecify.annotations.Nullable;
+
+/// Counts and audits authentication attempts. Called on any thread; must be cheap and must not throw.
 @FunctionalInterface
 public interface AuthenticationMeter {
-    /// An attempt with `mechanism` on `listener` has succeeded or failed.
-    void onAuthentication(String listener, String mechanism, boolean accepted);
+    /// `failure` is null if the attempt has succeeded. Otherwise `user` is untrusted input.
+    void onAuthentication(ClientConnection client, String user, String mechanism, @Nullable String failure);
 
-    AuthenticationMeter NONE = (_, _, _) -> {};
+    AuthenticationMeter NONE = (_, _, _, _) -> {};
 }

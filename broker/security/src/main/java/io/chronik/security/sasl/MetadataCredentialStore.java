@@ -1,10 +1,14 @@
 package io.chronik.security.sasl;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.security.Login;
+import io.chronik.metadata.security.Revocation;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.metadata.security.TokenSecret;
+import io.chronik.security.identity.LoginStore;
 import io.chronik.security.sasl.CredentialStore.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
@@ -24,14 +28,20 @@ public final class MetadataCredentialStore implements CredentialStore {
     private record Usual(Object users, Map<ScramMechanism, Integer> iterations) {}
 
     private final Supplier<ClusterImage> image;
+    private final Supplier<LoginStore> logins;
     private final String clusterId;
     private final Optional<TokenSecret> tokenSecret;
     private final LongSupplier wallMs;
     private volatile Usual usual = new Usual(new Object(), Map.of());
 
     public MetadataCredentialStore(
-            Supplier<ClusterImage> image, String clusterId, Optional<TokenSecret> tokenSecret, LongSupplier wallMs) {
+            Supplier<ClusterImage> image,
+            Supplier<LoginStore> logins,
+            String clusterId,
+            Optional<TokenSecret> tokenSecret,
+            LongSupplier wallMs) {
         this.image = image;
+        this.logins = logins;
         this.clusterId = clusterId;
         this.tokenSecret = tokenSecret;
         this.wallMs = wallMs;
@@ -41,19 +51,35 @@ public final class MetadataCredentialStore implements CredentialStore {
         return image.get().security();
     }
 
-    private static org.apache.kafka.clients.admin.ScramMechanism named(ScramMechanism mechanism) {
+    static org.apache.kafka.clients.admin.ScramMechanism named(ScramMechanism mechanism) {
         return org.apache.kafka.clients.admin.ScramMechanism.fromMechanismName(mechanism.mechanismName());
     }
 
     @Override
     public Optional<ScramCredential> ofUser(ScramMechanism mechanism, String user) {
-        return security()
-                .credential(user, named(mechanism))
-                .map(keys -> new ScramCredential(
-                        keys.salt().bytes(),
-                        keys.storedKey().bytes(),
-                        keys.serverKey().bytes(),
-                        keys.iterations()));
+        return security().credential(user, named(mechanism)).map(MetadataCredentialStore::credential);
+    }
+
+    static ScramCredential credential(ScramKeys keys) {
+        return new ScramCredential(
+                keys.salt().bytes(), keys.storedKey().bytes(), keys.serverKey().bytes(), keys.iterations());
+    }
+
+    @Override
+    public Optional<Login> login(String id, boolean catchesUp) {
+        return catchesUp ? logins.get().find(id) : logins.get().get(id);
+    }
+
+    @Override
+    public Revocation revocation(String user) {
+        return security().accounts().revocationOf(user);
+    }
+
+    @Override
+    public Optional<String> whyNoProviderUsers() {
+        return Optional.of(image.get())
+                .filter(now -> MetadataVersions.finalized(now) < MetadataVersions.LONG_ABSENCES)
+                .map(now -> MetadataVersions.notFinalized(now, MetadataVersions.LONG_ABSENCES, "Single sign-on"));
     }
 
     @Override
@@ -61,7 +87,8 @@ public final class MetadataCredentialStore implements CredentialStore {
         return tokenSecret.flatMap(secret -> Optional.ofNullable(
                         security().tokens().get(id))
                 .filter(token -> token.expires() > wallMs.getAsLong())
-                .map(token -> new Token(token.owner(), base64(secret.passwordOf(id)), token.expires())));
+                .map(token ->
+                        new Token(token.owner(), token.groups(), base64(secret.passwordOf(id)), token.expires())));
     }
 
     private static String base64(byte[] bytes) {

@@ -2,17 +2,16 @@ package io.chronik.security.sasl;
 
 import io.chronik.security.sasl.JwtValidator.ValidToken;
 import io.chronik.security.sasl.SaslMechanism.Callbacks;
-import java.util.function.LongSupplier;
+import java.util.Set;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.UnsupportedCallbackException;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerExtensionsValidatorCallback;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerValidatorCallback;
 import org.apache.kafka.common.security.oauthbearer.internals.OAuthBearerSaslServer;
 
 /// OAUTHBEARER (RFC 7628): the client presents a token, and the token names the principal.
-record OAuthBearerMechanism(JwtValidator tokens, LongSupplier wallMs) implements SaslMechanism {
+record OAuthBearerMechanism(BearerTokens tokens) implements SaslMechanism {
     private static final byte SEPARATOR = 1;
     private static final int MAX_SEPARATORS = 64;
 
@@ -40,11 +39,10 @@ record OAuthBearerMechanism(JwtValidator tokens, LongSupplier wallMs) implements
             switch (callback) {
                 case OAuthBearerValidatorCallback typed -> {
                     try {
-                        ValidToken token = tokens.validate(typed.tokenValue(), wallMs.getAsLong());
-                        claimed = token.principalName();
-                        user = new AuthenticatedUser(
-                                new KafkaPrincipal(KafkaPrincipal.USER_TYPE, claimed), token.lifetimeMs(), () -> true);
-                        typed.token(token);
+                        AuthenticatedUser verified = tokens.verify(typed.tokenValue());
+                        user = verified;
+                        claimed = verified.principal().getName();
+                        typed.token(new ValidToken(typed.tokenValue(), Set.of(), verified.expiresMs(), claimed, 0L));
                     } catch (InvalidTokenException bad) {
                         cause = bad.getMessage();
                         typed.error("invalid_token", null, null);

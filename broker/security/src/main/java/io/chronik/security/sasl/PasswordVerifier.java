@@ -53,8 +53,8 @@ final class PasswordVerifier {
     Optional<AuthenticatedUser> check(String user, String password) {
         if (password.isEmpty()) return Optional.empty();
         byte[] digest = digest(password);
-        if (MessageDigest.isEqual(fromSettings.getOrDefault(user, new byte[digest.length]), digest))
-            return Optional.of(known(user, true));
+        if (MessageDigest.isEqual(fromSettings.getOrDefault(user, new byte[digest.length]), digest)
+                && !credentials.revocation(user).isBlocked()) return Optional.of(known(user, true));
         CacheEntry before = cache.get(user);
         boolean exists = false;
         for (ScramMechanism mechanism : MECHANISMS) {
@@ -72,21 +72,17 @@ final class PasswordVerifier {
         return Optional.empty();
     }
 
-    boolean isInSettings(String user) {
-        return fromSettings.containsKey(user);
-    }
-
     private static boolean isCached(@Nullable CacheEntry before, ScramCredential now, byte[] digest) {
         return before != null
                 && MessageDigest.isEqual(before.credential().storedKey(), now.storedKey())
                 && MessageDigest.isEqual(before.digest(), digest);
     }
 
-    private AuthenticatedUser known(String user, boolean always) {
+    private AuthenticatedUser known(String user, boolean isInSettings) {
         return new AuthenticatedUser(
                 new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user),
                 AuthenticatedUser.NEVER,
-                () -> always || exists(user));
+                () -> isInSettings ? !credentials.revocation(user).isBlocked() : exists(user));
     }
 
     private boolean exists(String user) {

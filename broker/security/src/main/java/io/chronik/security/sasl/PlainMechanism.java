@@ -1,7 +1,6 @@
 package io.chronik.security.sasl;
 
 import io.chronik.security.sasl.SaslMechanism.Callbacks;
-import java.util.Optional;
 import javax.security.auth.callback.Callback;
 import javax.security.auth.callback.NameCallback;
 import javax.security.auth.callback.UnsupportedCallbackException;
@@ -9,10 +8,17 @@ import org.apache.kafka.common.security.plain.PlainAuthenticateCallback;
 import org.apache.kafka.common.security.plain.internals.PlainSaslServer;
 
 /// PLAIN (RFC 4616). The client sends its user name and password in clear text, so use it only over TLS.
-record PlainMechanism(PasswordVerifier passwords) implements SaslMechanism {
+record PlainMechanism(PasswordVerifier passwords, BearerTokens tokens) implements SaslMechanism {
+    private static final int MAX_TOKEN_BYTES = 64 << 10;
+
     @Override
     public String name() {
         return PlainSaslServer.PLAIN_MECHANISM;
+    }
+
+    @Override
+    public boolean isPlausible(byte[] message) {
+        return message.length <= (tokens.acceptsAccessTokens() ? MAX_TOKEN_BYTES : MAX_BYTES);
     }
 
     @Override
@@ -26,10 +32,13 @@ record PlainMechanism(PasswordVerifier passwords) implements SaslMechanism {
             switch (callback) {
                 case NameCallback name -> claimed = name.getDefaultName();
                 case PlainAuthenticateCallback typed -> {
-                    Optional<AuthenticatedUser> known = passwords.check(claimed, new String(typed.password()));
-                    known.ifPresent(found -> user = found);
-                    typed.authenticated(known.isPresent());
-                    if (known.isEmpty()) cause = "unknown user or wrong password";
+                    String password = new String(typed.password());
+                    try {
+                        user = tokens.orToken(passwords.check(claimed, password), password);
+                        typed.authenticated(true);
+                    } catch (InvalidTokenException rejected) {
+                        cause = rejected.getMessage();
+                    }
                 }
                 default -> throw new UnsupportedCallbackException(callback);
             }

@@ -51,7 +51,8 @@ public final class SaslAuthenticator implements ConnectionAuthenticator {
 
     /// Checks the user again, because it may have been deleted since its credentials were read.
     void onAccepted(SaslConnectionHandler handler, ConnectionControl connection, String mechanism) {
-        meter.onAuthentication(connection.client().listener(), mechanism, true);
+        meter.onAuthentication(
+                connection.client(), connection.client().principal().getName(), mechanism, null);
         authenticated.add(handler);
         handler.closeIfUserDeleted();
     }
@@ -63,7 +64,7 @@ public final class SaslAuthenticator implements ConnectionAuthenticator {
     /// `claimed` is untrusted input from the client.
     void onRejected(ConnectionControl connection, String mechanism, String claimed, String cause) {
         String known = policy.mechanisms().containsKey(mechanism) ? mechanism : "other";
-        meter.onAuthentication(connection.client().listener(), known, false);
+        meter.onAuthentication(connection.client(), claimed, known, cause);
         log(connection, mechanism, claimed, cause, "authentication failed");
     }
 

@@ -3,6 +3,7 @@ package io.chronik.security.sasl;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.chronik.base.Principals;
 import io.chronik.net.ClientConnection.CloseEvent;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.ConnectionAuthenticator;
@@ -202,7 +203,9 @@ final class SaslConnectionHandler implements RequestHandler {
         String mechanism = current.mechanism().name();
         String claimed = user.principal().getName();
         SaslSession before = session;
-        if (before != null && !before.user().principal().equals(user.principal())) {
+        if (before != null
+                && !Principals.withoutGroups(before.user().principal())
+                        .equals(Principals.withoutGroups(user.principal()))) {
             reject(
                     mechanism,
                     claimed,

@@ -1,5 +1,8 @@
 package io.chronik.security.sasl;
 
+import io.chronik.metadata.security.Login;
+import io.chronik.metadata.security.ScramKeys;
+import io.chronik.security.identity.LoginSecret;
 import io.chronik.security.sasl.CredentialStore.Token;
 import io.chronik.security.sasl.SaslMechanism.Callbacks;
 import java.security.NoSuchAlgorithmException;
@@ -17,7 +20,7 @@ import org.apache.kafka.common.security.scram.internals.ScramMechanism;
 import org.apache.kafka.common.security.scram.internals.ScramSaslServer;
 import org.apache.kafka.common.security.token.delegation.internals.DelegationTokenCredentialCallback;
 
-/// SCRAM (RFC 5802) for users and for delegation tokens. A token's id is its user name, and its HMAC is its
+/// SCRAM (RFC 5802) for users, logins and delegation tokens. A token's id is its user name, and its HMAC is its
 /// password (KIP-48). An unknown user gets a [decoy][DecoyCredentials], and fails at the same step as a wrong
 /// password.
 record ScramSaslMechanism(
@@ -68,7 +71,11 @@ record ScramSaslMechanism(
                         () -> credentials.ofUser(mechanism, name).isPresent());
                 return known.get();
             }
-            return decoys.of(mechanism, name);
+            Optional<Login> login = LoginSecret.isId(name) ? credentials.login(name, true) : Optional.empty();
+            Optional<ScramKeys> keys = login.map(found -> found.scram().get(MetadataCredentialStore.named(mechanism)));
+            if (keys.isEmpty()) return decoys.of(mechanism, name);
+            user = AuthenticatedUser.of(login.orElseThrow(), credentials);
+            return MetadataCredentialStore.credential(keys.get());
         }
 
         /// Uses a fresh salt on each attempt, whether or not the token exists.
@@ -84,11 +91,7 @@ record ScramSaslMechanism(
             typed.tokenOwner(token.map(found -> found.owner().getName()).orElse(""));
             token.ifPresent(found -> {
                 typed.tokenExpiryTimestamp(found.expiresMs());
-                KafkaPrincipal owner = found.owner();
-                user = new AuthenticatedUser(
-                        new KafkaPrincipal(owner.getPrincipalType(), owner.getName(), true),
-                        found.expiresMs(),
-                        () -> credentials.token(id).isPresent());
+                user = AuthenticatedUser.of(id, found, credentials);
             });
         }
     }

@@ -36,7 +36,8 @@ class OAuthBearerMechanismTest {
     private static SaslExchange begin() {
         Bearer rules = new Bearer(URI.create("file:///x"), Map.of(), "i", List.of("a"), "sub", "scope", 0, 1_000, 1, 1);
         JwksCache keys = new JwksCache(new Keys(), new JwksCache.Intervals(1_000, 1, 1), () -> 0);
-        return new OAuthBearerMechanism(new JwtValidator(rules, keys), () -> 1_500_000).begin();
+        return new OAuthBearerMechanism(new TestCredentials().bearerTokens(1_500_000, new JwtValidator(rules, keys)))
+                .begin();
     }
 
     private static byte[] message(String token) {

@@ -21,7 +21,7 @@ class PlainMechanismTest {
     private final TestCredentials credentials = new TestCredentials();
     private final PasswordVerifier passwords = new PasswordVerifier(
             Map.of("admin", "of file"), credentials, new DecoyCredentials(credentials), threads, new byte[32]);
-    private final PlainMechanism plain = new PlainMechanism(passwords);
+    private final PlainMechanism plain = new PlainMechanism(passwords, credentials.bearerTokens(0));
 
     private SaslStep login(String message) {
         return plain.begin().next(message.replace('|', '\0').getBytes(StandardCharsets.UTF_8));

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.security.sasl.CredentialStore.Token;
 import io.chronik.server.security.Corruption;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Random;
 import javax.security.sasl.SaslException;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -113,7 +114,7 @@ class ScramSaslMechanismTest {
     @Test
     void aTokenAuthenticatesItsOwnerUntilItExpires() throws SaslException {
         // Given
-        credentials.tokens.put("id", new Token(new KafkaPrincipal("User", "alice"), "hmac", 10_000));
+        credentials.tokens.put("id", new Token(new KafkaPrincipal("User", "alice"), List.of(), "hmac", 10_000));
 
         // When
         SaslStep step = login(SHA_256, "id", "hmac", true);
@@ -136,7 +137,7 @@ class ScramSaslMechanismTest {
     void aTokenIsNoUserAndAUserIsNoToken() throws SaslException {
         // Given
         credentials.add(SHA_256, "alice", "secret");
-        credentials.tokens.put("id", new Token(new KafkaPrincipal("User", "alice"), "hmac", 10_000));
+        credentials.tokens.put("id", new Token(new KafkaPrincipal("User", "alice"), List.of(), "hmac", 10_000));
 
         // Then
         assertThat(login(SHA_256, "alice", "secret", true)).isInstanceOf(SaslStep.Rejected.class);

@@ -1,7 +1,10 @@
 package io.chronik.security.sasl;
 
+import io.chronik.metadata.security.Login;
+import io.chronik.metadata.security.Revocation;
 import io.chronik.security.sasl.CredentialStore.Token;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -59,5 +62,24 @@ final class TestCredentials implements CredentialStore {
     @Override
     public byte[] secret() {
         return "only inside".getBytes(StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public Optional<Login> login(String id, boolean catchesUp) {
+        return Optional.empty();
+    }
+
+    @Override
+    public Revocation revocation(String user) {
+        return Revocation.NONE;
+    }
+
+    @Override
+    public Optional<String> whyNoProviderUsers() {
+        return Optional.empty();
+    }
+
+    BearerTokens bearerTokens(long nowMs, JwtValidator... validators) {
+        return new BearerTokens(this, _ -> "", Optional.empty(), List.of(validators), () -> nowMs);
     }
 }

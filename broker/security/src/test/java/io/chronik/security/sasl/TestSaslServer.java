@@ -87,7 +87,8 @@ final class TestSaslServer implements AutoCloseable {
         mechanisms.put(
                 names.getFirst(),
                 new PlainMechanism(
-                        new PasswordVerifier(config.plainUsers(), credentials, decoys, threads, new byte[32])));
+                        new PasswordVerifier(config.plainUsers(), credentials, decoys, threads, new byte[32]),
+                        credentials.bearerTokens(0)));
         mechanisms.put(
                 names.getLast(), new ScramSaslMechanism(ScramMechanism.SCRAM_SHA_256, credentials, decoys, threads));
         mechanisms.put(BROKEN, new Broken());

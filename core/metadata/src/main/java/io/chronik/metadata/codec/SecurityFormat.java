@@ -1,7 +1,10 @@
 package io.chronik.metadata.codec;
 
+import io.chronik.base.Principals;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.Login;
+import io.chronik.metadata.security.Revocation;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecretBytes;
 import java.util.HashMap;
@@ -28,16 +31,26 @@ final class SecurityFormat {
         switch (command) {
             case SecurityCommand.SetCredential set -> {
                 credential(out, set.user(), set.mechanism());
-                out.secret("salt", set.keys().salt());
-                out.secret("storedKey", set.keys().storedKey());
-                out.secret("serverKey", set.keys().serverKey());
-                out.number("iterations", set.keys().iterations());
+                writeKeys(out, set.keys());
             }
             case SecurityCommand.RemoveCredential remove -> credential(out, remove.user(), remove.mechanism());
             case SecurityCommand.AddAcls add -> out.objects("acls", add.acls(), SecurityFormat::writeAcl);
             case SecurityCommand.RemoveAcls remove -> out.objects("acls", remove.acls(), SecurityFormat::writeAcl);
             case SecurityCommand.SetToken set -> writeToken(out, set.token());
             case SecurityCommand.RemoveToken remove -> out.string("tokenId", remove.id());
+            case SecurityCommand.SetMembers set -> {
+                out.string("group", set.group());
+                out.strings("added", set.added());
+                out.strings("removed", set.removed());
+            }
+            case SecurityCommand.SetRevocation(String user, Revocation revocation) -> {
+                out.string("user", user);
+                out.flag("blocked", revocation.isBlocked());
+                out.number("revoked", revocation.revokedMs());
+                out.number("certificatesBefore", revocation.certificatesBeforeMs());
+            }
+            case SecurityCommand.AddLogin add -> writeLogin(out, add.login());
+            case SecurityCommand.RemoveLogin remove -> out.string("loginId", remove.id());
             case SecurityCommand.SetQuotas set -> {
                 writeEntity(out, set.entity());
                 out.decimals("set", set.set());
@@ -55,6 +68,14 @@ final class SecurityFormat {
             case "SetToken" -> new SecurityCommand.SetToken(readToken(in));
             case "RemoveToken" -> new SecurityCommand.RemoveToken(in.string("tokenId"));
             case "SetQuotas" -> new SecurityCommand.SetQuotas(entity(in), in.decimals("set"), in.strings("removed"));
+            case "SetMembers" ->
+                new SecurityCommand.SetMembers(in.string("group"), in.strings("added"), in.strings("removed"));
+            case "SetRevocation" ->
+                new SecurityCommand.SetRevocation(
+                        in.string("user"),
+                        new Revocation(in.flag("blocked"), in.number("revoked"), in.number("certificatesBefore")));
+            case "AddLogin" -> new SecurityCommand.AddLogin(readLogin(in));
+            case "RemoveLogin" -> new SecurityCommand.RemoveLogin(in.string("loginId"));
             default -> throw new MalformedCommand("this release does not know the command " + type);
         };
     }
@@ -69,6 +90,13 @@ final class SecurityFormat {
         ScramMechanism mechanism = ScramMechanism.fromMechanismName(name);
         if (mechanism == ScramMechanism.UNKNOWN) throw new MalformedCommand("unknown mechanism " + name);
         return mechanism;
+    }
+
+    private static void writeKeys(FieldWriter out, ScramKeys keys) {
+        out.secret("salt", keys.salt());
+        out.secret("storedKey", keys.storedKey());
+        out.secret("serverKey", keys.serverKey());
+        out.number("iterations", keys.iterations());
     }
 
     private static ScramKeys keys(FieldReader in) {
@@ -125,6 +153,7 @@ final class SecurityFormat {
         out.number("issued", token.issued());
         out.number("expires", token.expires());
         out.number("ends", token.ends());
+        if (!token.groups().isEmpty()) out.strings("groups", token.groups());
     }
 
     private static DelegationToken readToken(FieldReader in) {
@@ -135,7 +164,41 @@ final class SecurityFormat {
                 in.strings("renewers").stream().map(SecurityFormat::principal).toList(),
                 in.number("issued"),
                 in.number("expires"),
-                in.number("ends"));
+                in.number("ends"),
+                in.has("groups") ? in.strings("groups") : List.of());
+    }
+
+    private static void writeLogin(FieldWriter out, Login login) {
+        out.string("loginId", login.id());
+        out.string("user", login.user().getName());
+        out.strings("groups", List.copyOf(Principals.groups(login.user())));
+        out.string("method", login.method().name());
+        out.string("from", login.from());
+        out.number("issued", login.issuedMs());
+        out.number("expires", login.expiresMs());
+        out.secret("digest", login.digest());
+        out.objects("scram", List.copyOf(login.scram().entrySet()), (fields, entry) -> {
+            fields.string("mechanism", entry.getKey().mechanismName());
+            writeKeys(fields, entry.getValue());
+        });
+    }
+
+    private static Login readLogin(FieldReader in) {
+        Map<ScramMechanism, ScramKeys> scram = new HashMap<>();
+        in.objects("scram", fields -> scram.put(mechanism(fields), keys(fields)));
+        try {
+            return new Login(
+                    in.string("loginId"),
+                    Principals.withGroups(Principals.user(in.string("user")), in.strings("groups")),
+                    named(in, "method", Login.Method::valueOf),
+                    in.string("from"),
+                    in.number("issued"),
+                    in.number("expires"),
+                    secret(in, "digest"),
+                    scram);
+        } catch (IllegalArgumentException e) {
+            throw new MalformedCommand("invalid login: " + e.getMessage(), e);
+        }
     }
 
     private static KafkaPrincipal principal(String text) {

@@ -138,8 +138,13 @@ public final class MetadataAdmission {
     private static MemoryKind kindOf(SecurityCommand command) {
         return switch (command) {
             case AddAcls _, RemoveAcls _ -> MemoryKind.ACLS;
-            case SetCredential _, RemoveCredential _, SetQuotas _ -> MemoryKind.USERS;
-            case SetToken _, RemoveToken _ -> MemoryKind.TOKENS;
+            case SetCredential _,
+                    RemoveCredential _,
+                    SetQuotas _,
+                    SecurityCommand.SetMembers _,
+                    SecurityCommand.SetRevocation _ -> MemoryKind.USERS;
+            case SetToken _, RemoveToken _, SecurityCommand.AddLogin _, SecurityCommand.RemoveLogin _ ->
+                MemoryKind.TOKENS;
         };
     }
 
@@ -164,7 +169,13 @@ public final class MetadataAdmission {
             }
             case SetToken(DelegationToken token) ->
                 security.tokens().containsKey(token.id()) ? 0 : MetadataCosts.token(token);
-            case RemoveAcls _, RemoveCredential _, RemoveToken _ -> 0;
+            case SecurityCommand.SetMembers set -> MetadataCosts.members(set.group(), set.added());
+            case SecurityCommand.AddLogin add -> MetadataCosts.login(add.login());
+            case RemoveAcls _,
+                    RemoveCredential _,
+                    RemoveToken _,
+                    SecurityCommand.RemoveLogin _,
+                    SecurityCommand.SetRevocation _ -> 0;
         };
     }
 

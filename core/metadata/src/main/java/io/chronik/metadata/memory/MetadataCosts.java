@@ -1,6 +1,7 @@
 package io.chronik.metadata.memory;
 
 import io.chronik.base.MemoryKind;
+import io.chronik.base.Principals;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashImage;
@@ -8,6 +9,7 @@ import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.collect.TrackedMap;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.Login;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.Collection;
@@ -56,6 +58,9 @@ public final class MetadataCosts {
     private static final long QUOTA_BYTES = 300;
     private static final long TOKEN_BYTES = 400;
     private static final long PRINCIPAL_BYTES = 130;
+    private static final long MEMBER_BYTES = 200;
+    private static final long CLAIMED_GROUP_BYTES = 90;
+    private static final long LOGIN_BYTES = 1_200;
     /// With room for the problems that it reports.
     private static final long LINK_BYTES = 50_000;
     private static final long MIRROR_BYTES = 500;
@@ -87,8 +92,14 @@ public final class MetadataCosts {
                                 sync -> TRACKED_ACL_BYTES * sync.acls().size());
             case USERS ->
                 sum(security.credentials().entrySet(), user -> credentials(user.getKey(), user.getValue()))
-                        + sum(security.quotas().entrySet(), entry -> quotas(entry.getKey(), entry.getValue()));
-            case TOKENS -> sum(security.tokens().values(), MetadataCosts::token);
+                        + sum(security.quotas().entrySet(), entry -> quotas(entry.getKey(), entry.getValue()))
+                        + sum(
+                                security.accounts().groups().entrySet(),
+                                group -> members(group.getKey(), group.getValue()))
+                        + sum(security.accounts().revocations().keySet(), user -> MEMBER_BYTES + text(user));
+            case TOKENS ->
+                sum(security.tokens().values(), MetadataCosts::token)
+                        + sum(security.logins().values(), MetadataCosts::login);
             case GROUPS, TRANSACTIONS, SCHEMAS, PRODUCERS, QUEUES, CLIENTS, FETCH_SESSIONS, INDEXES -> 0;
         };
     }
@@ -168,7 +179,20 @@ public final class MetadataCosts {
         return TOKEN_BYTES
                 + principal(token.owner())
                 + principal(token.requester())
-                + sum(token.renewers(), MetadataCosts::principal);
+                + sum(token.renewers(), MetadataCosts::principal)
+                + claimed(token.groups());
+    }
+
+    static long login(Login login) {
+        return LOGIN_BYTES + principal(login.user()) + claimed(Principals.groups(login.user()));
+    }
+
+    static long members(String group, Collection<String> members) {
+        return members.isEmpty() ? 0 : MEMBER_BYTES + text(group) + sum(members, user -> MEMBER_BYTES + text(user));
+    }
+
+    private static long claimed(Collection<String> groups) {
+        return sum(groups, group -> CLAIMED_GROUP_BYTES + text(group));
     }
 
     private static long principal(KafkaPrincipal principal) {

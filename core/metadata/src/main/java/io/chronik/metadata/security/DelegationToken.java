@@ -6,6 +6,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// A delegation token (KIP-48). It authenticates as `owner` until `expires`, which its renewers can extend up to
 /// `ends`. Times are in milliseconds since the epoch. The token's password is not stored: it is derived from the id
 /// and `delegation.token.secret.key`.
+///
+/// @param groups those that the identity provider had claimed for the owner
 public record DelegationToken(
         String id,
         KafkaPrincipal owner,
@@ -13,10 +15,12 @@ public record DelegationToken(
         List<KafkaPrincipal> renewers,
         long issued,
         long expires,
-        long ends) {
+        long ends,
+        List<String> groups) {
 
     public DelegationToken {
         renewers = List.copyOf(renewers);
+        groups = List.copyOf(groups);
     }
 
     /// Whether `principal` may renew or expire the token.
@@ -34,6 +38,6 @@ public record DelegationToken(
     }
 
     public DelegationToken until(long newExpires) {
-        return new DelegationToken(id, owner, requester, renewers, issued, newExpires, ends);
+        return new DelegationToken(id, owner, requester, renewers, issued, newExpires, ends, groups);
     }
 }

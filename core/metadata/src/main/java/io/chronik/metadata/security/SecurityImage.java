@@ -1,5 +1,7 @@
 package io.chronik.metadata.security;
 
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -17,14 +19,22 @@ import org.pcollections.PSet;
 /// @param acls without duplicates
 /// @param tokens by id, including expired tokens that have not been removed yet
 /// @param quotas the quota values by entity
+/// @param logins by id, including expired ones
 public record SecurityImage(
         PMap<String, PMap<ScramMechanism, ScramKeys>> credentials,
         PSet<AclBinding> acls,
         PMap<String, DelegationToken> tokens,
-        PMap<ClientQuotaEntity, PMap<String, Double>> quotas) {
+        PMap<ClientQuotaEntity, PMap<String, Double>> quotas,
+        Accounts accounts,
+        PMap<String, Login> logins) {
 
-    public static final SecurityImage EMPTY =
-            new SecurityImage(HashTreePMap.empty(), HashTreePSet.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+    public static final SecurityImage EMPTY = new SecurityImage(
+            HashTreePMap.empty(),
+            HashTreePSet.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            Accounts.EMPTY,
+            HashTreePMap.empty());
 
     public Optional<ScramKeys> credential(String user, ScramMechanism mechanism) {
         return Optional.ofNullable(credentialsOf(user).get(mechanism));
@@ -44,20 +54,36 @@ public record SecurityImage(
     public SecurityImage withCredentials(String user, PMap<ScramMechanism, ScramKeys> ofUser) {
         PMap<String, PMap<ScramMechanism, ScramKeys>> changed =
                 ofUser.isEmpty() ? credentials.minus(user) : credentials.plus(user, ofUser);
-        return new SecurityImage(changed, acls, tokens, quotas);
+        return new SecurityImage(changed, acls, tokens, quotas, accounts, logins);
     }
 
     public SecurityImage withAcls(PSet<AclBinding> changed) {
-        return new SecurityImage(credentials, changed, tokens, quotas);
+        return new SecurityImage(credentials, changed, tokens, quotas, accounts, logins);
     }
 
     public SecurityImage withTokens(PMap<String, DelegationToken> changed) {
-        return new SecurityImage(credentials, acls, changed, quotas);
+        return new SecurityImage(credentials, acls, changed, quotas, accounts, logins);
     }
 
     public SecurityImage withQuotas(ClientQuotaEntity entity, Map<String, Double> ofEntity) {
         PMap<ClientQuotaEntity, PMap<String, Double>> changed =
                 ofEntity.isEmpty() ? quotas.minus(entity) : quotas.plus(entity, HashTreePMap.from(ofEntity));
-        return new SecurityImage(credentials, acls, tokens, changed);
+        return new SecurityImage(credentials, acls, tokens, changed, accounts, logins);
+    }
+
+    public SecurityImage withAccounts(Accounts changed) {
+        return new SecurityImage(credentials, acls, tokens, quotas, changed, logins);
+    }
+
+    public SecurityImage withLogins(PMap<String, Login> changed) {
+        return new SecurityImage(credentials, acls, tokens, quotas, accounts, changed);
+    }
+
+    /// The oldest first. Visits all logins.
+    public List<Login> loginsOf(String user) {
+        return logins.values().stream()
+                .filter(login -> login.user().getName().equals(user))
+                .sorted(Comparator.comparingLong(Login::issuedMs).thenComparing(Login::id))
+                .toList();
     }
 }

@@ -10,7 +10,8 @@ import java.util.regex.Pattern;
 /// Netty's decoder with this port's limits, and with the version rules of RFC 9112.
 final class RequestDecoder extends HttpRequestDecoder {
     private static final int MAX_LINE_BYTES = 8 * 1024;
-    private static final int MAX_HEADERS_BYTES = 16 * 1024;
+    /// An OAuth token with 300 groups has about 18 KiB.
+    private static final int MAX_HEADERS_BYTES = 32 * 1024;
     private static final Pattern VERSION = Pattern.compile("HTTP/[0-9]\\.[0-9]");
 
     RequestDecoder() {

@@ -1,7 +1,10 @@
 package io.chronik.net.listener;
 
 import io.chronik.net.ClientConnection;
+import io.chronik.net.ClientConnection.CloseEvent;
+import io.chronik.net.tls.TlsHandshake;
 import io.netty.channel.Channel;
+import io.netty.handler.ssl.SslHandler;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.concurrent.Executor;
@@ -76,6 +79,12 @@ final class ConnectedClient implements ClientConnection {
     @Override
     public KafkaPrincipal principal() {
         return principal;
+    }
+
+    @Override
+    public long certificateNotBeforeMs() {
+        SslHandler tls = channel.pipeline().get(SslHandler.class);
+        return tls == null ? 0 : TlsHandshake.notBeforeMs(tls.engine().getSession());
     }
 
     void onEncrypted() {

@@ -5,6 +5,9 @@ import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.handler.ssl.SslHandler;
 import io.netty.handler.ssl.SslHandshakeCompletionEvent;
 import java.net.InetAddress;
+import java.security.cert.X509Certificate;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// The TLS handshake of one inbound connection. It ends either with the client's principal, or with one log line
@@ -32,6 +35,18 @@ public final class TlsHandshake extends ChannelInboundHandlerAdapter {
         this.listener = listener;
         this.peer = peer;
         this.owner = owner;
+    }
+
+    /// When the validity of the peer's certificate starts, in milliseconds since the epoch; 0 without one.
+    public static long notBeforeMs(SSLSession session) {
+        try {
+            return ((X509Certificate) session.getPeerCertificates()[0])
+                    .getNotBefore()
+                    .toInstant()
+                    .toEpochMilli();
+        } catch (SSLPeerUnverifiedException anonymous) {
+            return 0;
+        }
     }
 
     long maxMs() {

@@ -22,6 +22,11 @@ public record Caller(
                 request.header().apiKey().name);
     }
 
+    /// For what happens on a connection outside of a request. The listener's name stands for the API.
+    public static Caller ofConnection(ClientConnection connection) {
+        return new Caller(connection.principal(), connection.peer(), connection.protocol(), "", connection.listener());
+    }
+
     public static Caller ofHttp(KafkaPrincipal principal, InetAddress address) {
         SecurityProtocol protocol =
                 principal.equals(KafkaPrincipal.ANONYMOUS) ? SecurityProtocol.PLAINTEXT : SecurityProtocol.SASL_SSL;

@@ -4,6 +4,7 @@ import io.chronik.host.config.Listener;
 import io.chronik.http.auth.UserDirectory;
 import io.chronik.net.tls.Encryption;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// Authenticates, authorizes and audits the clients of a service. Thread-safe.
 public interface ClientSecurity {
@@ -21,6 +22,9 @@ public interface ClientSecurity {
 
     /// For a port that runs SCRAM-SHA-256 itself, for the same users as [#httpUsers].
     ScramLogin scramLogin(String user);
+
+    /// Whether a client certificate is revoked whose validity starts at `notBeforeMs`.
+    boolean isCertificateRevoked(KafkaPrincipal certified, long notBeforeMs);
 
     /// The TLS of a client listener, for a port that shares its keys.
     Encryption encryptionOf(Listener listener);

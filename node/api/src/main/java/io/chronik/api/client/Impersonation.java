@@ -2,6 +2,7 @@ package io.chronik.api.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.Principals;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.util.HexFormat;
@@ -26,8 +27,9 @@ public record Impersonation(KafkaPrincipal principal, InetAddress from, String c
     }
 
     public String clientId() {
-        return PREFIX + HEX.formatHex(from.getAddress()) + "-"
-                + HEX.formatHex(principal.toString().getBytes(UTF_8)) + "-" + client;
+        String user = Principals.encode(principal);
+        if (Principals.groups(principal).isEmpty()) user = HEX.formatHex(user.getBytes(UTF_8));
+        return PREFIX + HEX.formatHex(from.getAddress()) + "-" + user + "-" + client;
     }
 
     public static Optional<Impersonation> of(@Nullable String clientId) {
@@ -36,7 +38,9 @@ public record Impersonation(KafkaPrincipal principal, InetAddress from, String c
         if (parts.length < 3) return Optional.empty();
         try {
             return Optional.of(new Impersonation(
-                    SecurityUtils.parseKafkaPrincipal(new String(HEX.parseHex(parts[1]), UTF_8)),
+                    parts[1].contains(":")
+                            ? Principals.decode(parts[1])
+                            : SecurityUtils.parseKafkaPrincipal(new String(HEX.parseHex(parts[1]), UTF_8)),
                     InetAddress.getByAddress(HEX.parseHex(parts[0])),
                     parts[2]));
         } catch (IllegalArgumentException | UnknownHostException none) {

@@ -155,7 +155,7 @@ public final class ControllerRequests {
         MutationQuotas.RequestQuota share = context.limits()
                 .of(
                         context.newest().security(),
-                        requester.principal().getName(),
+                        requester.principal(),
                         requester.clientId(),
                         requester.version() >= strictSince);
         Decision<A> decision = decider.apply(share);

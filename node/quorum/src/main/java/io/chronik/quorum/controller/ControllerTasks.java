@@ -12,6 +12,7 @@ import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.InternalTopicGrowth;
 import io.chronik.metadata.controller.recovery.Regrowth;
 import io.chronik.metadata.controller.security.DelegationTokens;
+import io.chronik.metadata.controller.security.LoginChanges;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -67,6 +68,7 @@ final class ControllerTasks {
         tasks.add(new Task(
                 INDEXES_MS, newest -> new NodeLifecycle(newest, settings, catalog).recordIndexes(liveness.indexes())));
         tasks.add(new Task(tokenSweepMs(settings), newest -> DelegationTokens.sweep(newest, expiryNowMs.getAsLong())));
+        tasks.add(new Task(tokenSweepMs(settings), newest -> LoginChanges.sweep(newest, expiryNowMs.getAsLong())));
     }
 
     private List<Command> moveReplicas(ClusterImage newest) {

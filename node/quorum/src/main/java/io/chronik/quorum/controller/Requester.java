@@ -1,5 +1,6 @@
 package io.chronik.quorum.controller;
 
+import io.chronik.base.Principals;
 import io.chronik.base.Tags;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.TaggedFields;
@@ -32,9 +33,12 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
         byte[][] texts = {
             bytes(principal.getPrincipalType()), bytes(principal.getName()), bytes(clientId),
         };
-        ByteBuffer field = ByteBuffer.allocate(texts[0].length + texts[1].length + texts[2].length + 14);
+        // Last, where an older release does not look.
+        byte[] withGroups = bytes(Principals.groups(principal).isEmpty() ? "" : Principals.encode(principal));
+        ByteBuffer field =
+                ByteBuffer.allocate(withGroups.length + texts[0].length + texts[1].length + texts[2].length + 14);
         for (byte[] text : texts) field.putInt(text.length).put(text);
-        field.putShort(version);
+        field.putShort(version).put(withGroups);
         tags.add(new RawTaggedField(Tags.REQUESTER, field.array()));
     }
 
@@ -50,7 +54,11 @@ public record Requester(KafkaPrincipal principal, String clientId, short version
 
     private static Requester read(ByteBuffer field) {
         KafkaPrincipal principal = new KafkaPrincipal(text(field), text(field));
-        return new Requester(principal, text(field), field.getShort());
+        String clientId = text(field);
+        short version = field.getShort();
+        if (field.hasRemaining())
+            principal = Principals.decode(StandardCharsets.UTF_8.decode(field).toString());
+        return new Requester(principal, clientId, version);
     }
 
     private static byte[] bytes(String text) {

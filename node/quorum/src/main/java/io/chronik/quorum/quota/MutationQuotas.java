@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /// Enforces `controller_mutation_rate`, the quota on created and deleted partitions (KIP-599). The controller
@@ -39,8 +40,9 @@ public final class MutationQuotas {
 
     /// The quota of one request. If `strict`, a client that is over its quota is rejected. Older request versions
     /// cannot carry that error, so they are executed and throttled afterwards.
-    public RequestQuota of(SecurityImage security, String user, String client, boolean strict) {
-        if (!security.quotas().equals(known.quotas())) table = QuotaTable.of(security);
+    public RequestQuota of(SecurityImage security, KafkaPrincipal user, String client, boolean strict) {
+        if (!security.quotas().equals(known.quotas()) || !security.accounts().equals(known.accounts()))
+            table = QuotaTable.of(security);
         known = security;
         return new RequestQuota(table.find(QuotaKind.MUTATION, user, client), strict);
     }

@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.SECONDS;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.base.Principals;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.Map;
 import org.apache.kafka.common.errors.ThrottlingQuotaExceededException;
@@ -18,7 +19,7 @@ class MutationQuotasTest {
     private final MutationQuotas limits = new MutationQuotas(Map.of("controller.quota.window.num", "2"), () -> nowNs);
 
     private MutationQuotas.RequestQuota share(String user, boolean strict) {
-        return limits.of(FIVE_A_SECOND, user, "", strict);
+        return limits.of(FIVE_A_SECOND, Principals.user(user), "", strict);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.chronik.quorum.quota;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Principals;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.HashMap;
@@ -43,14 +44,16 @@ class QuotaTableTest {
 
         for (int i = 0; i < BY_PRECEDENCE.size(); i++) {
             // When
-            var found = Objects.requireNonNull(QuotaTable.of(image).find(QuotaKind.PRODUCE, "alice", "app"));
+            var found = Objects.requireNonNull(
+                    QuotaTable.of(image).find(QuotaKind.PRODUCE, Principals.user("alice"), "app"));
 
             // Then
             assertThat(found.perSecond()).isEqualTo(i + 1.0);
             assertThat(found.holder().user() + "/" + found.holder().client()).isEqualTo(SHARED_BY.get(i));
             image = image.withQuotas(BY_PRECEDENCE.get(i), Map.of(QuotaKind.FETCH.key(), 1.0));
         }
-        assertThat(QuotaTable.of(image).find(QuotaKind.PRODUCE, "alice", "app")).isNull();
+        assertThat(QuotaTable.of(image).find(QuotaKind.PRODUCE, Principals.user("alice"), "app"))
+                .isNull();
     }
 
     @Test

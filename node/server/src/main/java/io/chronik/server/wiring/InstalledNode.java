@@ -36,7 +36,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         CoreAuthorization.all().forEach(table::add);
         NodeSecurity security =
                 node.features().securityProvider().enforce(node.context(), joined.metadata(), node.tls(), table);
-        node.context().router().authorizeMonitoringWith(security.monitoringAuthorizer());
+        node.context().router().authorizeMonitoringWith(security.httpUsers(), security.monitoringAuthorizer());
 
         ClusterContext cluster = context(joined, security, new ApiRegistry(table));
         StatsHistory stats = new StatsHistory(resources.metrics(), resources.store(), cluster.replicas());

@@ -11,14 +11,24 @@ import io.chronik.http.protocol.Response;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
-/// The catalog's OAuth2 endpoint, for engines without basic authentication. A token is an HTTP session of this node.
-public record TokenRoute(Supplier<Authenticator> authenticator) {
+/// The catalog's OAuth2 endpoint, for engines without basic authentication. A token is a login.
+public final class TokenRoute {
     private static final String EXCHANGE = "urn:ietf:params:oauth:grant-type:token-exchange";
 
-    /// Far shorter than a session, because only a refresh makes a client log in again after the node's restart.
+    /// Far shorter than a login, because only a refresh makes a client log in again when its login has ended.
     private static final int REFRESH_SECONDS = 60;
+
+    private final Supplier<Authenticator> authenticator;
+    /// A user's clients share a login, because a job can have more of them than a user may have logins.
+    private final Map<String, String> byUser = new ConcurrentHashMap<>();
+
+    public TokenRoute(Supplier<Authenticator> authenticator) {
+        this.authenticator = authenticator;
+    }
 
     public Route route() {
         return Route.post(
@@ -40,10 +50,7 @@ public record TokenRoute(Supplier<Authenticator> authenticator) {
         String token = switch (call.parameters().text("grant_type")) {
             case "client_credentials" -> logIn(call);
             case EXCHANGE ->
-                call.parameters()
-                        .find("subject_token")
-                        .filter(authenticator.get()::renew)
-                        .orElseGet(() -> logIn(call));
+                call.parameters().find("subject_token").filter(this::lasts).orElseGet(() -> logIn(call));
             default ->
                 throw new HttpError(400, "use the grant type client_credentials")
                         .withDetail("type", "unsupported_grant_type");
@@ -59,7 +66,7 @@ public record TokenRoute(Supplier<Authenticator> authenticator) {
                         "token_type",
                         "bearer",
                         "expires_in",
-                        REFRESH_SECONDS,
+                        Math.clamp(authenticator.get().leftMs(token) / 1_000, 1, REFRESH_SECONDS),
                         "issued_token_type",
                         "urn:ietf:params:oauth:token-type:access_token")));
     }
@@ -73,7 +80,16 @@ public record TokenRoute(Supplier<Authenticator> authenticator) {
                 .or(() -> Optional.ofNullable(HttpCredentials.of(call.request()).login()))
                 .orElseThrow(() -> new HttpError(400, "log in with the credential USER:PASSWORD")
                         .withDetail("type", "invalid_client"));
-        return authenticator.get().logIn(call.request(), login);
+        Authenticator users = authenticator.get();
+        KafkaPrincipal user = users.verify(call.request(), login);
+        if (user.tokenAuthenticated() || users.leftMs(login.password()) > 0) return users.logIn(call.request(), login);
+        return byUser.compute(
+                user.getName(),
+                (_, known) -> known != null && lasts(known) ? known : users.logIn(call.request(), login));
+    }
+
+    private boolean lasts(String token) {
+        return authenticator.get().leftMs(token) > 2_000L * REFRESH_SECONDS;
     }
 
     /// RFC 6749, section 5.2.

@@ -9,6 +9,7 @@ import io.chronik.admin.carrier.RegistryCodec;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.base.Principals;
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Codec;
 import io.chronik.protocol.extension.Extension;
@@ -32,7 +33,6 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.common.utils.internals.SecurityUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Encodes a [PeerMessage] as a tagged field of DescribeCluster: one byte for its kind, then its components in order.
@@ -118,7 +118,7 @@ public final class PeerCodec {
     }
 
     private static void writeCaller(DataOutput out, Caller caller) throws IOException {
-        writeString(out, caller.principal().toString());
+        writeString(out, Principals.encode(caller.principal()));
         writeString(out, caller.address().getHostAddress().split("%", 2)[0]);
         writeString(out, caller.protocol().name());
         writeString(out, caller.clientId());
@@ -127,7 +127,7 @@ public final class PeerCodec {
 
     private static Caller readCaller(ByteBuffer in) {
         return new Caller(
-                SecurityUtils.parseKafkaPrincipal(readString(in)),
+                Principals.decode(readString(in)),
                 InetAddress.ofLiteral(readString(in)),
                 SecurityProtocol.forName(readString(in)),
                 readString(in),

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.chronik.api.authorization.Caller;
 import io.chronik.http.HttpApi;
 import io.chronik.http.ResponseBuffers;
-import io.chronik.http.auth.ClientAuthenticator;
+import io.chronik.http.auth.Authenticator;
 import io.chronik.http.auth.CrossSiteCheck;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
@@ -28,7 +28,7 @@ public record RegistryHttpApi(Supplier<Optional<Started>> node, ResponseBuffers 
     private static final int UNBUFFERED_CHARS = 32 << 10;
 
     /// What exists once the node has started.
-    public record Started(RegistryService service, ClientAuthenticator authenticator) {}
+    public record Started(RegistryService service, Authenticator authenticator) {}
 
     @Override
     public Response respond(Request request, boolean isSafeHost) {
@@ -45,16 +45,17 @@ public record RegistryHttpApi(Supplier<Optional<Started>> node, ResponseBuffers 
 
     private Response serve(Request request, Started started) {
         Caller caller = Caller.ofHttp(
-                started.authenticator.authenticate(request), request.client().address());
+                started.authenticator.authenticate(request).principal(),
+                request.client().address());
         boolean isAnonymous = caller.principal().equals(KafkaPrincipal.ANONYMOUS);
         RegistryRequest decoded = RequestDecoding.decode(request);
         // Otherwise a client that has forgotten its credentials would see an empty registry.
         if (isAnonymous && !started.service.hasAnyAccess(caller)) {
-            throw ClientAuthenticator.credentialsRequired();
+            throw Authenticator.credentialsRequired(request);
         }
         RegistryResponse response = started.service.handle(decoded, caller);
         if (isAnonymous && response.status() == 403) {
-            throw ClientAuthenticator.credentialsRequired();
+            throw Authenticator.credentialsRequired(request);
         }
         Map<String, String> headers = response.status() == 405 ? Map.of("Allow", allowedMethods(decoded)) : Map.of();
         return toHttp(response, MediaTypes.forResponse(request.header("Accept")), headers);

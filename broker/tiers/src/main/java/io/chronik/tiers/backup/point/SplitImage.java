@@ -41,6 +41,7 @@ public record SplitImage(List<Command> plain, List<Command> secret) {
     private void add(Command command) {
         switch (command) {
             case SecurityCommand.SetCredential _, SecurityCommand.SetToken _ -> secret.add(command);
+            case SecurityCommand.AddLogin _ -> {} // A restore would revive those that were revoked since.
             case LinkCommand.SetLink(Link link)
             when hasSecrets(link) -> {
                 plain.add(new LinkCommand.SetLink(withoutSecrets(link)));

@@ -91,7 +91,8 @@ public final class SampleImages {
         Map<String, String> configs = Map.of("ssl.key.password", "key-password", "log.retention.ms", "1000");
         return copied(plain(), 0, 10)
                 .apply(new SecurityCommand.SetCredential("ann", ScramMechanism.SCRAM_SHA_256, keys))
-                .apply(new SecurityCommand.SetToken(new DelegationToken("token-of-ann", ann, ann, List.of(), 1, 2, 3)))
+                .apply(new SecurityCommand.SetToken(
+                        new DelegationToken("token-of-ann", ann, ann, List.of(), 1, 2, 3, List.of())))
                 .apply(new SecurityCommand.AddAcls(List.of(acl)))
                 .apply(new LinkCommand.SetLink(
                         new Link("old", new Uuid(3, 3), source, List.of(), List.of(), 0, Set.of(), Link.State.ACTIVE)))

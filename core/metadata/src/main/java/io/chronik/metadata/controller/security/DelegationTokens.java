@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.security;
 
+import io.chronik.base.Principals;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.SecurityCommand;
@@ -10,6 +11,7 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
@@ -31,6 +33,7 @@ public final class DelegationTokens {
     private final Optional<TokenSecret> key;
     private final Times times;
     private final KafkaPrincipal requester;
+    private final Set<String> requesterGroups;
     private final long now;
 
     /// `maxLifeMs` is a token's maximum lifetime. `renewMs` is how long it stays valid without being renewed.
@@ -54,7 +57,8 @@ public final class DelegationTokens {
         this.image = image;
         this.key = TokenSecret.of(settings);
         this.times = Times.of(settings);
-        this.requester = requester;
+        this.requester = Principals.withoutGroups(requester);
+        this.requesterGroups = Principals.groups(requester);
         this.now = now;
     }
 
@@ -75,9 +79,13 @@ public final class DelegationTokens {
         if (!renewers.stream().allMatch(renewer -> renewer.getPrincipalType().equals(KafkaPrincipal.USER_TYPE))) {
             return rejected(response.setErrorCode(Errors.INVALID_PRINCIPAL_TYPE.code()));
         }
+        if (image.security().accounts().isBlocked(ownedBy))
+            return rejected(response.setErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code()));
+        List<String> groups = ownedBy.equals(requester) ? List.copyOf(requesterGroups) : List.of();
         long ends = after(atMost(times.maxLifeMs(), request.maxLifetimeMs()));
         long expires = Math.min(ends, after(times.renewMs()));
-        DelegationToken token = new DelegationToken(id.toString(), ownedBy, requester, renewers, now, expires, ends);
+        DelegationToken token =
+                new DelegationToken(id.toString(), ownedBy, requester, renewers, now, expires, ends, groups);
         return new Decision<>(
                 List.of(new SecurityCommand.SetToken(token)),
                 response.setIssueTimestampMs(now)

@@ -4,10 +4,13 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.Login;
 import io.chronik.metadata.security.ScramKeys;
 import io.chronik.metadata.security.SecretBytes;
 import io.chronik.metadata.security.SecurityImage;
 import java.security.GeneralSecurityException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -52,7 +55,25 @@ public final class ScramUsers {
         AlterUserScramCredentialsResponseData response = new AlterUserScramCredentialsResponseData();
         users.changes.keySet().forEach(user -> response.results().add(result(user, ApiError.NONE)));
         users.errors.forEach((user, error) -> response.results().add(result(user, error)));
-        return new Decision<>(List.copyOf(users.changes.values()), response);
+        List<Command> commands = new ArrayList<>(users.endedWithPasswords());
+        commands.addAll(users.changes.values());
+        return new Decision<>(commands, response);
+    }
+
+    /// A login ends with the password that it was exchanged for, and a delegation token with its owner's last one.
+    private List<Command> endedWithPasswords() {
+        List<Command> ended = new ArrayList<>();
+        for (Login login : image.logins().values()) {
+            if (login.method() == Login.Method.PASSWORD
+                    && changes.containsKey(login.user().getName()))
+                ended.add(new SecurityCommand.RemoveLogin(login.id()));
+        }
+        for (DelegationToken token : image.tokens().values()) {
+            String owner = token.owner().getName();
+            if (changes.get(owner) instanceof SecurityCommand.RemoveCredential
+                    && image.credentialsOf(owner).size() == 1) ended.add(new SecurityCommand.RemoveToken(token.id()));
+        }
+        return ended;
     }
 
     private static AlterUserScramCredentialsResult result(String user, ApiError error) {
@@ -81,7 +102,9 @@ public final class ScramUsers {
         if (!isFirstFor(user) || !isValid(user, mechanism)) return;
         var protocol = org.apache.kafka.common.security.scram.internals.ScramMechanism.forMechanismName(
                 mechanism.mechanismName());
-        if (upsertion.iterations() < protocol.minIterations()) {
+        if (image.accounts().revocationOf(user).isBlocked()) {
+            reject(user, Errors.UNACCEPTABLE_CREDENTIAL, AccountChanges.revoked(user));
+        } else if (upsertion.iterations() < protocol.minIterations()) {
             reject(user, Errors.UNACCEPTABLE_CREDENTIAL, "Too few iterations");
         } else if (upsertion.iterations() > MAX_ITERATIONS) {
             reject(user, Errors.UNACCEPTABLE_CREDENTIAL, "Too many iterations");

@@ -1,6 +1,7 @@
 package io.chronik.server.api.configs;
 
 import io.chronik.api.authorization.Caller;
+import io.chronik.base.Principals;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.protocol.deadletter.DeadLetter;
@@ -14,7 +15,6 @@ import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.apache.kafka.common.utils.internals.SecurityUtils;
 
 /// The user who last changed a group's dead-letter settings. A node copies records as itself, from topics that the
 /// group may subscribe to only later, so each copy is checked against this user's ACLs
@@ -36,7 +36,7 @@ public final class DeadLetterOwner {
         KafkaPrincipal principal = caller.principal();
         boolean isUser = principal.getPrincipalType().equals(KafkaPrincipal.USER_TYPE);
         boolean hasOwner = hasAcls(image) || (isUser && !principal.equals(KafkaPrincipal.ANONYMOUS));
-        String owner = caller.protocol() + " " + caller.address().getHostAddress() + " " + principal;
+        String owner = caller.protocol() + " " + caller.address().getHostAddress() + " " + Principals.encode(principal);
         if (request instanceof IncrementalAlterConfigsRequestData incremental) {
             for (var resource : incremental.resources()) {
                 var configs = resource.configs();
@@ -88,7 +88,7 @@ public final class DeadLetterOwner {
         String[] parts = value.split(" ", 3);
         try {
             return new Caller(
-                    SecurityUtils.parseKafkaPrincipal(parts[2]),
+                    Principals.decode(parts[2]),
                     InetAddress.ofLiteral(parts[1].replaceFirst("%.*", "")),
                     SecurityProtocol.valueOf(parts[0]),
                     "",

@@ -2,12 +2,10 @@ package io.chronik.security.authorization;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Principals;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.VirtualTime;
-import io.chronik.http.auth.HttpCredentials;
-import io.chronik.http.auth.HttpCredentials.Login;
 import io.chronik.http.auth.MonitoringAuthorizer;
-import io.chronik.http.auth.MonitoringAuthorizer.Decision;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.SecurityCommand;
@@ -16,7 +14,6 @@ import io.chronik.server.authorization.TopicLookup;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -24,11 +21,9 @@ import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class HttpAuthorizerTest {
+class MonitoringAuthorizationTest {
     private static MonitoringAuthorizer pages(Map<String, String> settings, AclBinding... acls) {
         RequestAuthorizer authorizer = new RequestAuthorizer(
                 new NodeSettings(new KafkaConfigCatalog(), settings),
@@ -38,8 +33,7 @@ class HttpAuthorizerTest {
         ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
         delta.apply(new SecurityCommand.AddAcls(List.of(acls)));
         authorizer.onImage(delta.at(1));
-        return authorizer.forHttp((user, password) ->
-                password.equals("right") ? Optional.of(new KafkaPrincipal("User", user)) : Optional.empty());
+        return authorizer::authorizeMonitoring;
     }
 
     private static MonitoringAuthorizer guarded(AclBinding... acls) {
@@ -52,39 +46,26 @@ class HttpAuthorizerTest {
                 new AccessControlEntry(principal, host, AclOperation.DESCRIBE, AclPermissionType.ALLOW));
     }
 
-    private static Decision ask(MonitoringAuthorizer pages, String from, boolean isPrivate, @Nullable Login login)
-            throws Exception {
-        return pages.authorize("/metrics", new HttpCredentials(InetAddress.getByName(from), isPrivate, login));
+    private static boolean ask(MonitoringAuthorizer pages, String from, String user) {
+        return pages.authorize("/metrics", Principals.user(user), InetAddress.ofLiteral(from));
     }
 
     @Test
-    void everybodySeesThemWhereRulesDoNotCount() throws Exception {
-        assertThat(ask(pages(Map.of()), "10.0.0.1", false, null)).isEqualTo(Decision.ALLOWED);
+    void everybodySeesThemWhereRulesDoNotCount() {
+        assertThat(ask(pages(Map.of()), "10.0.0.1", "ANONYMOUS")).isTrue();
     }
 
     @Test
-    void aRuleMayLetAScraperInByItsAddress() throws Exception {
+    void aRuleMayLetAScraperInByItsAddress() {
         MonitoringAuthorizer pages = guarded(describe("User:ANONYMOUS", "10.0.0.1"));
-        assertThat(ask(pages, "10.0.0.1", false, null)).isEqualTo(Decision.ALLOWED);
-        assertThat(ask(pages, "10.0.0.2", false, null)).isEqualTo(Decision.UNAUTHENTICATED);
+        assertThat(ask(pages, "10.0.0.1", "ANONYMOUS")).isTrue();
+        assertThat(ask(pages, "10.0.0.2", "ANONYMOUS")).isFalse();
     }
 
     @Test
-    void aUserNeedsThePasswordAndTheRight() throws Exception {
+    void aUserNeedsTheRight() {
         MonitoringAuthorizer pages = guarded(describe("User:ann", "*"));
-        assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "right"))).isEqualTo(Decision.ALLOWED);
-        assertThat(ask(pages, "10.0.0.1", true, new Login("ann", "wrong"))).isEqualTo(Decision.UNAUTHENTICATED);
-        assertThat(ask(pages, "10.0.0.1", true, new Login("bob", "right"))).isEqualTo(Decision.DENIED);
-    }
-
-    @Test
-    void aPasswordThatOthersMayHaveReadIsNotLookedAt() throws Exception {
-        MonitoringAuthorizer pages = guarded(describe("User:ann", "*"));
-        assertThat(ask(pages, "10.0.0.1", false, new Login("ann", "right"))).isEqualTo(Decision.INSECURE_CONNECTION);
-    }
-
-    @Test
-    void aPasswordIsInNoText() {
-        assertThat(new Login("ann", "secret")).hasToString("ann");
+        assertThat(ask(pages, "10.0.0.1", "ann")).isTrue();
+        assertThat(ask(pages, "10.0.0.1", "bob")).isFalse();
     }
 }

@@ -1,0 +1,109 @@
+package io.chronik.security.identity;
+
+import io.chronik.base.Principals;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.security.DelegationToken;
+import io.chronik.metadata.security.SecurityImage;
+import io.chronik.security.acl.AuthorizationState;
+import io.chronik.server.api.configs.DeadLetterOwner;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/// Says what could give a revoked user access again, and what stops working without it.
+///
+/// @param image from before the revocation
+/// @param isInJaas whether a listener's JAAS configuration has a password for the user
+record LeavingNotes(
+        String user, ClusterImage image, AuthorizationState state, Optional<String> providerPrefix, boolean isInJaas) {
+    List<String> all() {
+        List<String> notes = new ArrayList<>();
+        addWaysIn(notes);
+        addWaysBack(notes);
+        image.configs().forEach((resource, configs) -> {
+            if (configs.containsKey(DeadLetterOwner.SETTING)
+                    && DeadLetterOwner.of(image, resource.name())
+                            .filter(owner -> isUser(owner.principal()))
+                            .isPresent())
+                notes.add(
+                        "The share group " + resource.name()
+                                + " writes dead letters as this user. They wait until someone else sets its dead-letter topic again.");
+        });
+        return notes;
+    }
+
+    private void addWaysIn(List<String> notes) {
+        if (!state.enabled())
+            notes.add("Authorization is not enabled, so any client that can connect may do everything.");
+        else if (state.exemptsAnonymous())
+            notes.add("Plaintext clients need no credentials until you run `chronik security finish`.");
+        for (String other : similarNames())
+            notes.add("The user " + other
+                    + " has a similar name, and is not revoked. Revoke it too if it is the same person.");
+        for (DelegationToken token : image.security().tokens().values()) {
+            if (token.renewers().stream().anyMatch(this::isUser)
+                    && !isUser(token.owner())
+                    && !isUser(token.requester()))
+                notes.add("As a renewer, the user could read the delegation token " + token.id() + " of "
+                        + token.owner() + ". Expire it.");
+        }
+        if (state.policy().superUserEntry(Principals.user(user)).isPresent())
+            notes.add(
+                    "This was a super user. Remove it from super.users, and replace the secrets that it had, such as the CA's key.");
+    }
+
+    private void addWaysBack(List<String> notes) {
+        for (Link link : image.links().links().values()) {
+            if (link.synced().contains(Link.Synced.ACLS) && link.state() != Link.State.PROMOTED)
+                notes.add(
+                        "The link " + link.name()
+                                + " copies the ACLs of its source. Remove the user's there too: they would apply again if the user is reinstated.");
+        }
+        if (isInJaas)
+            notes.add(
+                    "A listener's JAAS configuration has a password for the user. Remove it: it would work again if the user is reinstated.");
+        if (providerPrefix.filter(user::startsWith).isPresent())
+            notes.add(
+                    "Disable the account at the identity provider too: under a new name, it would get the rights of its groups again.");
+        notes.add(
+                "A cluster that is restored from an earlier backup has the user again, and so does one to which an old file is applied. Other clusters, such as mirrors, have their own users.");
+    }
+
+    /// A person's password, certificate and provider account have different names.
+    private List<String> similarNames() {
+        SecurityImage security = image.security();
+        Set<String> known = new TreeSet<>(security.credentials().keySet());
+        security.accounts().groups().values().forEach(known::addAll);
+        security.logins().values().forEach(login -> known.add(login.user().getName()));
+        String type = KafkaPrincipal.USER_TYPE + ":";
+        Stream.concat(
+                        security.acls().stream().map(acl -> acl.entry().principal()),
+                        state.policy().superUsers().stream())
+                .filter(principal -> principal.startsWith(type))
+                .forEach(principal -> known.add(principal.substring(type.length())));
+        String own = personOf(user);
+        return known.stream()
+                .filter(name -> !name.equals(user)
+                        && personOf(name).equalsIgnoreCase(own)
+                        && !security.accounts().revocationOf(name).isBlocked())
+                .toList();
+    }
+
+    private String personOf(String name) {
+        return name.substring(providerPrefix
+                        .filter(name::startsWith)
+                        .map(String::length)
+                        .orElse(0))
+                .replaceFirst("^(?:.*,)?CN=([^,]*).*", "$1")
+                .replaceFirst("@.*", "");
+    }
+
+    private boolean isUser(KafkaPrincipal principal) {
+        return Principals.withoutGroups(principal).equals(Principals.user(user));
+    }
+}
