@@ -190,16 +190,12 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
     /// Once the cluster's settings enable TLS on a PLAINTEXT listener, a client without a certificate can use SASL
     /// there. The mechanisms are not loaded before that.
     private ConnectionAuthenticator optionalSasl(Listener listener) {
-        AtomicReference<@Nullable ConnectionAuthenticator> created = new AtomicReference<>();
-        return (connection, requests) -> {
-            if (!tls.ofCluster().isOn()) return requests;
-            if (created.get() == null)
-                created.compareAndSet(
-                        null, authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
-            return tlsClients
-                    .get()
-                    .watch(connection, requireNonNull(created.get()).wrap(connection, requests));
-        };
+        Lazy<ConnectionAuthenticator> offered = new Lazy<>(() -> authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
+        // HTTP accepts the listener's users and tokens too, and may get the first client.
+        if (tls.ofCluster().isOn()) {
+            var _ = offered.get();
+        }
+        return (connection, requests) -> tls.ofCluster().isOn() ? tlsClients.get().watch(connection, offered.get().wrap(connection, requests)) : requests;
     }
 
     @Override

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.http.auth.HttpCredentials;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
@@ -16,6 +17,7 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import io.chronik.http.auth.Authenticator;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -201,5 +203,30 @@ class RouterTest {
                 })));
 
         assertThat(send("GET /fails")).isEqualTo("409 {} custom: it exists");
+    }
+
+    @Test
+    void aStreamBreaksOffWhenItsLoginEnds() {
+        OneUser users = new OneUser();
+        router.authenticateWith(users, AnonymousAccess.NOBODY);
+        router.add(List.of(Route.get("/v1/stream", READ, "").raw(List.of(), _ -> Response.compressible("text/plain", out -> {
+            out.write(new byte[1]);
+            users.logOut("ann's", InetAddress.getLoopbackAddress());
+            out.write(new byte[1]);
+        }))));
+
+        assertThatThrownBy(() -> send("GET /v1/stream", "Authorization", "Bearer ann's")).hasMessageContaining("revoked");
+    }
+
+    @Test
+    void aCredentialThatOthersMayHaveReadIsNotLookedAt() {
+        Authenticator authenticator = new Authenticator(new OneUser(), AnonymousAccess.EVERYBODY);
+        for (String header : List.of("Bearer ann's", "Basic YW5uOnM6Mw==")) {
+            var remote = new Request.Client(InetAddress.ofLiteral("10.0.0.1"), false, "node", false);
+            var request = new Request("GET", "/metrics", "", new DefaultHttpHeaders().set("Authorization", header), ByteBuffer.allocate(0), remote);
+
+            assertThatThrownBy(() -> authenticator.user(request)).hasMessageContaining("over https only");
+        }
+        assertThat(new HttpCredentials.Login("ann", "secret")).hasToString("ann");
     }
 }

@@ -3,9 +3,14 @@ package io.chronik.security.acl;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.api.authorization.Permission;
+import io.chronik.base.Principals;
+import io.chronik.metadata.security.Accounts;
+import io.chronik.metadata.security.Revocation;
 import java.net.InetAddress;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.Function;
@@ -25,6 +30,7 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.pcollections.HashTreePSet;
 
 class AclPolicyTest {
     private static final List<String> USERS = List.of("ann", "bob", "*");
@@ -72,12 +78,15 @@ class AclPolicyTest {
     }
 
     private static RequestContext from(String user, String host) throws Exception {
+ return from(Principals.user(user), host);
+}
+
+private static RequestContext from(KafkaPrincipal user, String host) throws Exception {
         return new RequestContext(
                 new RequestHeader(ApiKeys.METADATA, (short) 12, "test", 1),
                 "1",
                 InetAddress.getByName(host),
-                new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user),
-                new ListenerName("PLAINTEXT"),
+                user, new ListenerName("PLAINTEXT"),
                 SecurityProtocol.PLAINTEXT,
                 ClientInformation.EMPTY,
                 false);
@@ -177,5 +186,50 @@ class AclPolicyTest {
         assertThat(none.enablesAuthorization("required", true)).isTrue();
         assertThat(root.enablesAuthorization("optional", false)).isTrue();
         assertThat(root.enablesAuthorization("off", true)).isFalse();
+    }
+
+    @Test
+    @Tag("slow")
+    void aMemberIsTreatedAsKafkaTreatsAUserWhoHasTheAclsOfAllItsGroups() throws Exception {
+        Accounts accounts = Accounts.EMPTY.withMembers("listed", HashTreePSet.singleton("ann")).withMembers("other", HashTreePSet.singleton("bob"));
+        AclAuthorizer withGroups = new AclAuthorizer();
+        AclAuthorizer kafkas = new AclAuthorizer();
+        for (int seed = 0; seed < 300; seed++) {
+            Random random = new Random(seed);
+            KafkaPrincipal ann = Principals.user("ann", seed % 2 == 0 ? List.of("claimed") : List.of());
+            Map<String, List<String>> names = Map.of(
+                    "User:ann", List.of("User:ann", "Group:listed", seed % 2 == 0 ? "Group:claimed" : "Group:*"),
+                    "User:bob", List.of("Group:other", "Group:ann", "User:listed"),
+                    "User:*", List.of("User:*"));
+            Set<AclBinding> own = new LinkedHashSet<>();
+            Set<AclBinding> spread = new LinkedHashSet<>();
+            for (int i = random.nextInt(20); i > 0; i--) {
+                AclBinding acl = rule(random);
+                AccessControlEntry entry = acl.entry();
+                own.add(acl);
+                spread.add(new AclBinding(acl.pattern(), new AccessControlEntry(one(names.getOrDefault(entry.principal(), List.of()), random), entry.host(), entry.operation(), entry.permissionType())));
+            }
+            boolean isSuper = seed % 13 == 0;
+            kafkas.update(new AclPolicy(own, Set.of(isSuper ? "User:ann" : "User:*"), seed % 3 == 0));
+            withGroups.update(new AclPolicy(spread, Set.of(isSuper ? "Group:listed" : "Group:*"), seed % 3 == 0, accounts));
+            for (int question = 0; question < 20; question++) {
+                String host = one(CLIENTS, random);
+                AclOperation operation = one(OPERATIONS.subList(0, 4), random);
+                ResourceType type = one(TYPES, random);
+                String name = one(NAMES, random);
+                assertThat(withGroups.allows(from(ann, host), operation, type, name)).as("seed %d", seed).isEqualTo(kafkas.allows(from("ann", host), operation, type, name));
+                assertThat(withGroups.allowsAny(from(ann, host), AclOperation.READ, type)).as("seed %d", seed).isEqualTo(kafkas.allowsAny(from("ann", host), AclOperation.READ, type));
+            }
+        }
+    }
+
+    @Test
+    void aRevokedSuperUserMayDoNothing() throws Exception {
+        AclAuthorizer authorizer = new AclAuthorizer();
+        authorizer.update(new AclPolicy(Set.of(), Set.of("User:ann"), true, Accounts.EMPTY.withRevocation("ann", new Revocation(true, 1, 1))));
+
+        assertThat(authorizer.allows(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC, "a")).isFalse();
+        assertThat(authorizer.allowsAny(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC)).isFalse();
+        assertThat(authorizer.allows(from("bob", "::1"), AclOperation.READ, ResourceType.TOPIC, "a")).isTrue();
     }
 }

@@ -3,15 +3,18 @@ package io.chronik.quorum.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Principals;
+import io.chronik.metadata.security.Accounts;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.metadata.security.SecurityImage;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.pcollections.HashTreePSet;
 
 class QuotaTableTest {
     private static ClientQuotaEntity entity(@Nullable String... parts) {
@@ -64,5 +67,21 @@ class QuotaTableTest {
 
         // Then
         assertThat(QuotaTable.of(image)).isSameAs(QuotaTable.EMPTY);
+    }
+
+    @Test
+    void membersShareTheLowestQuotaOfTheirGroupsUnlessTheyHaveTheirOwn() {
+        String key = QuotaKind.PRODUCE.key();
+        QuotaTable table = QuotaTable.of(SecurityImage.EMPTY
+                .withAccounts(Accounts.EMPTY.withMembers("web", HashTreePSet.from(List.of("ann", "bob"))))
+                .withQuotas(entity("user", null), Map.of(key, 1.0))
+                .withQuotas(entity("user", "Group:web"), Map.of(key, 2.0))
+                .withQuotas(entity("user", "Group:all"), Map.of(key, 3.0))
+                .withQuotas(entity("user", "bob"), Map.of(key, 4.0)));
+
+        assertThat(Stream.of(Principals.user("ann"), Principals.user("carl", List.of("all", "web")), Principals.user("carl", List.of("all")), Principals.user("bob"), Principals.user("carl")))
+                .map(user -> Objects.requireNonNull(table.find(QuotaKind.PRODUCE, user, "app")))
+                .map(quota -> quota.holder().user() + " " + quota.perSecond())
+                .containsExactly("Group:web 2.0", "Group:web 2.0", "Group:all 3.0", "bob 4.0", "carl 1.0");
     }
 }
