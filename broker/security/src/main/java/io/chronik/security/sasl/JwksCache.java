@@ -10,12 +10,12 @@ import org.slf4j.LoggerFactory;
 
 /// Caches the issuer's keys. It reloads them when they are old, and when a token names an unknown key. If reloading
 /// fails, the previous keys stay in use. Thread-safe; a call may block on the source.
-final class JwksCache {
+public final class JwksCache {
     private static final Logger LOG = LoggerFactory.getLogger(JwksCache.class);
     /// Limits the load that tokens with made-up key ids can put on the issuer.
     private static final long MIN_BETWEEN_READS_MS = 1_000;
 
-    interface Source {
+    public interface Source {
         byte[] read() throws IOException;
 
         /// Whether the keys are known to have changed since the last [#read]. Must be cheap.
@@ -23,7 +23,7 @@ final class JwksCache {
     }
 
     /// After a failure, the backoff doubles from `retryMs` up to `maxRetryMs`.
-    record Intervals(long refreshMs, long retryMs, long maxRetryMs) {}
+    public record Intervals(long refreshMs, long retryMs, long maxRetryMs) {}
 
     private record Known(List<VerificationKey> keys, long readMs) {}
 
@@ -36,7 +36,7 @@ final class JwksCache {
     private int failures;
 
     /// `nowMs` is monotonic.
-    JwksCache(Source source, Intervals intervals, LongSupplier nowMs) {
+    public JwksCache(Source source, Intervals intervals, LongSupplier nowMs) {
         this.source = source;
         this.intervals = intervals;
         this.nowMs = nowMs;

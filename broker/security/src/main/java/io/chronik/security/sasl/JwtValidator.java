@@ -7,6 +7,7 @@ import java.security.Key;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
@@ -26,7 +27,7 @@ import org.jose4j.lang.UnresolvableKeyException;
 
 /// Validates OAuth access tokens with jose4j, as Kafka does: the signature, the issuer, the audience and the times
 /// (RFC 9068). Thread-safe. It may block while the issuer's keys are fetched.
-final class JwtValidator {
+public final class JwtValidator {
     /// A later time is probably in milliseconds, and could overflow.
     private static final double MAX_TIME_SECONDS = 1e12;
 
@@ -47,16 +48,34 @@ final class JwtValidator {
     }
 
     ValidToken validate(String token, long nowMs) throws InvalidTokenException {
-        checkEncoding(token);
-        JwtClaims claims;
-        try {
-            claims = consumer(nowMs).processToClaims(token);
-        } catch (InvalidJwtException e) {
-            throw new InvalidTokenException(reason(e));
-        }
+        JwtClaims claims = process(token, consumer(nowMs));
         if (!(claims.getClaimValue(config.subjectClaim()) instanceof String user) || user.isBlank())
             throw new InvalidTokenException("token has no user name in the claim " + config.subjectClaim());
         return new ValidToken(token, scope(claims), timeMs(claims, "exp"), user, timeMs(claims, "iat"));
+    }
+
+    /// The claims of a token that one of `keys` has signed. The caller checks all of them.
+    public static Map<String, Object> signedClaims(String token, JwksCache keys) throws InvalidTokenException {
+        return process(token, verifying(keys).build()).getClaimsMap();
+    }
+
+    /// The claims as the sender has written them, which can only say whose keys to try.
+    public static Map<String, Object> unverifiedClaims(String token) throws InvalidTokenException {
+        JwtConsumer parser = new JwtConsumerBuilder()
+                .setSkipAllValidators()
+                .setDisableRequireSignature()
+                .setSkipSignatureVerification()
+                .build();
+        return process(token, parser).getClaimsMap();
+    }
+
+    private static JwtClaims process(String token, JwtConsumer consumer) throws InvalidTokenException {
+        checkEncoding(token);
+        try {
+            return consumer.processToClaims(token);
+        } catch (InvalidJwtException e) {
+            throw new InvalidTokenException(reason(e));
+        }
     }
 
     /// jose4j ignores stray characters and unused bits in Base64, so it would accept altered copies of a token.
@@ -70,11 +89,15 @@ final class JwtValidator {
         }
     }
 
-    private JwtConsumer consumer(long nowMs) {
-        JwtConsumerBuilder consumer = new JwtConsumerBuilder()
+    private static JwtConsumerBuilder verifying(JwksCache keys) {
+        return new JwtConsumerBuilder()
                 .setJwsAlgorithmConstraints(SignatureAlgorithms.CONSTRAINTS)
-                .setVerificationKeyResolver((jws, _) -> signingKey(jws))
+                .setVerificationKeyResolver((jws, _) -> signingKey(jws, keys))
                 .setSkipAllDefaultValidators();
+    }
+
+    private JwtConsumer consumer(long nowMs) {
+        JwtConsumerBuilder consumer = verifying(keys);
         if (config.issuer() != null) consumer.registerValidator(new IssValidator(config.issuer(), true));
         if (!config.audience().isEmpty())
             consumer.registerValidator(new AudValidator(Set.copyOf(config.audience()), true));
@@ -83,10 +106,11 @@ final class JwtValidator {
         times.setAllowedClockSkewSeconds(Math.toIntExact(config.clockSkewMs() / 1_000));
         times.setRequireExp(true);
         times.setRequireIat(true);
+        times.setIatAllowedSecondsInTheFuture(Integer.MAX_VALUE); // As in Kafka, only `nbf` delays a token.
         return consumer.registerValidator(times).build();
     }
 
-    private Key signingKey(JsonWebSignature jws) throws UnresolvableKeyException {
+    private static Key signingKey(JsonWebSignature jws, JwksCache keys) throws UnresolvableKeyException {
         String algorithm = requireNonNullElse(jws.getAlgorithmHeaderValue(), "");
         if (!SignatureAlgorithms.ALLOWED.contains(algorithm))
             throw new UnresolvableKeyException("token is not signed with a supported asymmetric algorithm");

@@ -71,6 +71,14 @@ class JwtValidatorTest {
                 rules, new JwksCache(keys, new JwksCache.Intervals(60_000, 100, 400), () -> keys.nowMs));
     }
 
+    @Test
+    void takesATokenFromAnIssuerWhoseClockIsAhead() throws InvalidTokenException {
+        assertThat(tokens(new Keys(ISSUER))
+                        .validate(ISSUER.token(CLAIMS), NOW_MS - 60_000)
+                        .principalName())
+                .isEqualTo("alice");
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
