@@ -6,13 +6,13 @@ import io.chronik.console.api.ClientRoutes;
 import io.chronik.console.api.ClusterRoutes;
 import io.chronik.console.api.GroupListRoutes;
 import io.chronik.console.api.GroupRoutes;
+import io.chronik.console.api.IdentityRoutes;
 import io.chronik.console.api.LinkRoutes;
 import io.chronik.console.api.NodeSettingRoutes;
 import io.chronik.console.api.QuotaRoutes;
 import io.chronik.console.api.RedriveRoutes;
 import io.chronik.console.api.ScrubRoutes;
 import io.chronik.console.api.SecurityRoutes;
-import io.chronik.console.api.SessionRoutes;
 import io.chronik.console.api.ShareGroupRoutes;
 import io.chronik.console.api.StorageRoutes;
 import io.chronik.console.api.StreamsRoutes;
@@ -39,12 +39,11 @@ final class ConsoleApi {
     private ConsoleApi() {}
 
     /// Only handlers call `node`, because the routes may be built while the node is still starting.
-    static List<Route> routes(Router router, Supplier<ServingContext> node, boolean isReadOnly) {
+    static List<Route> routes(Router router, Supplier<ServingContext> node) {
         ClientPool clients =
                 new ClientPool(user -> node.get().cluster().client().clientProperties(user));
         Rates rates = new Rates();
         return Stream.of(
-                        new SessionRoutes(router, node, isReadOnly).routes(),
                         new ClusterRoutes(clients, node).routes(),
                         new BalancingRoutes(clients).routes(),
                         new ScrubRoutes(clients).routes(),
@@ -71,7 +70,8 @@ final class ConsoleApi {
                         new ClientRoutes(clients).routes(),
                         new TransactionRoutes(clients).routes(),
                         new LinkRoutes(clients).routes(),
-                        new SecurityRoutes(clients).routes())
+                        new SecurityRoutes(clients).routes(),
+                        new IdentityRoutes(clients).routes())
                 .flatMap(List::stream)
                 .toList();
     }

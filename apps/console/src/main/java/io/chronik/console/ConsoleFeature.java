@@ -18,7 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class ConsoleFeature implements Feature {
     private static final String SETTING = "chronik.console";
     private static final List<String> API_PATHS = List.of(
-            "/v1/session",
             "/v1/overview",
             "/v1/nodes",
             "/v1/quotas",
@@ -58,15 +57,13 @@ public final class ConsoleFeature implements Feature {
     @Override
     public void configure(NodeContext context) {
         Router router = context.router();
-        boolean isReadOnly =
-                context.config().settings().text(SETTING).orElse("").equals("read-only");
         router.add(
                 List.of(Route.get("/", AccessLevel.PUBLIC, "Returns the console's page to a client that accepts HTML.")
                         .onlyIf(ConsoleFeature::acceptsHtml)
                         .raw(List.of(BodyType.of("text/html")), _ -> Assets.index())));
         // Lambdas, because a method reference would load its class now.
         router.addLazily(List.of("/console"), () -> Assets.routes());
-        router.addLazily(API_PATHS, () -> ConsoleApi.routes(router, this::started, isReadOnly));
+        router.addLazily(API_PATHS, () -> ConsoleApi.routes(router, this::started));
     }
 
     @Override

@@ -40,7 +40,8 @@ public record SecurityRoutes(ClientPool clients) {
 
     /// The same fields as in a listed ACL.
     private static final List<Parameter> ACL = List.of(
-            Parameter.text("principal", "The principal, such as `User:ann`.").required(),
+            Parameter.text("principal", "The principal, such as `User:ann` or `Group:billing`.")
+                    .required(),
             PERMISSION,
             Parameter.text("operation", "The operation, such as `READ`.").required(),
             Parameter.text("resource", "The resource type, such as `TOPIC` or `SUBJECT`.")

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// @param maxMessageBytes the largest frame before authentication (`sasl.server.max.receive.size`)
 /// @param failureDelayMs how long the response to a failed authentication is delayed
 ///     (`connection.failed.authentication.delay.ms`)
-/// @param bearer null unless OAUTHBEARER is enabled
+/// @param bearer null unless OAUTHBEARER is enabled with a key set of its own, which single sign-on does not need
 public record SaslConfig(
         List<String> mechanisms,
         Map<String, Long> maxSessionMs,

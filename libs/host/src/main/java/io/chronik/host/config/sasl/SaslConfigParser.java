@@ -80,10 +80,12 @@ public final class SaslConfigParser {
         return settings.under(mechanism.toLowerCase(Locale.ROOT) + ".");
     }
 
-    /// On an `encrypted` listener, passwords can be sent safely, so PLAIN is enabled by default.
-    static List<String> mechanisms(NodeSettings ofListener, boolean encrypted) {
+    /// On an `encrypted` listener, secrets can be sent safely, so PLAIN is enabled by default, and with single sign-on
+    /// also OAUTHBEARER.
+    public static List<String> mechanisms(NodeSettings ofListener, boolean encrypted) {
         List<String> named = ofListener.isSet(MECHANISMS) ? ofListener.list(MECHANISMS) : List.of();
         if (!named.isEmpty()) return named.stream().distinct().toList();
+        if (encrypted && OidcConfig.isEnabled(ofListener)) return ALL;
         return encrypted ? List.of(PLAIN, SCRAM.getFirst(), SCRAM.getLast()) : SCRAM;
     }
 
@@ -94,7 +96,15 @@ public final class SaslConfigParser {
             problems.add(MECHANISMS + ": " + mechanism + " is not one of " + String.join(", ", ALL));
     }
 
+    /// Whether `sasl.oauthbearer.*` applies. Single sign-on neither needs those settings, nor switches them on.
+    static boolean hasOwnTokens(NodeSettings ofMechanism) {
+        return ofMechanism.list(MECHANISMS).contains(BEARER)
+                && !(OidcConfig.isEnabled(ofMechanism)
+                        && ofMechanism.text(KEYS).orElse("").isEmpty());
+    }
+
     private @Nullable Bearer bearer(NodeSettings own, Map<String, String> tls) {
+        if (!hasOwnTokens(own)) return null;
         URI keys = keys(own.text(KEYS).orElse(""));
         String issuer = own.text("sasl.oauthbearer.expected.issuer").orElse("");
         List<String> audience = own.list("sasl.oauthbearer.expected.audience");

@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 /// operator who set one believes in a protection that is not there.
 final class UnusedSecuritySettings {
     private static final String HTTP = "http";
+    private static final String OIDC = "chronik.oidc.";
     private static final String CLIENT_AUTH = "ssl.client.auth";
     private static final Pattern KEY_FILES =
             Pattern.compile("ssl\\.(keystore|truststore)\\..+|ssl\\.key\\.password|chronik\\.ssl\\..+");
@@ -46,7 +47,7 @@ final class UnusedSecuritySettings {
     /// A line for the log about each.
     static List<String> of(NodeConfig config) {
         List<String> names = config.settings().set().keySet().stream()
-                .filter(name -> name.contains("ssl.") || name.contains("sasl."))
+                .filter(name -> name.contains("ssl.") || name.contains("sasl.") || name.startsWith(OIDC))
                 .toList();
         if (names.isEmpty()) return List.of();
         UnusedSecuritySettings unused = new UnusedSecuritySettings(config);
@@ -60,6 +61,7 @@ final class UnusedSecuritySettings {
     }
 
     private Optional<String> ofAllListeners(String name) {
+        if (name.startsWith(OIDC) && !OidcConfig.isEnabled(settings)) return because(OidcConfig.ISSUER + " is not set");
         if (name.equals("sasl.jaas.config"))
             return because("as in Kafka, it needs a listener and a mechanism: listener.name.NAME.plain." + name);
         boolean asksForCertificates = name.equals(CLIENT_AUTH) && !value(name).equals("none");
@@ -73,6 +75,7 @@ final class UnusedSecuritySettings {
         if (TOKEN_CHECKS.matcher(name).matches()
                 && clients.stream().noneMatch(listener -> offers(listener, SaslConfigParser.BEARER)))
             return because("OAUTHBEARER is not in sasl.enabled.mechanisms");
+        if (TOKEN_CHECKS.matcher(name).matches() && clients.stream().noneMatch(this::hasOwnTokens)) return onlyOidc();
         return Optional.empty();
     }
 
@@ -115,9 +118,19 @@ final class UnusedSecuritySettings {
         String mechanism = ofTokens ? SaslConfigParser.BEARER : named;
         if (!mechanism.isEmpty() && !offers(listener, mechanism))
             return because(mechanism + " is not in the listener's sasl.enabled.mechanisms");
+        if (ofTokens && !hasOwnTokens(listener)) return onlyOidc();
         return requiresSasl(listener)
                 ? Optional.empty()
                 : Optional.of(" until `chronik security init` has run: the listener's protocol is PLAINTEXT");
+    }
+
+    private boolean hasOwnTokens(String listener) {
+        return SaslConfigParser.hasOwnTokens(settings.ofListener(listener).under("oauthbearer."));
+    }
+
+    private static Optional<String> onlyOidc() {
+        return because("only chronik.oidc.* applies to tokens, unless OAUTHBEARER is in sasl.enabled.mechanisms and"
+                + " sasl.oauthbearer.jwks.endpoint.url is set");
     }
 
     private boolean hasKeyFiles(String listener) {

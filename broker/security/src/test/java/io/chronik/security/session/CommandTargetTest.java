@@ -1,4 +1,4 @@
-package io.chronik.console.api;
+package io.chronik.security.session;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,8 +1,9 @@
-package io.chronik.console.api;
+package io.chronik.security.session;
 
 import static io.chronik.http.AccessLevel.SAME_ORIGIN;
 
 import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.sasl.OidcConfig;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -19,11 +20,18 @@ import java.util.function.Supplier;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
-/// Logging in and out. The sessions belong to the router, so a token is valid for the routes of all features.
-public record SessionRoutes(Router router, Supplier<ServingContext> node, boolean isReadOnly) {
+/// Logging in and out. A token is valid for the routes of all features.
+public record SessionRoutes(Router router, Supplier<ServingContext> node) {
     /// @param login `required`; `offered` if authorization is enabled and anonymous access is allowed; or `none`
+    /// @param sso whether single sign-on is configured
     private record SessionState(
-            @Nullable String user, String login, boolean readOnly, int node, Optional<CommandTarget> commands) {}
+            @Nullable String user,
+            String login,
+            boolean sso,
+            boolean readOnly,
+            String cluster,
+            int node,
+            Optional<CommandTarget> commands) {}
 
     private record SessionToken(String token) {}
 
@@ -50,7 +58,9 @@ public record SessionRoutes(Router router, Supplier<ServingContext> node, boolea
         return new SessionState(
                 user,
                 authenticator.isLoginRequired(call.request()) ? "required" : optionalLogin,
-                isReadOnly,
+                OidcConfig.isEnabled(config.settings()),
+                config.settings().text("chronik.console").orElse("").equals("read-only"),
+                node.get().cluster().metadata().clusterId(),
                 config.nodeId(),
                 CommandTarget.of(
                         config.listeners(),

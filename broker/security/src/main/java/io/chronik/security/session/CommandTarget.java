@@ -1,4 +1,4 @@
-package io.chronik.console.api;
+package io.chronik.security.session;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.Listener;
@@ -40,7 +40,7 @@ record CommandTarget(String bootstrap, Optional<String> commandConfig, Optional<
 
     /// A listener on all interfaces that advertises nothing is reachable under the name by which the console was
     /// reached.
-    private static HostPort address(Listener listener, Endpoint endpoint, Client client) {
+    static HostPort address(Listener listener, Endpoint endpoint, Client client) {
         String visited = hostName(client);
         boolean usesVisited = listener.advertised() == null
                 && listener.bind().isWildcard()
@@ -49,13 +49,13 @@ record CommandTarget(String bootstrap, Optional<String> commandConfig, Optional<
         return new HostPort(usesVisited ? visited : endpoint.host(), endpoint.port());
     }
 
-    private static String hostName(Client client) {
+    static String hostName(Client client) {
         String host = client.host() == null ? "" : client.host().toLowerCase(Locale.ROOT);
         return host.replaceFirst("^(?:\\[(.*)]|([^:]*))(?::[0-9]*)?$", "$1$2");
     }
 
     /// Compose files advertise one listener to other containers and one to `localhost`.
-    private static int distance(String advertised, String visited) {
+    static int distance(String advertised, String visited) {
         if (advertised.equalsIgnoreCase(visited)) return 0;
         return LOOPBACK.contains(advertised) == LOOPBACK.contains(visited) ? 1 : 2;
     }

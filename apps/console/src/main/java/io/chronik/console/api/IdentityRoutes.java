@@ -1,0 +1,80 @@
+package io.chronik.console.api;
+
+import static io.chronik.http.AccessLevel.READ;
+import static io.chronik.http.AccessLevel.WRITE;
+
+import io.chronik.console.client.ClientPool;
+import io.chronik.http.Call;
+import io.chronik.http.Parameter;
+import io.chronik.http.Route;
+import io.chronik.protocol.identity.IdentityRequest;
+import io.chronik.protocol.identity.IdentityRequest.AlterUserGroup;
+import io.chronik.protocol.identity.IdentityRequest.DescribeDirectory;
+import io.chronik.protocol.identity.IdentityRequest.DescribeIdentity;
+import io.chronik.protocol.identity.IdentityRequest.ListLogins;
+import io.chronik.protocol.identity.IdentityRequest.ReinstateUser;
+import io.chronik.protocol.identity.IdentityRequest.RevokeLogins;
+import io.chronik.protocol.identity.IdentityRequest.RevokeUser;
+import io.chronik.protocol.identity.IdentityResponse;
+import io.chronik.protocol.identity.IdentityResponse.Directory;
+import io.chronik.protocol.identity.IdentityResponse.Identity;
+import io.chronik.protocol.identity.IdentityResponse.LoginList;
+import io.chronik.protocol.identity.IdentityResponse.RevokedUser;
+import java.util.List;
+import java.util.Optional;
+
+/// Groups of users, logins, and revoked users.
+public record IdentityRoutes(ClientPool clients) {
+    private static final String MEMBERS = "/v1/security/groups/{group}/members";
+    private static final Parameter USER =
+            Parameter.text("user", "The user name.").required();
+    private static final Parameter GROUP =
+            Parameter.text("group", "The name of the user group.").required();
+    private static final Parameter DRY_RUN = Parameter.flag("dryRun", "Only reports what would be removed.");
+
+    public List<Route> routes() {
+        return List.of(
+                Route.get("/v1/security/whoami", READ, "Returns the current user's principal, groups and ACLs.")
+                        .json(Identity.class, call -> (Identity) send(call, new DescribeIdentity(Optional.empty()))),
+                Route.get("/v1/security/groups", READ, "Lists the cluster's user groups, and the revoked users.")
+                        .json(Directory.class, call -> (Directory) send(call, new DescribeDirectory())),
+                Route.post(MEMBERS, WRITE, "Adds a user to a user group.")
+                        .with(GROUP, USER)
+                        .action(call -> alterGroup(call, List.of(user(call)), List.of())),
+                Route.delete(MEMBERS, WRITE, "Removes a user from a user group.")
+                        .with(GROUP, USER)
+                        .action(call -> alterGroup(call, List.of(), List.of(user(call)))),
+                Route.get("/v1/security/logins", READ, "Lists logins: without DESCRIBE on the cluster, one's own.")
+                        .json(LoginList.class, call -> (LoginList) send(call, new ListLogins())),
+                Route.delete("/v1/security/logins/{login}", WRITE, "Revokes a login.")
+                        .with(Parameter.text("login", "The id of the login.").required())
+                        .action(this::revokeLogin),
+                Route.post("/v1/security/users/{user}/revoke", WRITE, "Blocks a user, and ends all of its access.")
+                        .with(USER, DRY_RUN)
+                        .json(RevokedUser.class, this::revokeUser),
+                Route.post("/v1/security/users/{user}/reinstate", WRITE, "Unblocks a revoked user.")
+                        .with(USER)
+                        .action(call -> send(call, new ReinstateUser(user(call)))));
+    }
+
+    private void alterGroup(Call call, List<String> added, List<String> removed) {
+        send(call, new AlterUserGroup(call.parameters().text("group").replaceFirst("^Group:", ""), added, removed));
+    }
+
+    private void revokeLogin(Call call) {
+        send(call, new RevokeLogins(List.of(call.parameters().text("login")), Optional.empty()));
+    }
+
+    private RevokedUser revokeUser(Call call) {
+        call.rejectUnknownParameters(); // A misspelt dryRun must not revoke.
+        return (RevokedUser) send(call, new RevokeUser(user(call), DRY_RUN.isSet(call)));
+    }
+
+    private static String user(Call call) {
+        return call.parameters().text("user").replaceFirst("^User:", "");
+    }
+
+    private IdentityResponse send(Call call, IdentityRequest request) {
+        return clients.send(call, IdentityRequest.extension(), request);
+    }
+}

@@ -1,0 +1,177 @@
+package io.chronik.security.oidc;
+
+import io.chronik.base.Principals;
+import io.chronik.host.config.sasl.OidcConfig;
+import io.chronik.security.sasl.InvalidTokenException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
+/// Decides whether the provider's signed claims are meant for this cluster, and whom they name. Pure.
+///
+/// @param isLocalUser whether a name belongs to one of the cluster's own users
+record TokenRules(OidcConfig config, Predicate<String> isLocalUser) {
+    private static final int MAX_NAME_LENGTH = 255;
+    private static final List<String> RESERVED_NAMES = List.of("admin", "anonymous", "*");
+    private static final List<String> ID_AND_LOGOUT_CLAIMS = List.of("nonce", "at_hash", "c_hash", "events");
+    private static final List<String> PERSONAL_CLAIMS = List.of("sid", "auth_time", "amr", "uid", "name");
+
+    /// OpenID Connect Core, section 3.1.3.7. The device flow has no nonce.
+    void checkIdToken(Claims token, Optional<String> nonce, long nowMs) throws InvalidTokenException {
+        checkIssuer(token.text("iss"));
+        checkAudience(token, List.of(config.clientId()), "chronik.oidc.client.id");
+        if ((token.has("azp") || token.list("aud").size() > 1)
+                && !token.text("azp").equals(config.clientId()))
+            throw new InvalidTokenException(
+                    "the ID token was issued to another client (azp) than " + config.clientId());
+        if (nonce.isPresent() && !nonce.get().equals(token.text("nonce")))
+            throw new InvalidTokenException("the ID token belongs to another login attempt (nonce); log in again");
+        if (token.text("sub").isEmpty()) throw new InvalidTokenException("the ID token has no sub claim");
+        checkStart(token, nowMs);
+        if (token.timeMs("exp") + config.clockSkewMs() <= nowMs)
+            throw wrongClock("the ID token has expired", nowMs - token.timeMs("iat"), "behind");
+    }
+
+    void checkAccessToken(Claims token, long nowMs) throws InvalidTokenException {
+        checkIssuer(token.text("iss"));
+        checkAudience(token, config.audience(), "chronik.oidc.audience");
+        if (!isAccessToken(token))
+            throw new InvalidTokenException("the token is an ID token or of another kind; send an access token");
+        checkStart(token, nowMs);
+        long expiredMs = nowMs - token.timeMs("exp");
+        if (expiredMs >= 0)
+            throw new InvalidTokenException(
+                    "the token has expired, " + expiredMs / 1_000 + " s ago by this node's clock");
+    }
+
+    void checkIssuer(String issuer) throws InvalidTokenException {
+        if (!issuer.equals(config.issuer()))
+            throw new InvalidTokenException("the issuer is " + quoted(issuer) + ", but " + OidcConfig.ISSUER + " is "
+                    + quoted(config.issuer()) + "; they must be exactly equal");
+    }
+
+    private static void checkAudience(Claims token, List<String> wanted, String setting) throws InvalidTokenException {
+        if (Collections.disjoint(token.texts("aud"), wanted))
+            throw new InvalidTokenException("the token is for the audience " + token.texts("aud") + ", not for "
+                    + wanted + "; add the audience at the provider, or change " + setting);
+    }
+
+    /// Keycloak and Cognito say what a token is for.
+    private static boolean isAccessToken(Claims token) {
+        return switch (token.text(token.has("token_use") ? "token_use" : "typ")) {
+            case "Bearer", "access" -> true;
+            case "ID", "id", "Logout", "Refresh", "Offline" -> false;
+            default -> ID_AND_LOGOUT_CLAIMS.stream().noneMatch(token::has);
+        };
+    }
+
+    private void checkStart(Claims token, long nowMs) throws InvalidTokenException {
+        long aheadMs = Math.max(token.timeMs("iat"), token.has("nbf") ? token.timeMs("nbf") : 0) - nowMs;
+        if (aheadMs > config.clockSkewMs()) throw wrongClock("the token is not valid yet", aheadMs, "ahead of");
+    }
+
+    private static InvalidTokenException wrongClock(String effect, long differenceMs, String direction) {
+        return new InvalidTokenException(effect + ": the provider's clock seems to be " + differenceMs / 1_000 + " s "
+                + direction + " this node's; synchronize the clocks, or raise chronik.oidc.clock.skew.seconds");
+    }
+
+    /// Whether the ID token lacks a claim that `userinfo` may have.
+    boolean needsUserInfo(Claims token) {
+        List<String> needed = new ArrayList<>(List.of(config.nameClaim()));
+        if (config.nameClaim().equals("email")) needed.add("email_verified");
+        config.groupsClaim().ifPresent(needed::add);
+        config.requiredClaims().forEach(claim -> needed.add(claim.split("=", 2)[0]));
+        return !needed.stream().allMatch(token::has);
+    }
+
+    static Claims withUserInfo(Claims token, Claims info) throws InvalidTokenException {
+        if (!info.text("sub").equals(token.text("sub")))
+            throw new InvalidTokenException("the provider's userinfo is about another user (sub) than its ID token");
+        Map<String, Object> all = new HashMap<>(info.values());
+        if (token.has("email") && !info.text("email").equals(token.text("email"))) all.remove("email_verified");
+        token.values().forEach((name, value) -> {
+            if (value != null) all.put(name, value);
+        });
+        return new Claims(all);
+    }
+
+    KafkaPrincipal person(Claims claims) throws InvalidTokenException {
+        return principal(claims, config.nameClaim());
+    }
+
+    /// A service may have only `sub`. A person must not get that second name, which no DENY or revocation covers.
+    KafkaPrincipal bearer(Claims token) throws InvalidTokenException {
+        boolean isUnnamedService =
+                !token.has(config.nameClaim()) && PERSONAL_CLAIMS.stream().noneMatch(token::has);
+        return principal(token, isUnnamedService ? "sub" : config.nameClaim());
+    }
+
+    private KafkaPrincipal principal(Claims claims, String nameClaim) throws InvalidTokenException {
+        String name = name(claims, nameClaim);
+        List<String> groups = groups(claims, name);
+        for (String required : config.requiredClaims()) {
+            String[] parts = required.split("=", 2);
+            if (parts.length == 1
+                    ? !claims.has(required)
+                    : !claims.texts(parts[0]).contains(parts[1]))
+                throw new InvalidTokenException(
+                        name + " lacks the claim " + required + " of chronik.oidc.required.claims");
+        }
+        try {
+            return Principals.user(name, groups);
+        } catch (IllegalArgumentException tooMany) {
+            throw new InvalidTokenException(name + ": " + tooMany.getMessage());
+        }
+    }
+
+    private String name(Claims claims, String claim) throws InvalidTokenException {
+        String name = claims.text(claim);
+        if (name.isBlank())
+            throw new InvalidTokenException(
+                    "the provider sent no user name in the claim " + claim + "; set chronik.oidc.name.claim to one of "
+                            + new TreeSet<>(claims.values().keySet()));
+        if (name.length() > MAX_NAME_LENGTH || !name.matches("[^\\p{Cc}\\p{Cs}]*") || !name.equals(name.strip()))
+            throw new InvalidTokenException("the user name " + quoted(name)
+                    + " has control characters, outer spaces, or" + " more than " + MAX_NAME_LENGTH + " characters");
+        if (claim.equals("email") && !claims.texts("email_verified").equals(List.of("true")))
+            throw new InvalidTokenException("the provider has not verified the address " + name + " (email_verified)");
+        if (config.userPrefix().isEmpty() && isTaken(name))
+            throw new InvalidTokenException("the name " + name + " is reserved, or belongs to a user of this cluster;"
+                    + " set chronik.oidc.user.prefix to keep the provider's users apart");
+        return config.userPrefix() + name;
+    }
+
+    /// A name with `=` could be the subject of a certificate.
+    private boolean isTaken(String name) {
+        return RESERVED_NAMES.contains(name.toLowerCase(Locale.ROOT))
+                || name.matches("(Group:|User:|.*=).*")
+                || isLocalUser.test(name);
+    }
+
+    /// A claim that is simply absent means no groups: that is what Keycloak and Entra ID send for such a user.
+    private List<String> groups(Claims claims, String user) throws InvalidTokenException {
+        if (config.groupsClaim().isEmpty()) return List.of();
+        String claim = config.groupsClaim().get();
+        if (claims.has("_claim_names." + claim)
+                || (claim.equals("groups") && claims.texts("hasgroups").contains("true")))
+            throw new InvalidTokenException(
+                    "the provider left out the groups of " + user + ", so DENY ACLs could not"
+                            + " apply; let it send only the groups of this application, or set chronik.oidc.groups.claim=roles");
+        if (!claims.list(claim).stream().allMatch(String.class::isInstance))
+            throw new InvalidTokenException("the claim " + claim + " is neither a string nor a list of strings; check"
+                    + " chronik.oidc.groups.claim");
+        return claims.texts(claim).stream().filter(group -> !group.isEmpty()).toList();
+    }
+
+    /// For text from outside in a message.
+    static String quoted(String text) {
+        return "'" + text.substring(0, Math.min(text.length(), MAX_NAME_LENGTH)).replaceAll("\\p{Cc}", " ") + "'";
+    }
+}
