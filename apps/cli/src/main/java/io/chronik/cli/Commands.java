@@ -54,6 +54,8 @@ final class Commands {
         commands.put("health", () -> new io.chronik.cli.cluster.HealthCommand());
         commands.put("security", () -> new io.chronik.cli.security.SecurityCommand());
         commands.put("acl", () -> new io.chronik.cli.security.acl.AclCommand());
+        commands.put("login", () -> new io.chronik.commands.login.LoginCommand());
+        commands.put("logout", () -> new io.chronik.commands.login.LogoutCommand());
 
         commands = addTask(tasks, "Develop and deploy");
         commands.put("demo", () -> new io.chronik.cli.seed.DemoCommand());

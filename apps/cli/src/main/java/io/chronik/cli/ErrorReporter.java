@@ -44,6 +44,8 @@ final class ErrorReporter implements IExecutionExceptionHandler, IParameterExcep
                 .map(ConnectionOptions.class::cast)
                 .findFirst();
         if (connection.isEmpty()) return AdminResults.reason(error);
+        Optional<String> rejected = connection.get().rejectedLogin(error);
+        if (rejected.isPresent()) return rejected.get();
         boolean isTimeout = TimeoutDiagnosis.isTimeout(error);
         Optional<String> expired = isTimeout || isTlsFailure(error) ? expired(connection.get()) : Optional.empty();
         return expired.orElseGet(

@@ -70,7 +70,7 @@ record BootstrapServers(String origin, String text) {
                 last);
     }
 
-    private static Socket connect(String address) throws IOException {
+    static Socket connect(String address) throws IOException {
         IOException last = new UnknownHostException(address);
         for (InetAddress host : InetAddress.getAllByName(Utils.getHost(address))) {
             Socket socket = new Socket();

@@ -1,5 +1,6 @@
 package io.chronik.commands.client;
 
+import io.chronik.base.Lazy;
 import io.chronik.protocol.Failure;
 import io.chronik.tls.ClientPemKeys;
 import io.chronik.tls.InvalidKeysException;
@@ -10,9 +11,12 @@ import java.security.cert.X509Certificate;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.Node;
+import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -38,7 +42,8 @@ public final class ConnectionOptions {
     @Option(
             names = {"-b", "--bootstrap", "--bootstrap-server", "--brokers"},
             paramLabel = "HOST:PORT[,...]",
-            description = "Bootstrap servers (default: $CHRONIK_BOOTSTRAP, or " + DEFAULT_BOOTSTRAP + ").")
+            description =
+                    "Bootstrap servers (default: $CHRONIK_BOOTSTRAP, the last login's, or " + DEFAULT_BOOTSTRAP + ").")
     private @Nullable String bootstrap;
 
     @Option(
@@ -68,6 +73,8 @@ public final class ConnectionOptions {
     private Map<String, String> fallback = Map.of();
     /// A command may make several clients; one check is enough.
     private volatile boolean protocolChecked;
+
+    private final Lazy<Optional<LoginConnection>> login = new Lazy<>(() -> findLogin(System.getenv()));
 
     /// Reads client properties from `file`, if it exists, unless the command line or the environment names another
     /// file.
@@ -107,10 +114,43 @@ public final class ConnectionOptions {
         Map<String, Object> all = defaultProperties();
         Map<String, String> values = withReadableKey(given.values());
         all.putAll(values);
+        Optional<LoginConnection> loggedIn = login.get();
+        if (loggedIn.isPresent()) {
+            all.putAll(loggedIn.get().properties());
+            return all;
+        }
         all.put(BOOTSTRAP_PROPERTY, String.join(",", addresses(nodes)));
         nodes.requireListener(protocolChecked ? (_, _) -> Optional.empty() : new ProtocolCheck(values)::mismatch);
         protocolChecked = true;
         return all;
+    }
+
+    /// The stored login for the chosen cluster, unless the user has said how to connect. If no cluster is chosen, it is
+    /// that of the last login.
+    Optional<LoginConnection> findLogin(Map<String, String> environment) {
+        ClientProperties given = given(environment);
+        if (given.values().keySet().stream().anyMatch(name -> name.matches("(security|sasl|ssl)\\..*")))
+            return Optional.empty();
+        List<StoredLogin> logins = LoginFiles.of(environment).all();
+        if (logins.isEmpty()) return Optional.empty();
+        BootstrapServers nodes = bootstrap(given, environment);
+        StoredLogin last = logins.getFirst();
+        if (!nodes.origin().isEmpty() || last.endpoints().isEmpty())
+            return LoginConnection.find(logins, addresses(nodes));
+        return Optional.of(LoginConnection.find(List.of(last), LoginFiles.addresses(last.bootstrap()))
+                .orElseThrow(
+                        () -> new Failure("the cluster of the last login (" + last + ") is not at " + last.bootstrap()
+                                + "; choose a cluster with -b HOST:PORT, or run `chronik login` or `chronik logout`")));
+    }
+
+    /// What to tell the user if `error` means that the cluster has rejected the stored login.
+    public Optional<String> rejectedLogin(Throwable error) {
+        boolean isRejected = Stream.iterate(error, Objects::nonNull, Throwable::getCause)
+                .anyMatch(SaslAuthenticationException.class::isInstance);
+        return login.ifBuilt()
+                .flatMap(used -> used)
+                .filter(_ -> isRejected)
+                .map(used -> used.login().ended("has expired or was revoked"));
     }
 
     private static Map<String, String> withReadableKey(Map<String, String> values) {
@@ -135,6 +175,7 @@ public final class ConnectionOptions {
 
     /// Whether the command connects with TLS.
     public boolean isEncrypted() {
+        if (login.get().filter(used -> used.endpoint().isEncrypted()).isPresent()) return true;
         return given(System.getenv())
                 .values()
                 .getOrDefault("security.protocol", "")

@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// in the node's log. It reports only what a second connection has confirmed, and leaves everything else to the
 /// client.
 final class ProtocolCheck {
+    private static final String OR_LOG_IN = "; with single sign-on, run `chronik login`";
     private static final int TIMEOUT_MS = 1_500;
     /// Versions that every broker since Kafka 1.0 supports.
     private static final short METADATA_VERSION = 4;
@@ -50,7 +51,7 @@ final class ProtocolCheck {
 
     static String tlsOnly(String address) {
         return address + " requires TLS; set security.protocol=SSL or SASL_SSL in a client properties file, and pass it"
-                + " with --command-config FILE or CHRONIK_COMMAND_CONFIG";
+                + " with --command-config FILE or CHRONIK_COMMAND_CONFIG" + OR_LOG_IN;
     }
 
     static String noTls(String address) {
@@ -132,11 +133,11 @@ final class ProtocolCheck {
             plain.connect(closed.getRemoteSocketAddress(), TIMEOUT_MS);
             var response = (SaslHandshakeResponse) RawRequest.call(established(plain, host, tls), request);
             if (response.error() != Errors.UNSUPPORTED_SASL_MECHANISM) return Optional.empty();
-            return Optional.of(
-                    host + ":" + closed.getPort() + " requires SASL authentication ("
-                            + String.join(", ", response.enabledMechanisms()) + "); set security.protocol="
-                            + (encrypted ? "SASL_SSL" : "SASL_PLAINTEXT")
-                            + ", sasl.mechanism and sasl.jaas.config in the file of --command-config or CHRONIK_COMMAND_CONFIG");
+            return Optional.of(host + ":" + closed.getPort() + " requires SASL authentication ("
+                    + String.join(", ", response.enabledMechanisms()) + "); set security.protocol="
+                    + (encrypted ? "SASL_SSL" : "SASL_PLAINTEXT")
+                    + ", sasl.mechanism and sasl.jaas.config in the file of --command-config or CHRONIK_COMMAND_CONFIG"
+                    + OR_LOG_IN);
         } catch (IOException | RuntimeException unknown) {
             return Optional.empty();
         }

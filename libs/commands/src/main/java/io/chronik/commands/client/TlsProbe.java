@@ -15,7 +15,7 @@ import javax.net.ssl.X509ExtendedTrustManager;
 import org.jspecify.annotations.Nullable;
 
 /// Finds out whether a listener uses TLS and which certificates it presents. It trusts every certificate, so it
-/// never sends anything after the handshake.
+/// must never carry a secret.
 public final class TlsProbe {
     private static final int TIMEOUT_MS = 3_000;
 
@@ -52,6 +52,10 @@ public final class TlsProbe {
         } catch (IOException refused) {
             return false;
         }
+    }
+
+    static Socket unverified(Socket plain, String host) throws IOException {
+        return context(new RecordingTrustManager()).getSocketFactory().createSocket(plain, host, plain.getPort(), true);
     }
 
     private static SSLContext context(RecordingTrustManager recorder) throws IOException {

@@ -1,0 +1,77 @@
+package io.chronik.commands.client;
+
+import java.io.IOException;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.ApiVersionsRequest;
+import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.utils.Utils;
+/// Asks a node, before any credential is sent, whether it belongs to a cluster (KIP-1242). This finds an address that
+/// another cluster has taken over. It proves nothing: the Kafka client verifies the certificate.
+
+public final class ClusterProbe {
+    private static final short VERSION_WITH_CLUSTER_ID = 5;
+    private static final int TIMEOUT_MS = 5_000;
+
+    private ClusterProbe() {}
+
+    /// The endpoints of the listener that responds at `address`, each with that address.
+    public static List<LoginEndpoint> behind(String address, String clusterId, List<LoginEndpoint> advertised) {
+        List<LoginEndpoint> samePortFirst = advertised.stream()
+                .sorted(Comparator.comparing(each -> each.port() != Utils.getPort(address)))
+                .toList();
+        try {
+            String listener = identify(address, clusterId, samePortFirst)
+                    .map(LoginEndpoint::listener)
+                    .orElse("");
+            return advertised.stream()
+                    .filter(each -> each.listener().equals(listener))
+                    .map(each -> each.at(address))
+                    .toList();
+        } catch (SocketTimeoutException _) {
+            return List.of();
+        }
+    }
+
+    /// The one of `candidates` that listens at `address`.
+    ///
+    /// @throws SocketTimeoutException if that is unknown
+    static Optional<LoginEndpoint> identify(String address, String clusterId, List<LoginEndpoint> candidates)
+            throws SocketTimeoutException {
+        for (boolean isEncrypted : List.of(true, false)) {
+            List<LoginEndpoint> alike = candidates.stream()
+                    .filter(each -> each.isEncrypted() == isEncrypted)
+                    .toList();
+            if (alike.isEmpty()) continue;
+            // One connection for all, because a load balancer may pass the next one to another node.
+            try (Socket plain = BootstrapServers.connect(address);
+                    Socket socket = isEncrypted ? TlsProbe.unverified(plain, Utils.getHost(address)) : plain) {
+                socket.setSoTimeout(TIMEOUT_MS);
+                socket.setTcpNoDelay(true);
+                for (LoginEndpoint each : alike)
+                    if (isNode(socket, clusterId, each.node())) return Optional.of(each.at(address));
+            } catch (SocketTimeoutException slow) {
+                throw slow;
+            } catch (IOException | RuntimeException _) {
+                // Nothing listens there, or something with another protocol.
+            }
+        }
+        return Optional.empty();
+    }
+
+    private static boolean isNode(Socket socket, String clusterId, int node) throws IOException {
+        var data = new ApiVersionsRequestData()
+                .setClientSoftwareName("chronik-cli")
+                .setClientSoftwareVersion("1")
+                .setClusterId(clusterId)
+                .setNodeId(node);
+        var response =
+                (ApiVersionsResponse) RawRequest.call(socket, new ApiVersionsRequest(data, VERSION_WITH_CLUSTER_ID));
+        return response.data().errorCode() == Errors.NONE.code();
+    }
+}

@@ -1,0 +1,202 @@
+package io.chronik.commands.login;
+
+import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.client.BaseCommand;
+import io.chronik.commands.client.ClusterProbe;
+import io.chronik.commands.client.ConnectionOptions;
+import io.chronik.commands.client.LoginEndpoint;
+import io.chronik.commands.client.LoginFiles;
+import io.chronik.commands.client.StoredLogin;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Output;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.Json;
+import io.chronik.protocol.JsonObject;
+import io.chronik.tls.Pem;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/// `chronik login`.
+@Command(
+        name = "login",
+        description = "Log in with single sign-on. Other commands then use the login.",
+        footer = {
+            "",
+            "Examples:",
+            "  chronik login https://kafka.example.com:8080 --ca-file authority.pem",
+            "  chronik login --device",
+            "  chronik login --print librdkafka",
+        })
+public final class LoginCommand extends BaseCommand {
+    static final String NO_LISTENER = "no Kafka listener of this cluster offers SASL, so commands and Kafka clients"
+            + " cannot use the login; run `chronik security init`, and log in again";
+
+    private record LoggedIn(String principal, Json.Raw groups, String cluster, String id, long expiresMs) {}
+
+    @Parameters(
+            arity = "0..1",
+            paramLabel = "URL",
+            description = "The console's URL (default: that of the last login, or port 8080 of the bootstrap server).")
+    private @Nullable String url;
+
+    @Option(
+            names = {"-b", "--bootstrap"},
+            paramLabel = "HOST:PORT[,...]",
+            description = "Bootstrap servers at which to use the login besides the advertised ones, such as a load"
+                    + " balancer (default: $CHRONIK_BOOTSTRAP).")
+    private String bootstrap = System.getenv().getOrDefault("CHRONIK_BOOTSTRAP", "");
+
+    @Option(
+            names = "--ca-file",
+            paramLabel = "FILE",
+            description = "The CA certificates to trust, in PEM format (default: those of the last login).")
+    private @Nullable Path caFile;
+
+    @Option(
+            names = "--device",
+            description = "Print a code to confirm on another device. The default without a browser.")
+    private boolean device;
+
+    @Option(
+            names = "--port",
+            paramLabel = "PORT",
+            description = "The loopback port to which the browser returns (default: any free one).")
+    private int port;
+
+    @Option(
+            names = "--print",
+            paramLabel = "CLIENT",
+            description = "Print the stored login instead, as one of: ${COMPLETION-CANDIDATES}.")
+    private @Nullable ClientFormat print;
+
+    @Mixin
+    private final Output output = new Output();
+
+    @Override
+    public Integer call() throws IOException {
+        checkUsage();
+        LoginFiles store = LoginFiles.of(System.getenv());
+        Optional<String> named = Optional.ofNullable(url).map(SessionApi::normalized);
+        Optional<StoredLogin> last = store.find(named, bootstrap);
+        if (print != null) {
+            StoredLogin login = last.orElseThrow(() -> new Failure("not logged in; run `chronik login`"));
+            login.requireUnexpired();
+            List<String> lines = print.lines(login);
+            output.show(lines, out -> lines.forEach(out::println));
+            return 0;
+        }
+        SessionApi node = connect(named.or(() -> last.map(StoredLogin::url)).orElseGet(this::defaultUrl), last);
+        JsonObject response = signOn(node);
+        StoredLogin login = save(store, node, response);
+        report(login, response.text("groups"));
+        return 0;
+    }
+
+    private void checkUsage() {
+        if (port < 0 || port > 0xffff) throw usage("--port must be between 0 and 65535");
+        if (Stream.of("--device", "--port", "--print").filter(this::isGiven).count() > 1)
+            throw usage("--device, --port and --print cannot be combined");
+        var _ = LoginFiles.addresses(bootstrap);
+    }
+
+    private String defaultUrl() {
+        String first = LoginFiles.addresses(bootstrap).stream().findFirst().orElse(ConnectionOptions.DEFAULT_BOOTSTRAP);
+        return SessionApi.normalized(Utils.formatAddress(Utils.getHost(first), 8080));
+    }
+
+    /// Like the `security` commands, it finds the CA of `chronik security init` under the working directory.
+    private SessionApi connect(String target, Optional<StoredLogin> last) {
+        SessionApi node =
+                SessionApi.of(target, Optional.ofNullable(caFile).or(() -> last.flatMap(StoredLogin::caFile)));
+        Path own = Path.of(AdministratorCommand.DIRECTORY, "authority.pem");
+        if (caFile != null || !Files.isReadable(own)) return node;
+        try {
+            var _ = node.clusterId();
+            return node;
+        } catch (IOException _) {
+            return SessionApi.of(target, Optional.of(own));
+        }
+    }
+
+    private JsonObject signOn(SessionApi node) throws IOException {
+        Optional<String> browser = BrowserFlow.browser(System.getenv(), System.getProperty("os.name"));
+        if (!device && (browser.isPresent() || isGiven("--port"))) {
+            Optional<JsonObject> response = new BrowserFlow(node, output.err()).logIn(port, browser);
+            if (response.isPresent()) return response.get();
+        }
+        return new DeviceFlow(node, output.err(), AdminResults::pause).logIn();
+    }
+
+    private StoredLogin save(LoginFiles store, SessionApi node, JsonObject response) {
+        JsonObject cluster = response.object("cluster");
+        String id = cluster.text("id");
+        // Otherwise `chronik logout` would leave the replaced login valid.
+        for (StoredLogin replaced : store.all())
+            if (replaced.clusterId().equals(id)) LogoutCommand.end(replaced).ifPresent(output::warn);
+        StoredLogin login = new StoredLogin(
+                id,
+                node.url(),
+                response.text("id"),
+                response.text("token"),
+                response.text("user"),
+                Long.parseLong(response.text("expiresMs")),
+                withBootstrap(
+                        id,
+                        cluster.objects("endpoints").stream()
+                                .map(LoginEndpoint::parse)
+                                .toList()),
+                Optional.of(Pem.text(node.authorities()))
+                        .filter(pem -> !pem.isBlank())
+                        .map(pem -> store.write(id, LoginFiles.CA, pem)),
+                cluster.find("authorities")
+                        .filter(pem -> !pem.isBlank())
+                        .map(pem -> store.write(id, LoginFiles.CLUSTER_CA, pem)),
+                cluster.number("postgresPort", 1, 0xffff));
+        store.save(login);
+        return login;
+    }
+
+    /// Puts the user's addresses first. Any node may be behind one that is not advertised.
+    private List<LoginEndpoint> withBootstrap(String clusterId, List<LoginEndpoint> advertised) {
+        Set<LoginEndpoint> all = new LinkedHashSet<>();
+        for (String address : LoginFiles.addresses(bootstrap)) {
+            List<LoginEndpoint> found = advertised.stream()
+                    .filter(each -> each.address().equals(address))
+                    .toList();
+            if (found.isEmpty()) found = ClusterProbe.behind(address, clusterId, advertised);
+            if (found.isEmpty())
+                output.warn(address + " did not respond as a node of this cluster, and will not get the login");
+            all.addAll(found);
+        }
+        all.addAll(advertised);
+        return List.copyOf(all);
+    }
+
+    private void report(StoredLogin login, String groups) {
+        var result = new LoggedIn(
+                "User:" + login.user(), new Json.Raw(groups), login.clusterId(), login.id(), login.expiresMs());
+        output.show(
+                result,
+                out -> out.println("Logged in to " + login.url() + " as " + OneLine.of(result.principal()) + " until "
+                        + login.expiry() + "."));
+        Path administrator = Path.of(AdministratorCommand.DIRECTORY, AdministratorCommand.PROPERTIES);
+        if (login.endpoints().isEmpty()) output.warn(NO_LISTENER);
+        else if (!System.getenv().getOrDefault("CHRONIK_COMMAND_CONFIG", "").isBlank())
+            output.warn("credentials in CHRONIK_COMMAND_CONFIG take precedence over this login");
+        else if (Files.exists(administrator))
+            output.warn("in this directory, administrative commands use " + administrator + " instead of this login");
+    }
+}

@@ -1,0 +1,226 @@
+package io.chronik.it.security;
+
+import static io.chronik.it.cluster.ClusterProcess.await;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.commands.client.LoginTokenHandler;
+import io.chronik.harness.Deadline;
+import io.chronik.it.node.Cli;
+import io.chronik.it.node.Clients;
+import io.chronik.it.node.Command;
+import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.Nodes;
+import io.chronik.it.node.Ports;
+import io.chronik.it.node.Prerequisites;
+import io.chronik.protocol.JsonObject;
+import io.chronik.server.StubProvider;
+import io.chronik.tls.HttpCall;
+import java.io.IOException;
+import java.io.StringReader;
+import java.net.URI;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.util.List;
+import java.util.Map;
+import java.util.Properties;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// A person and a service with 300 groups at every port of a cluster from `security init`. Only their groups have ACLs.
+@Tag("node")
+@SuppressWarnings("NullAway.Init")
+class SingleSignOnTest {
+    private static final List<String> GROUPS =
+            Stream.generate(() -> UUID.randomUUID().toString()).limit(300).toList();
+    /// What each route's response contains.
+    private static final Map<String, String> ROUTES = Map.of(
+            "/v1/topics/sales/records",
+            "4711",
+            "/v1/sql?query=FROM+sales",
+            "4711",
+            "/sales/_search",
+            "4711",
+            "/subjects",
+            "sales-rules",
+            "/v1/subjects",
+            "sales-rules",
+            "/iceberg/v1/namespaces/chronik/tables/sales",
+            "amount",
+            "/v1/security/whoami",
+            GROUPS.getLast());
+
+    @TempDir
+    private static Path directory;
+
+    @AutoClose
+    private static StubProvider provider;
+
+    @AutoClose
+    private static NodeProcess node;
+
+    private static SecurityCommands administrator;
+    private static Path authority;
+    private static int postgresPort;
+
+    @BeforeAll
+    static void start() throws IOException {
+        Prerequisites.program("curl");
+        Prerequisites.program("psql");
+        provider = new StubProvider();
+        provider.claims.put("groups", GROUPS);
+        postgresPort = Ports.free(1);
+        node = Nodes.quick(NodeProcess.in(directory.resolve("node")))
+                .set("chronik.oidc.issuer", provider.url())
+                .set("chronik.oidc.client.id", StubProvider.CLIENT)
+                .set("chronik.sql.postgres.listener", "127.0.0.1:" + postgresPort)
+                .set("chronik.storage.url", "file://" + directory.resolve("store"))
+                .start();
+        String features =
+                " -c chronik.search.enable=true -c chronik.iceberg.enable=true -c chronik.iceberg.commit.interval.ms=200";
+        Cli.run(node, ("topic create sales" + features).split(" ")).expectSuccess();
+        Cli.run(node, "topic", "create", "sales-denied", "other").expectSuccess();
+        Cli.run(
+                        node,
+                        "schema",
+                        "register",
+                        "sales-rules",
+                        Files.writeString(directory.resolve("a.avsc"), "\"long\"")
+                                .toString())
+                .expectSuccess();
+        try (var producer = Clients.producer(node)) {
+            Clients.get(producer.send(new ProducerRecord<>("sales", "{\"amount\":4711}")));
+        }
+        administrator = new SecurityCommands(directory.resolve("security"), node);
+        authority = administrator.files().resolve("authority.pem");
+        for (String line : List.of(
+                "init",
+                "acl add Group:" + GROUPS.getFirst() + " read topic:sales subject:sales --pattern prefixed",
+                "acl add Group:" + GROUPS.getLast() + " all topic:sales-denied --deny",
+                "finish")) administrator.security(line).expectSuccess();
+    }
+
+    @Test
+    void aServicesTokenWorksEverywhere() throws Exception {
+        String token = provider.token(Map.of("preferred_username", "loader"));
+
+        assertAdmitted(token);
+        Properties client = administrator.properties("user.properties");
+        client.put("sasl.mechanism", "OAUTHBEARER");
+        client.put("sasl.login.callback.handler.class", LoginTokenHandler.class.getName());
+        client.put(
+                "sasl.jaas.config", OAuthBearerLoginModule.class.getName() + " required password=\"" + token + "\";");
+        assertSeesOnlySales(client);
+        assertRejected(provider.token(Map.of("aud", "other")));
+    }
+
+    @Test
+    void aLoginWorksEverywhereUntilItIsRevokedOrEnded() throws Exception {
+        // Given
+        assertThat(chronik("login " + node.httpAddress()).err()).contains("--ca-file");
+        assertThat(printed("login " + node.httpAddress() + " --ca-file " + authority))
+                .contains("as User:sso:ann");
+        String token = printed("login --print token");
+
+        // Then
+        try (Stream<Path> files = Files.list(directory.resolve("logins"))) {
+            assertThat(files)
+                    .isNotEmpty()
+                    .allSatisfy(file -> assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
+                            .isEqualTo("rw-------"));
+        }
+        assertAdmitted(token);
+        Properties client = new Properties();
+        client.load(new StringReader(printed("login --print java")));
+        assertSeesOnlySales(client);
+        List<String> commands = List.of("topic list", "schema list", "search sales -o json", "sql FROM\tsales");
+        for (String line : commands) assertThat(printed(line)).containsAnyOf("sales", "4711");
+
+        // When it is revoked
+        String id = JsonObject.parse(send("GET", "/v1/security/logins", token).body())
+                .object("logins")
+                .text("id");
+        assertThat(send("DELETE", "/v1/security/logins/" + id, token).statusCode())
+                .isEqualTo(200);
+        assertRejected(token);
+        for (String line : commands)
+            assertThat(chronik(line).err()).as(line).contains("was revoked; run `chronik login");
+
+        // When the next one is ended
+        assertThat(chronik("login --device").expectSuccess().err()).contains("AB-CD");
+        String next = printed("login --print token");
+        assertThat(printed("logout")).startsWith("Logged out");
+        assertThat(send("GET", "/v1/topics", next).statusCode()).isEqualTo(401);
+        assertThat(directory.resolve("logins")).isEmptyDirectory();
+    }
+
+    private static void assertSeesOnlySales(Properties client) {
+        try (Admin admin = Admin.create(client)) {
+            assertThat(Clients.get(admin.listTopics().names())).containsExactly("sales");
+        }
+    }
+
+    private static void assertAdmitted(String token) throws IOException {
+        ROUTES.forEach((path, text) -> await(path)
+                .untilAsserted(() -> assertThat(read(path, token).body()).contains(text)));
+        assertThat(read("/v1/topics/sales-denied/records", token).statusCode()).isEqualTo(403);
+        assertThat(psql(token).expectSuccess().out()).contains("4711");
+    }
+
+    private static void assertRejected(String token) throws IOException {
+        for (String path : ROUTES.keySet())
+            assertThat(read(path, token).statusCode()).as(path).isEqualTo(401);
+        assertThat(psql(token).err()).contains("FATAL");
+    }
+
+    private static Command.Result psql(String token) {
+        return Command.run(
+                Deadline.get(),
+                Map.of("PGPASSWORD", token),
+                "",
+                List.of(
+                        "psql",
+                        "-X",
+                        "postgresql://token@127.0.0.1:" + postgresPort + "/chronik?sslmode=require",
+                        "-c",
+                        "FROM sales"));
+    }
+
+    private static HttpResponse<String> read(String path, String token) throws IOException {
+        return send(path.startsWith("/v1/sql") ? "POST" : "GET", path, token);
+    }
+
+    private static HttpResponse<String> send(String method, String path, String token) throws IOException {
+        var request = HttpRequest.newBuilder(URI.create("https://" + node.httpAddress() + path))
+                .headers("Content-Type", "application/json", "Authorization", "Bearer " + token)
+                .method(method, HttpRequest.BodyPublishers.noBody());
+        return HttpCall.send(request.build(), HttpCall.authorities(authority), Deadline.get());
+    }
+
+    private static String printed(String line) {
+        return chronik(line).expectSuccess().out().strip();
+    }
+
+    private static Command.Result chronik(String line) {
+        return Command.run(
+                Deadline.get(),
+                Map.of(
+                        "CHRONIK_LOGIN_DIR",
+                        directory.resolve("logins").toString(),
+                        "BROWSER",
+                        "curl -sL --noproxy 127.0.0.1"),
+                "",
+                Stream.concat(NodeProcess.chronik().stream(), Stream.of(line.split(" ")))
+                        .toList());
+    }
+}
