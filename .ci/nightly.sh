@@ -28,7 +28,7 @@ nightly_stage() {
     churn) one_test ./chronik bench compare --case scale-churn --quiet-minutes "$(scaled 60 12)" --work-dir .cache/check/churn ;;
     caps) shrunk_caps ;;
     semantic-search) one_test semantic_search ;;
-    console) one_test apps/console/browser/run scale ;;
+    console) one_test apps/console/browser/run scale && one_test apps/console/browser/run sign-on ;;
     packages) packaging/test/run nightly ;;
     bench) one_test ./chronik bench quick ;;
     speed) one_test .ci/speed "$(git rev-list -1 --before='25 hours ago' HEAD)" ;;

@@ -11,6 +11,7 @@ import { testQueuePages } from "./queue-pages.js";
 import { testSchemaPages } from "./schema-pages.js";
 import { background, chronik, directory, openPage, startCluster, startProxy } from "./stage.js";
 import { testStreamsPages } from "./streams-pages.js";
+import { manageUsers } from "./user-pages.js";
 
 // Long timeouts, because a node may have to wait for a processor while the browser runs.
 const SETTINGS = [
@@ -384,6 +385,7 @@ test("in a secured cluster a user may do what the ACLs allow, and no more", asyn
   await confirm("Add");
   await see("subject:visits-value");
   await look("security");
+  await manageUsers(page, look);
   await button("Log out").click();
 
   await logIn("ann", "secret");
@@ -452,5 +454,5 @@ test("the page says when a node is gone, another one or its own", async () => {
   chronik("dev kill 1");
   await see("is not responding. Trying again");
   startCluster(3, ...SETTINGS);
-  await button("Log in").waitFor();
+  await page.locator(".counts").waitFor(); // The login has outlasted the restart.
 });

@@ -7,7 +7,8 @@ import { tmpdir } from "node:os";
 import { chromium } from "playwright-core";
 
 const shell = (line) => execFileSync("sh", ["-c", line], { encoding: "utf8" }).trim();
-const program = process.env.CHRONIK ?? `${process.cwd()}/../../packaging/target/program/usr/lib/chronik/bin/chronik`;
+export const program =
+  process.env.CHRONIK ?? `${process.cwd()}/../../packaging/target/program/usr/lib/chronik/bin/chronik`;
 export const directory = mkdtempSync(`${tmpdir()}/chronik-browser-`);
 const children = [];
 

@@ -6,11 +6,16 @@ const TYPING_MS = 150;
 const OVERDUE_MS = 3000;
 const TIMEOUT_MS = 45000;
 const TOKEN = "chronik-token";
+const SIGN_ON = "chronik-sign-on";
 
 /** Events: `session` when the user changes, and `change` after this page has changed the cluster. */
 export const news = new EventTarget();
 
-export function setToken(token) {
+/** `{ logoutUrl }` if the user has logged in with single sign-on. */
+export const signedOn = () => JSON.parse(sessionStorage.getItem(SIGN_ON));
+
+export function setToken(token, signOn = null) {
+  sessionStorage.setItem(SIGN_ON, JSON.stringify(signOn));
   if (token) sessionStorage.setItem(TOKEN, token);
   else sessionStorage.removeItem(TOKEN);
   news.dispatchEvent(new Event("session"));

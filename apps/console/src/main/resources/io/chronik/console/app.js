@@ -1,14 +1,15 @@
 // The frame around all pages: navigation, keyboard shortcuts, theme and the current user.
-import { request, setToken, useData, useNews } from "./api.js";
+import { request, setToken, signedOn, useData, useNews } from "./api.js";
 import { oneLine, setCommandSession } from "./format.js";
 import { Dialog, Opener } from "./forms.js";
 import { Login } from "./pages/login.js";
-import { Button, Facts, Loaded, Tabs, Toned } from "./parts.js";
+import { Button, Facts, Loaded, Notice, Tabs, Toned } from "./parts.js";
 import { go, href, usePlace } from "./place.js";
 import pages from "./registered-pages.js";
+import { finishSignOn } from "./sign-on.js";
 import { tags, useLayoutEffect, useState, view } from "./view.js";
 
-const { div, h1, header, main, span } = tags;
+const { a, div, h1, header, main, span } = tags;
 
 // The node generates registered-pages.js from the pages that features list in their jars (PageRegistry.java). Each has:
 //   path    the first segment of its URL
@@ -65,24 +66,34 @@ function setAnonymous(wanted) {
 const mustLogIn = ({ user, login }) =>
   !user && (login === "required" || (login === "offered" && !sessionStorage.getItem(ANONYMOUS)));
 
+/** Also at the identity provider, or the next click would log the same user in without a question. */
+function logOut() {
+  const page = signedOn()?.logoutUrl;
+  return request("DELETE", "session").finally(() => {
+    setAnonymous(false);
+    if (page) location.assign(page);
+  });
+}
+
 function CurrentUser(session) {
-  const logOut = () => request("DELETE", "session").finally(() => setAnonymous(false));
   return [
     session.readOnly && Toned("warn", "read-only"),
-    Toned("soft", session.user ? oneLine(session.user) : `node ${session.node}`),
+    session.user
+      ? a({ href: href(["security", "logins"]) }, oneLine(session.user))
+      : Toned("soft", `node ${session.node}`),
     session.user
       ? Button("Log out", logOut)
       : session.login !== "none" && !mustLogIn(session) && Button("Log in", () => setAnonymous(false)),
   ];
 }
 
-const Frame = view(() => {
+const Frame = view(({ problem }) => {
   const {
     path: [first, name, tab],
     query,
   } = usePlace();
   const session = useData("session", { once: true });
-  setCommandSession(session.data);
+  setCommandSession({ ...session.data, isSignedOn: Boolean(signedOn()) });
   const section = SECTIONS.find((each) => each.path === first);
   const page = (name === undefined ? section?.list : section?.detail) ?? (() => h1("Page not found"));
   useLayoutEffect(() => {
@@ -110,9 +121,10 @@ const Frame = view(() => {
     ),
     main(
       { tabIndex: -1 },
+      problem && Notice("bad", oneLine(problem.message)),
       Loaded(session, (known) =>
         mustLogIn(known)
-          ? Login({ without: known.login === "offered" && (() => setAnonymous(true)) })
+          ? Login({ sso: known.sso, without: known.login === "offered" && (() => setAnonymous(true)) })
           : page({ key: name, name, tab, query, session: known }),
       ),
       query.do === "keys" && Keys(),
@@ -120,8 +132,13 @@ const Frame = view(() => {
   ];
 });
 
+const signOnProblem = await finishSignOn().catch((error) => error);
+
 // A new key discards all state, so nothing that one user has seen remains for the next.
-const App = view(() => Frame({ key: useNews("session") }));
+const App = view(() => {
+  const changes = useNews("session");
+  return Frame({ key: changes, problem: changes === 0 && signOnProblem });
+});
 const root = document.getElementById("app");
 root.replaceChildren();
 preact.render(App(), root);

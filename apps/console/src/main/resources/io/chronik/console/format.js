@@ -96,14 +96,17 @@ export function setCommandSession(current) {
 
 function connection(flag = "-b") {
   const { bootstrap, commandConfig } = session.commands ?? {};
-  const config = commandConfig && `--command-config "\${CHRONIK_COMMAND_CONFIG:-${commandConfig}}"`;
+  const ofFile = commandConfig && `--command-config "\${CHRONIK_COMMAND_CONFIG:-${commandConfig}}"`;
+  // `chronik` finds the result of `chronik login` by itself.
+  const ofLogin = flag !== "-b" && "--command-config <(chronik login --print java)";
+  const config = session.isSignedOn ? ofLogin : ofFile;
   return [shell(flag, bootstrap ?? "HOST:PORT"), config].filter(Boolean).join(" ");
 }
 
-/** `chronik VERB CLUSTER NAME OPTIONS`. Escapes a name that looks like an option or like an @file. */
+/** `chronik VERB CLUSTER NAME... OPTIONS`. Escapes a name that looks like an option or like an @file. */
 export function chronik(verb, name, ...options) {
-  const word = name?.replace(/^@/, "@@");
-  const rest = word?.startsWith("-") ? shell(...options, "--", word) : shell(word, ...options);
+  const words = [name].flat().map((each) => each?.replace(/^@/, "@@"));
+  const rest = words.some((word) => word?.startsWith("-")) ? shell(...options, "--", words) : shell(words, ...options);
   return `chronik ${verb} ${connection()} ${rest}`.trim();
 }
 
@@ -112,6 +115,7 @@ export const kafkaConfigs = (...words) => `kafka-configs ${connection("--bootstr
 
 /** A curl command that prompts for the user's password. Below a path prefix, the certificate is the proxy's. */
 export function curl(...words) {
+  if (session.isSignedOn) return `curl -K <(chronik login --print curl) ${shell(...words)}`;
   const caFile = location.pathname === "/" && session.commands?.caFile;
   return shell("curl", caFile && ["--cacert", caFile], session.user && ["-u", session.user], ...words);
 }

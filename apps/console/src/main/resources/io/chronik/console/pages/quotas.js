@@ -10,12 +10,12 @@ import { tags, view } from "../view.js";
 const { em, h1 } = tags;
 
 const PARTS = {
-  user: { title: "User", type: "users" },
+  user: { title: "User", type: "users", hint: "NAME, or Group:NAME" },
   "client-id": { title: "Client id", type: "clients" },
   ip: { title: "IP address", type: "ips" },
 };
 const SCOPES = {
-  user: "A user",
+  user: "A user or a user group",
   "client-id": "A client id",
   "user client-id": "A user with a client id",
   ip: "An IP address",
@@ -80,7 +80,12 @@ const Editor = view(({ quota }) => {
       Choice("Applies to", SCOPES, field("scope")),
       parts.map((part) =>
         Row(
-          Field(PARTS[part].title, { ...field(part), required: true, disabled: isDefault(part) }),
+          Field(PARTS[part].title, {
+            ...field(part),
+            required: true,
+            placeholder: PARTS[part].hint,
+            disabled: isDefault(part),
+          }),
           Check("Default for each one without a quota", isDefault(part), (on) => set(`default ${part}`, on)),
         ),
       ),

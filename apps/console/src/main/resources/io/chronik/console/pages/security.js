@@ -3,9 +3,12 @@ import { chronik, shell } from "../format.js";
 import { Action, Choice, Deletion, Field, needs, Opener, UrlField, useFields } from "../forms.js";
 import { List } from "../list.js";
 import { Command, Loaded, Notice, Row, Soft, Stack, Toned } from "../parts.js";
+import { href } from "../place.js";
 import { tags, view } from "../view.js";
+import { Account } from "./account.js";
+import { UserGroups } from "./user-groups.js";
 
-const { h1, h2 } = tags;
+const { a, h1, h2 } = tags;
 const CONFIGS = "DESCRIBE_CONFIGS ALTER_CONFIGS";
 const OPERATIONS = {
   TOPIC: `READ WRITE CREATE DELETE DESCRIBE ALTER ${CONFIGS} ALL`,
@@ -51,7 +54,7 @@ const NewAcl = view(() => {
   const isNamed = values.resource !== "CLUSTER";
   const acl = {
     ...values,
-    principal: user.startsWith("User:") ? user : `User:${user}`,
+    principal: /^(User|Group):/.test(user) ? user : `User:${user}`,
     operation: operations.find((each) => each === values.operation) ?? operations[0],
     ...(!isNamed && { name: "kafka-cluster", pattern: "LITERAL" }),
   };
@@ -62,7 +65,10 @@ const NewAcl = view(() => {
       act: () => change("POST", "security/acls", acl),
       command: commandOf("add", acl),
     },
-    Row(Field("User", { ...field("user"), required: true }), Field("Host", { ...field("host"), required: true })),
+    Row(
+      Field("User", { ...field("user"), required: true, placeholder: "NAME, or Group:NAME" }),
+      Field("Host", { ...field("host"), required: true }),
+    ),
     Row(
       Choice("Permission", words(["ALLOW", "DENY"]), field("permission")),
       Choice("Operation", words(operations), { ...field("operation"), value: acl.operation }),
@@ -98,7 +104,7 @@ const Users = (users, query, allowed) => [
         act: () => change("DELETE", userPath(query.on)),
         command: chronik("security user delete", query.on),
       },
-      Soft("The user's connections are closed. The user's ACLs are kept."),
+      Soft("The user's connections are closed. Its ACLs and certificates are kept; revoke the user to end those too."),
     ),
 ];
 
@@ -152,15 +158,26 @@ const Security = view(({ query, session }) => {
       Command(["init", "user set admin", "finish"].map((step) => chronik(`security ${step}`)).join("\n")),
     );
   const wanted = (all) =>
-    all.filter((each) => [each.user, each.principal, each.name].some((text) => text?.includes(query.filter ?? "")));
+    all.filter((each) =>
+      [each.user, each.group, each.principal, each.name].some((text) => text?.includes(query.filter ?? "")),
+    );
   return Stack(
-    h1("Security"),
+    Row(h1("Security"), a({ href: href(["security", "logins"]) }, "Logins")),
     UrlField({ title: "Name contains", name: "filter", query }),
     Loaded(loaded, ({ users, acls, unmatchedHosts, may }) => [
       Users(wanted(users), query, needs(session, "ALTER", may)),
       Acls(wanted(acls), unmatchedHosts, query, needs(session, "ALTER", may)),
+      UserGroups({ wanted, query, allowed: needs(session, "ALTER", may) }),
     ]),
   );
 });
 
-export default { path: "security", title: "Security", key: "s", group: "Cluster", order: 60, list: Security };
+export default {
+  path: "security",
+  title: "Security",
+  key: "s",
+  group: "Cluster",
+  order: 60,
+  list: Security,
+  detail: Account,
+};
