@@ -56,6 +56,7 @@ final class Commands {
         commands.put("acl", () -> new io.chronik.cli.security.acl.AclCommand());
         commands.put("login", () -> new io.chronik.commands.login.LoginCommand());
         commands.put("logout", () -> new io.chronik.commands.login.LogoutCommand());
+        commands.put("whoami", () -> new io.chronik.cli.security.user.WhoamiCommand());
 
         commands = addTask(tasks, "Develop and deploy");
         commands.put("demo", () -> new io.chronik.cli.seed.DemoCommand());

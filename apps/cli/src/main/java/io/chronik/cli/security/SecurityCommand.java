@@ -3,11 +3,15 @@ package io.chronik.cli.security;
 import io.chronik.cli.security.acl.AclCommand;
 import io.chronik.cli.security.acl.CanCommand;
 import io.chronik.cli.security.check.CheckCommand;
+import io.chronik.cli.security.quota.QuotaCommand;
 import io.chronik.cli.security.tls.AdmitCommand;
 import io.chronik.cli.security.tls.FinishCommand;
 import io.chronik.cli.security.tls.InitCommand;
 import io.chronik.cli.security.tls.RenewCommand;
+import io.chronik.cli.security.user.LoginsCommand;
+import io.chronik.cli.security.user.TeamCommand;
 import io.chronik.cli.security.user.UserCommand;
+import io.chronik.cli.security.user.UserGroupCommand;
 import io.chronik.commands.client.CommandGroup;
 import picocli.CommandLine.Command;
 
@@ -32,7 +36,7 @@ public final class SecurityCommand extends CommandGroup {
                 new RenewCommand(),
                 new AdmitCommand(),
                 new CheckCommand(),
-                new UserCommand(),
+                new UserCommand(), new UserGroupCommand(), new TeamCommand(), new LoginsCommand(), new QuotaCommand(),
                 new AclCommand(),
                 new CanCommand());
     }

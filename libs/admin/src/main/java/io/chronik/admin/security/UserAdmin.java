@@ -1,5 +1,6 @@
 package io.chronik.admin.security;
 
+import io.chronik.base.ScramMarks;
 import io.chronik.protocol.AdminResults;
 import java.util.Collection;
 import java.util.List;
@@ -44,10 +45,8 @@ public final class UserAdmin {
 
     /// Sends only the salted hash, never the password.
     public static Future<Void> set(Admin admin, String user, ScramMechanism mechanism, String password) {
-        return alter(
-                admin,
-                user,
-                new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, ITERATIONS), password));
+        int iterations = SaslPrep.mayChange(password) ? ScramMarks.UNPREPARED_ITERATIONS : ITERATIONS;
+return alter(admin, user, new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, iterations), password));
     }
 
     public static Future<Void> delete(Admin admin, String user, ScramMechanism mechanism) {

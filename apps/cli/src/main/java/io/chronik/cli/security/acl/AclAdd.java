@@ -1,5 +1,7 @@
 package io.chronik.cli.security.acl;
 
+import io.chronik.admin.security.IdentityAdmin;
+import io.chronik.base.Principals;
 import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.commands.client.ItemResults;
 import io.chronik.metadata.security.AclHost;
@@ -12,10 +14,6 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.ParameterException;
@@ -36,6 +34,7 @@ import picocli.CommandLine.Parameters;
             "  chronik security acl add bob read,write subject:orders-value            and its schemas",
             "  chronik security acl add '*' describe cluster                           all users",
             "  chronik security acl add eve all topic:payroll --deny",
+"  chronik security acl add Group:analysts read topic:orders               all members of a group",
             "  chronik security acl add ann read topic:orders --host 10.0.0.0/8        from one network only",
         })
 final class AclAdd extends AdministratorCommand {
@@ -43,7 +42,7 @@ final class AclAdd extends AdministratorCommand {
     @Parameters(
             index = "0",
             paramLabel = "USER",
-            description = "A user name, a certificate's distinguished name, or '*' for all users.")
+            description = "A user name, a certificate's distinguished name, Group:NAME, or '*' for all users.")
     private String user = "";
 
     @Parameters(
@@ -79,6 +78,7 @@ final class AclAdd extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         List<AclBinding> acls = acls();
+if (user.startsWith(Principals.GROUP)) { try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) { identities.requireGroups(); } }
         acls.stream()
                 .flatMap(acl -> AclHost.whyNeverMatches(acl.entry().host()).stream())
                 .distinct()
@@ -91,32 +91,18 @@ final class AclAdd extends AdministratorCommand {
 
     /// @throws IllegalArgumentException for an ACL that could never match
     private List<AclBinding> acls() {
-        String principal = AclSyntax.principal(user);
-        if (!principal.startsWith(KafkaPrincipal.USER_TYPE + ":"))
-            throw new IllegalArgumentException("the only supported principal type is User; use User:" + user);
+        
         List<AclBinding> acls = new ArrayList<>();
         List<AclSyntax.AclResource> resources = options.withSubjects(targets);
         if (resources.isEmpty()) throw new IllegalArgumentException("Missing required parameter: 'RESOURCE'");
         for (AclSyntax.AclResource target : resources) {
             for (AclOperation operation : operations) {
-                AclSyntax.requireFit(operation, target);
                 for (String host : options.hosts.isEmpty() ? List.of(AclHost.ANY) : options.hosts)
-                    acls.add(new AclBinding(
-                            pattern(target),
-                            new AccessControlEntry(
-                                    principal, AclSyntax.aclHost(host), operation, options.permission())));
+                    acls.add(AclSyntax.acl(target, options.pattern.kafka, new AccessControlEntry(user, host, operation, options.permission())));
             }
         }
         return acls.stream().distinct().toList();
     }
 
-    private ResourcePattern pattern(AclSyntax.AclResource target) {
-        PatternType type = target.patternType(options.pattern.kafka);
-        boolean isStarred = target.name().length() > 1 && target.name().endsWith("*");
-        if (target.type() == ResourceType.TOPIC && isStarred)
-            throw new IllegalArgumentException(
-                    "topic names cannot contain *; to match a prefix, use --pattern prefixed topic:"
-                            + target.name().replaceFirst("\\*+$", ""));
-        return new ResourcePattern(target.type(), target.name(), type);
-    }
+    
 }

@@ -2,14 +2,16 @@ package io.chronik.cli.security.acl;
 
 import io.chronik.admin.security.ListedAcl;
 import io.chronik.commands.client.AdministratorCommand;
+import io.chronik.commands.output.Output;
 import io.chronik.commands.output.Table;
 import io.chronik.protocol.AdminResults;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.acl.AccessControlEntryFilter;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.jspecify.annotations.Nullable;
@@ -29,8 +31,8 @@ import picocli.CommandLine.Parameters;
             "  chronik security acl list ann",
             "  chronik security acl list --resource topic:orders        includes matching prefix and * ACLs",
         })
-final class AclList extends AdministratorCommand {
-    @Parameters(paramLabel = "USER", arity = "0..1", description = "Only list ACLs for this user.")
+public final class AclList extends AdministratorCommand {
+    @Parameters(paramLabel = "USER", arity = "0..1", description = "Only list ACLs for this user, or Group:NAME.")
     private @Nullable String user;
 
     @Option(
@@ -60,15 +62,22 @@ final class AclList extends AdministratorCommand {
         ResourcePatternFilter about = target == null
                 ? ResourcePatternFilter.ANY
                 : new ResourcePatternFilter(target.type(), target.name(), PatternType.MATCH);
-        AccessControlEntryFilter entry = new AccessControlEntryFilter(
-                user == null ? null : AclSyntax.principal(user), null, AclOperation.ANY, AclPermissionType.ANY);
-        List<ListedAcl> acls = ListedAcl.sorted(AdminResults.await(
-                admin.describeAcls(new AclBindingFilter(about, entry)).values()));
-        output.show(acls, out -> table(acls).print(out));
-        return 0;
-    }
+        var filter = new AclBindingFilter(about, AccessControlEntryFilter.ANY);
+List<AclBinding> acls = new ArrayList<>(AdminResults.await(admin.describeAcls(filter).values()));
+if (user != null) {
+List<String> principals = AclSyntax.storedPrincipals(user);
+acls.removeIf(acl -> !principals.contains(acl.entry().principal()));
+}
+show(acls, output);
+return 0;
+}
 
-    static Table table(List<ListedAcl> acls) {
+public static void show(Collection<AclBinding> acls, Output output) {
+List<ListedAcl> rows = ListedAcl.sorted(acls);
+output.show(rows, out -> table(rows).print(out));
+}
+
+public static Table table(List<ListedAcl> acls) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
         acls.forEach(acl -> table.row(
                 acl.principal(),

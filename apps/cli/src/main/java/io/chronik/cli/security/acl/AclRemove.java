@@ -1,6 +1,5 @@
 package io.chronik.cli.security.acl;
 
-import io.chronik.admin.security.ListedAcl;
 import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.protocol.AdminResults;
@@ -42,7 +41,7 @@ final class AclRemove extends AdministratorCommand {
     @Parameters(
             index = "0",
             paramLabel = "USER",
-            description = "A user name, a certificate's distinguished name, or '*' for all users.")
+            description = "A user name, a certificate's distinguished name, Group:NAME, or '*' for all users.")
     private String user = "";
 
     @Parameters(
@@ -70,15 +69,16 @@ final class AclRemove extends AdministratorCommand {
 
     @Override
     protected int run(Admin admin) {
-        Set<AclBinding> removed = new LinkedHashSet<>();
+        List<String> notes = LinkedAcls.notes(connection);
+Set<AclBinding> removed = new LinkedHashSet<>();
         if (dryRun)
             for (AclBindingFilter filter : filters())
                 removed.addAll(AdminResults.await(admin.describeAcls(filter).values()));
         else removed.addAll(AdminResults.await(admin.deleteAcls(filters()).all()));
         if (removed.isEmpty())
             throw new Failure("no ACL matches; run `chronik security acl list " + user + "` to see the existing ones");
-        List<ListedAcl> acls = ListedAcl.sorted(removed);
-        output.show(acls, out -> AclList.table(acls).print(out));
+        AclList.show(removed, output);
+notes.forEach(output::warn);
         return 0;
     }
 
@@ -91,10 +91,10 @@ final class AclRemove extends AdministratorCommand {
         for (ResourcePatternFilter pattern : patterns)
             for (AclOperation operation : operations.isEmpty() ? List.of(AclOperation.ANY) : operations)
                 for (@Nullable String host : hosts())
-                    filters.add(new AclBindingFilter(
+                    for (String principal : AclSyntax.storedPrincipals(user)) filters.add(new AclBindingFilter(
                             pattern,
                             new AccessControlEntryFilter(
-                                    AclSyntax.principal(user), host, operation, options.permission())));
+                                    principal, host, operation, options.permission())));
         return filters;
     }
 

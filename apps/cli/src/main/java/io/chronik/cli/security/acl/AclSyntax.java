@@ -1,5 +1,7 @@
 package io.chronik.cli.security.acl;
 
+import io.chronik.admin.security.PrincipalNames;
+import io.chronik.base.Principals;
 import io.chronik.base.SubjectAcls;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.partitions.api.AuthorizedOperations;
@@ -12,9 +14,13 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.Resource;
+import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import picocli.CommandLine.ITypeConverter;
@@ -22,7 +28,7 @@ import picocli.CommandLine.TypeConversionException;
 
 /// Parses principals, operations, resources and hosts from the command line. `AlterConfigs`, `alter-configs` and
 /// `ALTER_CONFIGS` are the same operation.
-final class AclSyntax {
+public final class AclSyntax {
     static final String OPERATIONS = "read|write|create|delete|alter|describe|all|...";
     private static final String SUBJECT = "subject";
     private static final Set<AclOperation> SUBJECT_OPERATIONS = Set.of(
@@ -32,12 +38,12 @@ final class AclSyntax {
             AclOperation.DESCRIBE,
             AclOperation.DESCRIBE_CONFIGS,
             AclOperation.ALTER_CONFIGS);
-    private static final Pattern TYPED = Pattern.compile("[A-Za-z]+:.+", Pattern.DOTALL);
+    private static final Pattern TYPED = Pattern.compile("([A-Z][A-Za-z]*|user|group):.+", Pattern.DOTALL);
 
     /// A resource that ACLs apply to. The cluster resource always has the same name.
     ///
     /// A subject of the schema registry is a cluster resource with a [prefixed name][SubjectAcls].
-    record AclResource(ResourceType type, String name) {
+    public record AclResource(ResourceType type, String name) {
         /// `*` stands for all subjects.
         static AclResource ofSubject(String subject) {
             if (subject.isEmpty()) throw new IllegalArgumentException("the subject is empty; use '*' for all subjects");
@@ -68,12 +74,36 @@ final class AclSyntax {
 
     private AclSyntax() {}
 
-    /// Turns `ann` into `User:ann`. An explicit principal type is kept.
+    /// Turns `ann` into `User:ann`, and `sso:ann` into `User:sso:ann`. What looks like a principal type is kept.
     static String principal(String written) {
         return TYPED.matcher(written).matches() ? written : KafkaPrincipal.USER_TYPE + ":" + written;
     }
 
-    static AclOperation operation(String written) {
+    /// Like [#principal], but rejects a type that no client has.
+    public static String knownPrincipal(String written) {
+        String principal = principal(written);
+        if (principal.startsWith(PrincipalNames.USER) || principal.startsWith(Principals.GROUP)) return principal;
+        throw new IllegalArgumentException("the principal types are User and Group, with a capital; for a user of this name, use User:" + written);
+    }
+
+    /// The stored principals that `written` can mean. Kafka's tools store any type, even `sso`.
+    static List<String> storedPrincipals(String written) {
+        return Stream.of(principal(written), written).filter(each -> each.contains(":")).distinct().toList();
+    }
+
+    /// A new ACL, from an entry as it was written.
+    ///
+    /// @throws IllegalArgumentException if it could never match
+    public static AclBinding acl(AclResource target, PatternType pattern, AccessControlEntry written) {
+        requireFit(written.operation(), target);
+        if (target.type == ResourceType.TOPIC && target.name.length() > 1 && target.name.endsWith("*"))
+            throw new IllegalArgumentException("topic names cannot contain *; to match a prefix, use --pattern prefixed topic:"
+                            + target.name.replaceFirst("\\*+$", ""));
+        return new AclBinding(new ResourcePattern(target.type, target.name, target.patternType(pattern)),
+                new AccessControlEntry(knownPrincipal(written.principal()), aclHost(written.host()), written.operation(), written.permissionType()));
+    }
+
+    public static AclOperation operation(String written) {
         List<AclOperation> known = Arrays.stream(AclOperation.values())
                 .filter(operation -> operation != AclOperation.UNKNOWN && operation != AclOperation.ANY)
                 .toList();
@@ -85,7 +115,7 @@ final class AclSyntax {
     }
 
     /// Parses a resource such as `topic:orders` or `cluster`.
-    static AclResource target(String written) {
+    public static AclResource target(String written) {
         int colon = written.indexOf(':');
         String kind = colon < 0 ? written : written.substring(0, colon);
         String name = colon < 0 ? "" : written.substring(colon + 1);
@@ -139,7 +169,7 @@ final class AclSyntax {
         return AclHost.canonical(written);
     }
 
-    static String lower(Enum<?> word) {
+    public static String lower(Enum<?> word) {
         return word.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -14,7 +14,6 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
-import org.apache.kafka.common.utils.internals.SecurityUtils;
 
 /// Reads a cluster's [AuthorizationState], and answers `chronik security can` from it.
 public final class ClusterAuthorization {
@@ -34,15 +33,14 @@ public final class ClusterAuthorization {
     /// Decides as the cluster's authorizer would. `ALL` is allowed if every operation on the resource is.
     static AclPolicy.Verdict judge(
             AuthorizationState state,
-            String principal,
+            KafkaPrincipal who,
             String host,
             AclOperation operation,
             AclSyntax.AclResource target) {
-        KafkaPrincipal who = SecurityUtils.parseKafkaPrincipal(principal);
-        if (operation != AclOperation.ALL) return judge(state, who, host, operation, target);
+        if (operation != AclOperation.ALL) return judgeOne(state, who, host, operation, target);
         List<AclPolicy.Verdict> verdicts = target.operations().stream()
                 .sorted()
-                .map(each -> judge(state, who, host, each, target))
+                .map(each -> judgeOne(state, who, host, each, target))
                 .toList();
         return verdicts.stream()
                 .filter(verdict -> !verdict.allowed())
@@ -58,7 +56,7 @@ public final class ClusterAuthorization {
     }
 
     /// A user who may create or delete topics on the cluster resource needs no ACL on the topic.
-    private static AclPolicy.Verdict judge(
+    private static AclPolicy.Verdict judgeOne(
             AuthorizationState state,
             KafkaPrincipal who,
             String host,

@@ -2,17 +2,20 @@ package io.chronik.cli.security.check;
 
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.security.IdentityAdmin;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.cluster.NodeAdminClients;
 import io.chronik.cli.security.acl.ClusterAuthorization;
 import io.chronik.commands.client.ConnectionOptions;
 import io.chronik.commands.client.TlsProbe;
 import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.identity.IdentityResponse;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.security.cert.X509Certificate;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,13 +31,14 @@ import org.apache.kafka.clients.admin.UserScramCredentialsDescription;
 /// @param groups empty while any node is unreachable, because each node lists only the groups that it coordinates
 /// @param users the SCRAM users
 /// @param authorities the CAs that all nodes trust
+/// @param claimedGroups the groups that the identity provider has claimed for current logins
 record ObservedSecurity(
         AuthorizationState rules,
         List<NodeView> nodes,
         Set<String> topics,
         Optional<Set<String>> groups,
         Set<String> users,
-        List<X509Certificate> authorities) {
+        List<X509Certificate> authorities, IdentityResponse.Directory directory, Set<String> claimedGroups) {
     /// @param shown the certificate that the node presents to clients; empty without TLS
     record NodeView(int id, Map<String, String> settings, Optional<X509Certificate> shown) {}
 
@@ -49,7 +53,13 @@ record ObservedSecurity(
                             shown(node.host(), node.port())))
                     .toList();
         }
-        return new ObservedSecurity(
+        IdentityResponse.Directory directory;
+Set<String> claimed = new HashSet<>();
+try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
+directory = identities.directory();
+if (directory.providerPrefix().isPresent()) identities.logins().forEach(login -> claimed.addAll(login.groups()));
+}
+return new ObservedSecurity(
                 rules,
                 nodes,
                 Set.copyOf(AdminResults.await(admin.listTopics(new ListTopicsOptions().listInternal(true))
@@ -60,7 +70,7 @@ record ObservedSecurity(
                 UserAdmin.all(admin).stream()
                         .map(UserScramCredentialsDescription::name)
                         .collect(Collectors.toSet()),
-                authorities(nodes));
+                authorities(nodes), directory, claimed);
     }
 
     private static Set<String> groups(Admin admin) {

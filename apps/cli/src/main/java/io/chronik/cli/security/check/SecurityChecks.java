@@ -1,6 +1,9 @@
 package io.chronik.cli.security.check;
 
 import io.chronik.admin.security.ListedAcl;
+import io.chronik.admin.security.PrincipalNames;
+import io.chronik.admin.security.Team;
+import io.chronik.base.Principals;
 import io.chronik.metadata.security.AclHost;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.security.acl.AclPolicy;
@@ -11,7 +14,9 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -19,6 +24,7 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
@@ -36,10 +42,13 @@ final class SecurityChecks {
     private final ObservedSecurity observed;
     private final Instant now;
     private final List<SecurityFinding> findings = new ArrayList<>();
+/// These are for names that may not exist yet.
+private final Set<AclBinding> ofTeams = new HashSet<>();
 
     private SecurityChecks(ObservedSecurity observed, Instant now) {
         this.observed = observed;
         this.now = now;
+for (Team team : Team.in(observed.rules().policy().acls())) { ofTeams.addAll(team.acls()); ofTeams.add(team.sqlGrant()); }
     }
 
     /// The findings, most severe first.
@@ -186,7 +195,7 @@ final class SecurityChecks {
         boolean isForAll = principal.equals("User:*") || principal.equals("User:ANONYMOUS");
         boolean allows = acl.entry().permissionType() == AclPermissionType.ALLOW;
         String host = acl.entry().host();
-        Optional<String> unmatched = AclHost.whyNeverMatches(host);
+        Optional<String> unmatched = AclHost.whyNeverMatches(host).or(() -> whyNobodyIs(principal));
         if (unmatched.isPresent()) {
             String what = "an ACL matches no client: " + AclPolicy.text(acl) + " (" + unmatched.get() + ")";
             // A DENY without effect leaves open what it was meant to close.
@@ -196,12 +205,33 @@ final class SecurityChecks {
                     "an ACL allows every client that can connect" + (host.equals(AclHost.ANY) ? "" : " from " + host)
                             + ": " + AclPolicy.text(acl),
                     removal(acl)));
-        else if (matchesNothing(acl))
+        else if (isEmptyGroup(principal))
+findings.add(SecurityFinding.note("an ACL names a group that has no members" + (observed.directory().providerPrefix().isPresent() ? " in the cluster or among the current logins" : "") + ": " + AclPolicy.text(acl),
+"add members with `chronik security group add`, or " + removal(acl)));
+else if (allows && isRevoked(principal))
+findings.add(SecurityFinding.note("an ACL allows a revoked user once it is reinstated: " + AclPolicy.text(acl), removal(acl)));
+else if (matchesNothing(acl) && !ofTeams.contains(acl))
             findings.add(
                     SecurityFinding.note("an ACL matches no existing resource: " + AclPolicy.text(acl), removal(acl)));
     }
 
-    private boolean matchesNothing(AclBinding acl) {
+    private Optional<String> whyNobodyIs(String principal) {
+if (principal.startsWith(PrincipalNames.USER) || principal.startsWith(Principals.GROUP)) return Optional.empty();
+return Optional.of(observed.directory().providerPrefix().filter(principal::startsWith).isPresent()
+ ? "the identity provider's user is User:" + principal : "the principal types are User and Group");
+}
+
+private boolean isEmptyGroup(String principal) {
+if (!principal.startsWith(Principals.GROUP)) return false;
+String group = principal.substring(Principals.GROUP.length());
+return Stream.of(observed.directory().groups().keySet(), observed.claimedGroups()).allMatch(known -> group.equals("*") ? known.isEmpty() : !known.contains(group));
+}
+
+private boolean isRevoked(String principal) {
+return principal.startsWith(PrincipalNames.USER) && observed.directory().revokedUsers().containsKey(principal.substring(PrincipalNames.USER.length()));
+}
+
+private boolean matchesNothing(AclBinding acl) {
         ResourceType type = acl.pattern().resourceType();
         Optional<Set<String>> known = type == ResourceType.TOPIC
                 ? Optional.of(observed.topics())
@@ -237,10 +267,10 @@ final class SecurityChecks {
     private void checkUsers() {
         AclPolicy rules = observed.rules().policy();
         for (String user : observed.users().stream().sorted().toList()) {
-            String principal = "User:" + user;
-            boolean isNamed = rules.superUsers().contains(principal)
-                    || rules.acls().stream()
-                            .anyMatch(acl -> acl.entry().principal().equals(principal));
+            if (observed.directory().providerPrefix().filter(prefix -> !prefix.isEmpty() && user.startsWith(prefix)).isPresent())
+findings.add(SecurityFinding.open("user " + user + " has a password, although its name belongs to the identity provider", "chronik security user delete " + shellQuoted(user)));
+Set<String> principals = PrincipalNames.naming(user, PrincipalNames.groupsOf(user, observed.directory().groups()));
+boolean isNamed = !Collections.disjoint(rules.superUsers(), principals) || rules.acls().stream().anyMatch(acl -> principals.contains(acl.entry().principal()));
             if (!isNamed)
                 findings.add(new SecurityFinding(
                         SecurityFinding.Level.note,

@@ -1,5 +1,7 @@
 package io.chronik.cli.security.user;
 
+import io.chronik.admin.security.IdentityAdmin;
+import io.chronik.admin.security.PrincipalNames;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.security.acl.ClusterAuthorization;
 import io.chronik.commands.client.AdministratorCommand;
@@ -7,6 +9,7 @@ import io.chronik.commands.client.ItemResults;
 import io.chronik.protocol.NotFound;
 import io.chronik.security.acl.AuthorizationState;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -18,7 +21,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = "rm",
-        description = {"Delete users.", "Their open connections lose access within seconds."},
+        description = {"Delete the passwords of users.", "Their open connections lose access within seconds. Their ACLs, groups and certificates stay; `security user revoke` ends those too."},
         footer = {"", "Examples:", "  chronik security user delete ann bob"})
 final class UserDelete extends AdministratorCommand {
     @Parameters(paramLabel = "USER", arity = "1..*", description = "User names.")
@@ -28,7 +31,9 @@ final class UserDelete extends AdministratorCommand {
     protected int run(Admin admin) {
         ItemResults results = new ItemResults(admin, NotFound.Kind.user);
         AuthorizationState rules = ClusterAuthorization.of(admin);
-        for (String user : users.stream().distinct().toList()) {
+        Map<String, List<String>> members;
+try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) { members = identities.directory().groups(); }
+for (String user : users.stream().distinct().toList()) {
             List<ScramMechanism> known = UserAdmin.mechanisms(admin, user);
             if (known.isEmpty())
                 results.await(user, CompletableFuture.failedFuture(new ResourceNotFoundException("no such user")), "");
@@ -39,7 +44,9 @@ final class UserDelete extends AdministratorCommand {
                     .anyMatch(acl -> acl.entry().principal().equals("User:" + user)))
                 output.warn("user " + user
                         + " still has ACLs, which apply to any client that authenticates with that name; remove"
-                        + " them with `chronik security acl remove " + user + "`");
+                        + " them with `chronik security acl remove " + user + "`, or end all access with `chronik security user revoke " + user + "`");
+List<String> groups = PrincipalNames.groupsOf(user, members);
+if (!groups.isEmpty()) output.warn("user " + user + " is still a member of " + String.join(", ", groups) + "; end all access with `chronik security user revoke " + user + "`");
         }
         return results.show(output);
     }

@@ -20,6 +20,7 @@ class AclSyntaxTest {
         CN=a,O=b:c       | User:CN=a,O=b:c
         User:a:b         | User:a:b
         Group:ops        | Group:ops
+        sso:ann          | User:sso:ann
         ann:             | User:ann:
         """)
     void aNameWithoutATypeIsThatOfAUser(String written, String principal) {

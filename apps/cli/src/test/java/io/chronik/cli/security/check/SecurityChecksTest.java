@@ -2,6 +2,7 @@ package io.chronik.cli.security.check;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.security.IdentityAdmin;
 import io.chronik.cli.security.tls.Certificates;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.acl.AuthorizationState;
@@ -48,7 +49,7 @@ class SecurityChecksTest {
                 Set.of("orders-eu"),
                 Optional.of(Set.of()),
                 Set.of("ann", "idle"),
-                authorities);
+                authorities, IdentityAdmin.EMPTY_DIRECTORY, Set.of());
         return SecurityChecks.of(observed, NOW).stream()
                 .map(finding -> finding.level() + " " + finding.what() + " > "
                         + finding.mend().orElse("-"))
