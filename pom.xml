@@ -76,6 +76,7 @@
     <jackson.version>2.21.7</jackson.version>
     <jose4j.version>0.9.6</jose4j.version>
     <picocli.version>4.7.7</picocli.version>
+    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jspecify.version>1.0.1</jspecify.version>
     <duckdb.version>2.0.0.1</duckdb.version>
@@ -285,6 +286,7 @@
       <dependency><groupId>org.postgresql</groupId><artifactId>postgresql</artifactId><version>${pgjdbc.version}</version></dependency>
       <dependency><groupId>io.trino.tpch</groupId><artifactId>tpch</artifactId><version>${tpch.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId><version>${snakeyaml-engine.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-core</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-instrumentation-jvm</artifactId><version>${prometheus.version}</version></dependency>
       <dependency><groupId>io.prometheus</groupId><artifactId>prometheus-metrics-exposition-textformats</artifactId><version>${prometheus.version}</version></dependency>

@@ -52,6 +52,7 @@
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-iceberg</artifactId><version>${project.version}</version></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-postgres</artifactId><version>${project.version}</version></dependency>
+    <dependency><groupId>org.snakeyaml</groupId><artifactId>snakeyaml-engine</artifactId></dependency>
   </dependencies>
 
   <build>

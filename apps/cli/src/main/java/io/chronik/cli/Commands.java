@@ -59,7 +59,9 @@ final class Commands {
         commands.put("whoami", () -> new io.chronik.cli.security.user.WhoamiCommand());
 
         commands = addTask(tasks, "Develop and deploy");
-        commands.put("demo", () -> new io.chronik.cli.seed.DemoCommand());
+        commands.put("apply", () -> new io.chronik.cli.apply.ApplyCommand());
+commands.put("export", () -> new io.chronik.cli.apply.ExportCommand());
+commands.put("demo", () -> new io.chronik.cli.seed.DemoCommand());
         commands.put("dev", () -> new io.chronik.cli.dev.DevCommand());
         commands.put("generate", () -> new io.chronik.cli.generate.GenerateCommand());
 

@@ -78,7 +78,7 @@ class ShippedLibrariesTest {
                 .findFirst()
                 .orElseThrow();
         Pattern unused = Pattern.compile(
-                "(duckdb|lucene|jline|jspecify|iceberg|aircompressor|httpc|caffeine|Roaring|parquet).*");
+                "(duckdb|lucene|jline|jspecify|iceberg|aircompressor|httpc|caffeine|Roaring|parquet|snakeyaml).*");
         try (JarFile file = new JarFile(cli.toFile(), false)) {
             String classPath = file.getManifest().getMainAttributes().getValue("Class-Path");
             // Each of these modules comes before its libraries.

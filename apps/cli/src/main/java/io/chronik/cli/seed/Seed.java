@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
 public final class Seed {
     public static final String VARIABLE = "KAFKA_CREATE_TOPICS";
 
-    private static final Set<String> TOPIC_FIELDS = Set.of("topic", "partitions", "replicas", "configs");
+    public static final List<String> TOPIC_FIELDS = List.of("topic", "partitions", "replicas", "configs");
     private static final int MOST_OBJECTS = 200_000;
     private static final Duration FOR_OTHER_NODES = Duration.ofSeconds(30);
     private static final Duration PAUSE = Duration.ofMillis(200);

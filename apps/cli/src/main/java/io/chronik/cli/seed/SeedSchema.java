@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /// A schema in a seed file, and the compatibility level that its subject gets.
-record SeedSchema(String subject, SchemaDefinition definition, Optional<String> compatibility) {
-    private static final List<String> FIELDS = List.of(
+public record SeedSchema(String subject, SchemaDefinition definition, Optional<String> compatibility) {
+    public static final List<String> FIELDS = List.of(
             "subject", "schema", "schemaFile", "schemaType", "references", "metadata", "ruleSet", "compatibility");
 
     /// @param seedFile what a relative `schemaFile` is next to
@@ -23,7 +23,15 @@ record SeedSchema(String subject, SchemaDefinition definition, Optional<String> 
             if (!FIELDS.contains(name))
                 throw new Failure("a schema allows only " + String.join(", ", FIELDS) + "; this entry has " + name);
         }
-        if (entry.has("schema") == entry.has("schemaFile"))
+        SchemaDefinition definition = definition(entry, seedFile);
+// References can only be resolved once the node runs.
+if (definition.references().isEmpty()) { var _ = RegistryClient.parse(SchemaSource.of(definition.type(), definition.text())); }
+return new SeedSchema(entry.text("subject"), definition, entry.find("compatibility"));
+}
+
+/// The entry's schema, which is not parsed yet.
+public static SchemaDefinition definition(JsonObject entry, Path seedFile) {
+if (entry.has("schema") == entry.has("schemaFile"))
             throw new Failure("a schema needs either the field schema or the field schemaFile");
         String fileName = entry.find("schemaFile").orElse("");
         String text = fileName.isEmpty() ? entry.text("schema") : SchemaFile.read(seedFile.resolveSibling(fileName));
@@ -31,12 +39,7 @@ record SeedSchema(String subject, SchemaDefinition definition, Optional<String> 
         fields.put("schema", Optional.of(text));
         fields.putIfAbsent(
                 "schemaType", Optional.of(SchemaFile.typeOf(fileName, text).name()));
-        SchemaDefinition definition = SchemaDefinition.of(new JsonObject(fields));
-        // References can only be resolved once the node runs.
-        if (definition.references().isEmpty()) {
-            var _ = RegistryClient.parse(SchemaSource.of(definition.type(), text));
-        }
-        return new SeedSchema(entry.text("subject"), definition, entry.find("compatibility"));
+        return SchemaDefinition.of(new JsonObject(fields));
     }
 
     void register(RegistryClient client) {

@@ -6,7 +6,7 @@ import java.util.concurrent.TimeUnit;
 
 /// The synonyms of settings, in order of precedence: the node settings that provide a topic's or group's default,
 /// and node settings that differ only in their unit.
-final class ConfigSynonyms {
+public final class ConfigSynonyms {
     private static final List<String> RETENTION =
             List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
     private static final List<String> ROLL = List.of("log.roll.ms", "log.roll.hours");
@@ -74,7 +74,7 @@ final class ConfigSynonyms {
     }
 
     /// `value` of the setting `name` in the unit of its topic setting: hours and minutes become milliseconds.
-    static String inTopicUnit(String name, String value) {
+    public static String inTopicUnit(String name, String value) {
         if (name.endsWith(".hours")) return String.valueOf(millis(TimeUnit.HOURS, value));
         if (name.endsWith(".minutes")) return String.valueOf(millis(TimeUnit.MINUTES, value));
         return value;

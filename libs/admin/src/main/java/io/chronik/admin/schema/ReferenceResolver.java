@@ -10,24 +10,25 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 
 /// Fetches the direct and indirect references of a schema, within the limits of [SchemaLimits].
 ///
 /// As in the registry, where two references have the same name, the schema's own wins over an indirect one, and
 /// otherwise the first.
-final class ReferenceResolver {
-    private final RegistryClient client;
+public final class ReferenceResolver {
+    private final Function<SchemaReference, SchemaDefinition> versions;
     private final Map<String, SchemaReference> direct = new HashMap<>();
     private final Set<String> seenNames = new HashSet<>();
     private final List<SchemaSource.Dependency> dependencies = new ArrayList<>();
     private long totalChars;
 
-    private ReferenceResolver(RegistryClient client) {
-        this.client = client;
+    private ReferenceResolver(Function<SchemaReference, SchemaDefinition> versions) { this.versions = versions;
     }
 
-    static SchemaSource resolve(RegistryClient client, String subject, SchemaDefinition definition) {
-        ReferenceResolver resolver = new ReferenceResolver(client);
+    /// @param versions finds the schema of a reference with a qualified subject
+public static SchemaSource resolve(Function<SchemaReference, SchemaDefinition> versions, String subject, SchemaDefinition definition) {
+        ReferenceResolver resolver = new ReferenceResolver(versions);
         for (SchemaReference reference : definition.references())
             resolver.direct.putIfAbsent(reference.name(), qualified(reference, subject));
         resolver.addReferencesOf(subject, definition);
@@ -55,8 +56,7 @@ final class ReferenceResolver {
 
     private SchemaDefinition fetch(SchemaReference reference) {
         try {
-            return client.version(reference.subject(), Integer.toString(reference.version()), true)
-                    .definition();
+            return versions.apply(reference);
         } catch (Failure e) {
             throw new Failure("reference " + reference.name() + ": " + e.getMessage(), e);
         }

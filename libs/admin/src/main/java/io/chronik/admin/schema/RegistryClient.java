@@ -157,7 +157,12 @@ public final class RegistryClient {
                 RegistryJson::integers);
     }
 
-    /// Registers a schema, or returns the version that already has it.
+    /// The version that has this schema, unless it is deleted.
+public Optional<SchemaVersion> find(String subject, SchemaDefinition definition) {
+return RegistryCalls.ifFound(() -> calls.call(post(definition.fields(), "subjects", subject), RegistryClient::readVersion));
+}
+
+/// Registers a schema, or returns the version that already has it.
     public SchemaVersion register(String subject, SchemaDefinition definition, boolean normalize) {
         RegistryRequest request = post(definition.fields(), "subjects", subject, "versions");
         return calls.call(
@@ -256,7 +261,7 @@ public final class RegistryClient {
 
     /// Fetches the references of a schema, which are relative to the context of `subject`.
     public SchemaSource source(String subject, SchemaDefinition definition) {
-        return ReferenceResolver.resolve(this, subject, definition);
+        return ReferenceResolver.resolve(reference -> version(reference.subject(), Integer.toString(reference.version()), true).definition(), subject, definition);
     }
 
     public ParsedSchema parse(SchemaDefinition definition) {

@@ -39,7 +39,9 @@ public record SchemaDefinition(
                 RegistryJson.object(json, "ruleSet"));
     }
 
-    /// The fields of the REST API's form, for [Json].
+    public SchemaDefinition withReferences(List<SchemaReference> others) { return new SchemaDefinition(type, text, others, metadata, ruleSet); }
+
+/// The fields of the REST API's form, for [Json].
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("schemaType", type);

@@ -41,7 +41,7 @@ public record Team(String name, String prefix) {
         Set<AclBinding> all = new HashSet<>(acls);
         return acls.stream()
                 .filter(acl -> acl.entry().principal().startsWith(Principals.GROUP))
-                .map(acl -> new Team(acl.entry().principal().substring(Principals.GROUP.length()), acl.pattern().name()))
+                .map(Team::namedBy)
                 .distinct()
                 .filter(team -> !team.name.equals("*") && isValid(team.prefix) && all.containsAll(team.acls()))
                 .sorted(Comparator.comparing(Team::name).thenComparing(Team::prefix))
@@ -57,11 +57,21 @@ public record Team(String name, String prefix) {
     }
 
     /// What queries also need with `chronik.sql.grant.required`.
-    public AclBinding sqlGrant() {
-        return allow(AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "chronik-sql", PatternType.LITERAL));
+    public static AclBinding sqlGrant(String name) { return allow(name, AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "chronik-sql", PatternType.LITERAL));
     }
 
-    /// Names another team with which this one would share names. In topic names, `.` and `_` collide.
+    /// Whether it is one of the ACLs of some team, even if the others are missing.
+public static boolean canHave(AclBinding acl) {
+if (!acl.entry().principal().startsWith(Principals.GROUP)) return false;
+Team team = namedBy(acl);
+return team.acls().contains(acl) || acl.equals(sqlGrant(team.name));
+}
+
+private static Team namedBy(AclBinding acl) {
+return new Team(acl.entry().principal().substring(Principals.GROUP.length()), ListedAcl.of(acl).name());
+}
+
+/// Names another team with which this one would share names. In topic names, `.` and `_` collide.
     public Optional<String> overlap(Collection<Team> teams) {
         String own = prefix.replace('.', '_');
         for (Team other : teams) {
@@ -73,10 +83,10 @@ public record Team(String name, String prefix) {
     }
 
     private AclBinding allOf(ResourceType type, String start) {
-        return allow(AclOperation.ALL, new ResourcePattern(type, start, PatternType.PREFIXED));
+        return allow(name, AclOperation.ALL, new ResourcePattern(type, start, PatternType.PREFIXED));
     }
 
-    private AclBinding allow(AclOperation operation, ResourcePattern pattern) {
+    private static AclBinding allow(String name, AclOperation operation, ResourcePattern pattern) {
         return new AclBinding(pattern, new AccessControlEntry(Principals.GROUP + name, "*", operation, AclPermissionType.ALLOW));
     }
 }

@@ -48,7 +48,7 @@ private final Set<AclBinding> ofTeams = new HashSet<>();
     private SecurityChecks(ObservedSecurity observed, Instant now) {
         this.observed = observed;
         this.now = now;
-for (Team team : Team.in(observed.rules().policy().acls())) { ofTeams.addAll(team.acls()); ofTeams.add(team.sqlGrant()); }
+for (Team team : Team.in(observed.rules().policy().acls())) { ofTeams.addAll(team.acls()); ofTeams.add(Team.sqlGrant(team.name())); }
     }
 
     /// The findings, most severe first.

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options that supply a password. It is never taken from the command line, which other users can see in `ps`.
-final class PasswordSource {
+public final class PasswordSource {
     private static final String STANDARD_INPUT = "-";
 
     @Option(
@@ -45,7 +45,8 @@ final class PasswordSource {
         return password;
     }
 
-    private static String inFile(Path file) {
+    /// The first line.
+public static String inFile(Path file) {
         try {
             return TextFile.read(file).lines().findFirst().orElse("");
         } catch (IOException e) {

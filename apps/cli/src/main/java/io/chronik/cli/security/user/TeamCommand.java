@@ -84,7 +84,7 @@ public final class TeamCommand extends CommandGroup {
             if (overlap.isPresent() && !force && !teams.contains(team))
                 throw new Failure(overlap.get() + "; choose another --prefix, or pass --force to let them share names");
             List<AclBinding> acls = new ArrayList<>(team.acls());
-            if (!withoutSql && needsSqlGrant(admin)) acls.add(team.sqlGrant());
+            if (!withoutSql && needsSqlGrant(admin)) acls.add(Team.sqlGrant(team.name()));
             if (!dryRun) {
                 identities.addMembers(team.name(), users);
                 AdminResults.await(admin.createAcls(acls).all());
@@ -119,7 +119,7 @@ public final class TeamCommand extends CommandGroup {
             if (removed.isEmpty()) throw new Failure("no team matches; see `chronik security team list`");
             List<AclBinding> acls = new ArrayList<>();
             removed.forEach(team -> acls.addAll(team.acls()));
-            AclBinding sql = own.getFirst().sqlGrant();
+            AclBinding sql = Team.sqlGrant(own.getFirst().name());
             if (removed.equals(own) && all.contains(sql)) acls.add(sql);
             List<String> notes = LinkedAcls.notes(connection);
             if (!dryRun) AdminResults.await(admin.deleteAcls(acls.stream().map(AclBinding::toFilter).toList()).all());

@@ -8,11 +8,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The settings of a config that Chronik's registry has, and the names of those that are in use and that it lacks.
-record CopiedConfig(Map<String, String> settings, List<String> unsupported) {
-    private static final String LEVEL = "compatibilityLevel";
+public record CopiedConfig(Map<String, String> settings, List<String> unsupported) {
+    public static final String LEVEL = "compatibilityLevel";
     private static final Set<String> STRINGS = Set.of(LEVEL, "compatibilityPolicy", "compatibilityGroup", "alias");
     private static final Set<String> OTHER_JSON = Set.of(
             "normalize",
@@ -23,7 +24,7 @@ record CopiedConfig(Map<String, String> settings, List<String> unsupported) {
             "overrideRuleSet");
 
     /// @param json a response to `GET /config`, or null if there is no config
-    static CopiedConfig of(@Nullable String json) {
+    public static CopiedConfig of(@Nullable String json) {
         Map<String, String> settings = new TreeMap<>();
         List<String> unsupported = new ArrayList<>();
         JsonObject config = json == null ? JsonObject.EMPTY : JsonObject.parse(json);
@@ -36,11 +37,17 @@ record CopiedConfig(Map<String, String> settings, List<String> unsupported) {
         return new CopiedConfig(settings, unsupported);
     }
 
-    /// Whether `other` has all of these settings.
+    public static List<String> namesBesidesLevel() {
+return Stream.concat(STRINGS.stream(), OTHER_JSON.stream()).filter(name -> !name.equals(LEVEL)).sorted().toList();
+}
+
+/// Whether two values of a setting are equal.
+public static boolean isSame(String one, String other) { return Conflicts.withoutSpace(one).equals(Conflicts.withoutSpace(other)); }
+
+/// Whether `other` has all of these settings.
     boolean isPartOf(CopiedConfig other) {
         return settings.entrySet().stream()
-                .allMatch(setting -> Conflicts.withoutSpace(setting.getValue())
-                        .equals(Conflicts.withoutSpace(other.settings.getOrDefault(setting.getKey(), ""))));
+                .allMatch(setting -> isSame(setting.getValue(), other.settings.getOrDefault(setting.getKey(), "")));
     }
 
     /// Whether `other` has these settings and no others, apart from the inherited level that a registry fills in.
@@ -51,7 +58,7 @@ record CopiedConfig(Map<String, String> settings, List<String> unsupported) {
     }
 
     /// The body of `PUT /config`, which has another name for the level. Empty if there are no settings.
-    Optional<String> update() {
+    public Optional<String> update() {
         Map<String, Object> fields = new TreeMap<>();
         settings.forEach((name, value) -> fields.put(
                 name.equals(LEVEL) ? "compatibility" : name, STRINGS.contains(name) ? value : new Json.Raw(value)));

@@ -1,0 +1,102 @@
+package io.chronik.cli.apply;
+
+import io.chronik.admin.security.PrincipalNames;
+import io.chronik.admin.security.Team;
+import io.chronik.base.Principals;
+import io.chronik.cli.apply.file.Manifest;
+import io.chronik.cli.apply.file.Manifest.AclsEntry;
+import io.chronik.cli.apply.file.Manifest.MembersEntry;
+import io.chronik.cli.apply.file.Manifest.TeamEntry;
+import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.Place;
+import io.chronik.security.acl.AclPolicy;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AclBinding;
+
+/// Plans the changes of passwords, members and ACLs. Pure.
+record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
+    private static final List<ScramMechanism> BOTH = List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
+
+    /// An old password ends before its user gains anything, and a new user begins when its ACLs are final. The caller's
+    /// own password comes last, because the command needs it.
+    ///
+    /// @param isRotated by name, whether an existing user gets its password again
+    /// @param hasPassword whether a password is supplied for the user
+    void run(Predicate<String> isRotated, Predicate<UserEntry> hasPassword) {
+        List<Change.SetPassword> passwords = passwords(isRotated, hasPassword);
+        plan.step(passwords.stream().filter(each -> !each.isNew() && !mayBeCaller(each)).toList());
+        Map<AclBinding, Place> wanted = wantedAcls();
+        List<Change.RemoveAcl> removed = removedAcls(wanted.keySet());
+        state.policy().acls().forEach(wanted::remove);
+        List<Change.AddAcl> added = new ArrayList<>();
+        wanted.forEach((acl, place) -> added.add(new Change.AddAcl(place, acl)));
+        new AccessOrder(state.policy(), added, removed, members()).addTo(plan);
+        plan.step(passwords.stream().filter(Change.SetPassword::isNew).toList());
+        plan.step(passwords.stream().filter(each -> !each.isNew() && mayBeCaller(each)).toList());
+        new AccessChecks(plan, state).run(manifest.all(TeamEntry.class));
+    }
+
+    private boolean mayBeCaller(Change.SetPassword change) {
+        return state.caller().map(caller -> caller.principal().equals(PrincipalNames.USER + change.user().name())).orElse(true);
+    }
+
+    /// Each mechanism takes a request, so a user with only one of them may be left from an interrupted run.
+    private List<Change.SetPassword> passwords(Predicate<String> isRotated, Predicate<UserEntry> hasPassword) {
+        List<Change.SetPassword> changes = new ArrayList<>();
+        for (UserEntry user : manifest.all(UserEntry.class)) {
+            List<ScramMechanism> now = state.users().getOrDefault(user.name(), List.of());
+            List<ScramMechanism> wanted = user.mechanisms();
+            if (wanted.isEmpty()) wanted = now.isEmpty() || hasPassword.test(user) ? BOTH : now;
+            if (isRotated.test(user.name()) || !Set.copyOf(now).equals(Set.copyOf(wanted)))
+                changes.add(new Change.SetPassword(user.place(), user, wanted, now.isEmpty()));
+        }
+        return changes;
+    }
+
+    private Map<AclBinding, Place> wantedAcls() {
+        Map<AclBinding, Place> wanted = new LinkedHashMap<>();
+        for (TeamEntry entry : manifest.all(TeamEntry.class)) {
+            entry.teams().forEach(team -> team.acls().forEach(acl -> wanted.put(acl, entry.place())));
+            if (entry.hasSqlGrant()) wanted.put(Team.sqlGrant(entry.name()), entry.place());
+        }
+        manifest.all(AclsEntry.class).forEach(entry -> entry.acls().forEach(acl -> wanted.put(acl, entry.place())));
+        return wanted;
+    }
+
+    /// A principal's entry stands for all its ACLs, and a team's for those that a team can have.
+    private List<Change.RemoveAcl> removedAcls(Set<AclBinding> wanted) {
+        Map<String, Place> principals = manifest.all(AclsEntry.class).stream().collect(Collectors.toMap(AclsEntry::principal, AclsEntry::place));
+        Map<String, Place> teams = manifest.all(TeamEntry.class).stream().collect(Collectors.toMap(team -> Principals.GROUP + team.name(), TeamEntry::place));
+        List<Change.RemoveAcl> removed = new ArrayList<>();
+        for (AclBinding acl : state.policy().acls()) {
+            Place place = principals.get(acl.entry().principal());
+            if (place == null && Team.canHave(acl)) place = teams.get(acl.entry().principal());
+            if (place != null && !wanted.contains(acl)) removed.add(new Change.RemoveAcl(place, acl));
+        }
+        removed.sort(Comparator.comparing(change -> AclPolicy.text(change.acl())));
+        return removed;
+    }
+
+    private List<Change.Members> members() {
+        List<Change.Members> changes = new ArrayList<>();
+        for (MembersEntry entry : manifest.all(MembersEntry.class)) {
+            List<String> now = state.directory().groups().getOrDefault(entry.group(), List.of());
+            changes.add(new Change.Members(entry.place(), entry.group(), without(entry.members(), now), true));
+            changes.add(new Change.Members(entry.place(), entry.group(), without(now, entry.members()), false));
+        }
+        changes.removeIf(change -> change.users().isEmpty());
+        return changes;
+    }
+
+    private static List<String> without(List<String> users, List<String> others) {
+        return users.stream().filter(Predicate.not(Set.copyOf(others)::contains)).toList();
+    }
+}

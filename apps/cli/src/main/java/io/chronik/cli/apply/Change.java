@@ -1,0 +1,44 @@
+package io.chronik.cli.apply;
+
+import io.chronik.admin.schema.SchemaDefinition;
+import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.apply.file.Place;
+import io.chronik.cli.security.quota.QuotaOwner;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.config.ConfigResource;
+
+/// One change of a cluster, and the place that asks for it. An absent value of a setting resets it.
+sealed interface Change {
+    Place place();
+
+    record CreateTopic(Place place, NewTopic topic) implements Change {}
+
+    record Configure(Place place, ConfigResource resource, Map<String, String> before, Map<String, Optional<String>> values) implements Change {}
+
+    record AddPartitions(Place place, String topic, int before, int count) implements Change {}
+
+    /// @param minInSync what an earlier change will have set
+    record Resize(Place place, String topic, Optional<Integer> before, int replicas, Optional<Integer> minInSync) implements Change {}
+
+    record Trash(Place place, String topic) implements Change {}
+
+    record ConfigureSubject(Place place, String subject, Map<String, String> before, Map<String, Optional<String>> values) implements Change {}
+
+    /// @param version the number that it is expected to get
+    record Register(Place place, String subject, int version, SchemaDefinition schema) implements Change {}
+
+    record SetQuota(Place place, QuotaOwner owner, Map<String, String> before, Map<String, Optional<String>> values) implements Change {}
+
+    record AddAcl(Place place, AclBinding acl) implements Change {}
+
+    record RemoveAcl(Place place, AclBinding acl) implements Change {}
+
+    record Members(Place place, String group, List<String> users, boolean areAdded) implements Change {}
+
+    record SetPassword(Place place, UserEntry user, List<ScramMechanism> mechanisms, boolean isNew) implements Change {}
+}

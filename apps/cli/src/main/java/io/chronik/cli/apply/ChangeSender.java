@@ -1,0 +1,153 @@
+package io.chronik.cli.apply;
+
+import io.chronik.admin.cluster.ConfigChanges;
+import io.chronik.admin.schema.SchemaVersion;
+import io.chronik.admin.schema.Subjects;
+import io.chronik.admin.schema.migration.CopiedConfig;
+import io.chronik.admin.security.UserAdmin;
+import io.chronik.base.Cap;
+import io.chronik.cli.security.quota.QuotaLimits;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.schemas.SchemaReference;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Future;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigsOptions;
+import org.apache.kafka.clients.admin.CreatePartitionsOptions;
+import org.apache.kafka.clients.admin.CreateTopicsOptions;
+import org.apache.kafka.clients.admin.NewPartitions;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.common.KafkaFuture;
+
+/// Sends the changes of a plan, or has the cluster only validate those whose requests offer that.
+final class ChangeSender {
+    private static final Cap CHANGES_PER_REQUEST = Cap.of("apply.changes.page", 200, 1);
+    /// A controller rejects a request for more than 10,000.
+    private static final int PARTITIONS_PER_REQUEST = 5_000;
+
+    private final ClusterClients clients;
+    private final Admin admin;
+    private final PasswordOptions passwords;
+    private final Optional<Long> throttle;
+    private final boolean validateOnly;
+    /// The numbers that new versions have got, by subject and expected number.
+    private final Map<Map.Entry<String, Integer>, Integer> versions = new HashMap<>();
+
+    ChangeSender(ClusterClients clients, PasswordOptions passwords, Optional<Long> throttle, boolean validateOnly) {
+        this.clients = clients;
+        this.admin = clients.admin();
+        this.passwords = passwords;
+        this.throttle = throttle;
+        this.validateOnly = validateOnly;
+    }
+
+    /// Returns the changes that have succeeded, and adds the others' errors to the plan's problems. After an error, no
+    /// further request changes anything.
+    List<Change> send(Plan plan) {
+        List<Change> done = new ArrayList<>();
+        for (List<Change> step : plan.steps()) {
+            for (List<Change> page : pages(step)) {
+                if (!validateOnly && !plan.problems().isEmpty()) return done;
+                Consumer<Change> outcome = start(page);
+                for (Change change : page) {
+                    try {
+                        outcome.accept(change);
+                        done.add(change);
+                    } catch (Failure e) {
+                        plan.reject(change.place(), "cannot " + ListedChange.of(change).title() + ": " + e.getMessage());
+                    }
+                }
+            }
+        }
+        return done;
+    }
+
+    private static List<List<Change>> pages(List<Change> step) {
+        int largest = step.stream().mapToInt(change -> switch (change) {
+            case Change.CreateTopic(var _, NewTopic topic) -> Math.max(1, topic.numPartitions());
+            case Change.AddPartitions grown -> grown.count();
+            default -> 1;
+        }).max().orElse(1);
+        int size = CHANGES_PER_REQUEST.limit(Math.clamp(PARTITIONS_PER_REQUEST / largest, 1, step.size()));
+        return step.stream().gather(Gatherers.windowFixed(size)).toList();
+    }
+
+    /// Returns what completes one of the changes, or throws its failure.
+    private Consumer<Change> start(List<Change> page) {
+        return switch (page.getFirst()) {
+            case Change.CreateTopic _ -> batch(page, Change.CreateTopic.class, each -> each.topic().name(), Change.CreateTopic::topic,
+                    all -> admin.createTopics(all.values(), new CreateTopicsOptions().validateOnly(validateOnly)).values());
+            case Change.Configure _ -> batch(page, Change.Configure.class, Change.Configure::resource, each -> ConfigChanges.of(each.values()),
+                    all -> admin.incrementalAlterConfigs(Map.copyOf(all), new AlterConfigsOptions().validateOnly(validateOnly)).values());
+            case Change.AddPartitions _ -> batch(page, Change.AddPartitions.class, Change.AddPartitions::topic, each -> NewPartitions.increaseTo(each.count()),
+                    all -> admin.createPartitions(all, new CreatePartitionsOptions().validateOnly(validateOnly)).values());
+            case Change.Resize _ -> change -> resize((Change.Resize) change);
+            case Change.SetQuota _ -> change -> setQuota((Change.SetQuota) change);
+            case Change _ when validateOnly -> _ -> {};
+            case Change.Trash _ -> batch(page, Change.Trash.class, Change.Trash::topic, each -> each, all -> admin.deleteTopics(all.keySet()).topicNameValues());
+            case Change.AddAcl _ -> batch(page, Change.AddAcl.class, Change.AddAcl::acl, each -> each, all -> admin.createAcls(all.keySet()).values());
+            case Change.RemoveAcl _ -> {
+                // Only the result of the whole request includes the errors of single ACLs.
+                Future<?> all = admin.deleteAcls(page.stream().map(each -> ((Change.RemoveAcl) each).acl().toFilter()).toList()).all();
+                yield _ -> AdminResults.await(all);
+            }
+            case Change.ConfigureSubject _ -> change -> configure((Change.ConfigureSubject) change);
+            case Change.Register _ -> change -> register((Change.Register) change);
+            case Change.Members _ -> change -> alterMembers((Change.Members) change);
+            case Change.SetPassword _ -> change -> setPassword((Change.SetPassword) change);
+        };
+    }
+
+    /// Sends one request, whose items and results have the same keys.
+    private static <C extends Change, K, V> Consumer<Change> batch(List<Change> page, Class<C> kind, Function<C, K> key, Function<C, V> item,
+            Function<Map<K, V>, Map<K, KafkaFuture<Void>>> request) {
+        Map<K, KafkaFuture<Void>> results = request.apply(page.stream().map(kind::cast).collect(Collectors.toMap(key, item)));
+        return change -> AdminResults.await(AdminResults.resultFor(key.apply(kind.cast(change)), results));
+    }
+
+    private void resize(Change.Resize change) {
+        clients.extensions().send(BalancingRequest.EXTENSION, new BalancingRequest.Resize(
+                List.of(change.topic()), change.replicas(), throttle, validateOnly, change.minInSync().filter(_ -> validateOnly)));
+    }
+
+    private void setQuota(Change.SetQuota change) {
+        if (validateOnly && change.owner().isGroup()) clients.identities().requireGroups();
+        QuotaLimits.alter(admin, change.owner(), change.values(), validateOnly);
+    }
+
+    /// The registry resets only a whole config.
+    private void configure(Change.ConfigureSubject change) {
+        boolean resets = change.values().containsValue(Optional.empty());
+        if (resets) clients.registry().deleteConfig(change.subject());
+        new CopiedConfig(OwnSettings.after(resets ? change.before() : Map.of(), change.values()), List.of()).update()
+                .ifPresent(json -> clients.registry().updateConfig(change.subject(), json));
+    }
+
+    private void register(Change.Register change) {
+        List<SchemaReference> references = change.schema().references().stream()
+                .map(each -> new SchemaReference(each.name(), each.subject(),
+                        versions.getOrDefault(Map.entry(Subjects.resolve(each.subject(), change.subject()), each.version()), each.version())))
+                .toList();
+        SchemaVersion registered = clients.registry().register(change.subject(), change.schema().withReferences(references), false);
+        versions.put(Map.entry(change.subject(), change.version()), registered.version());
+    }
+
+    private void alterMembers(Change.Members change) {
+        if (change.areAdded()) clients.identities().addMembers(change.group(), change.users());
+        else clients.identities().removeMembers(change.group(), change.users());
+    }
+
+    private void setPassword(Change.SetPassword change) {
+        UserAdmin.replace(admin, change.user().name(), change.mechanisms(), passwords.get(change));
+    }
+}

@@ -1,0 +1,28 @@
+package io.chronik.cli.apply;
+
+import io.chronik.cli.apply.file.Place;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What the planners have decided so far.
+///
+/// @param steps in the order of execution. The changes of one step are of one kind, and safe in any order.
+/// @param problems each keeps the whole plan from being applied
+record Plan(List<List<Change>> steps, List<String> notes, List<String> problems) {
+    Plan() {
+        this(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
+    }
+
+    void step(List<? extends Change> changes) {
+        if (!changes.isEmpty()) steps.add(List.copyOf(changes));
+    }
+
+    void reject(Place place, @Nullable String problem) {
+        problems.add(place.say(problem));
+    }
+
+    <T extends Change> List<T> all(Class<T> kind) {
+        return steps.stream().flatMap(List::stream).filter(kind::isInstance).map(kind::cast).toList();
+    }
+}

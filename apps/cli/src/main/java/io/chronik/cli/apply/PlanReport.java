@@ -1,0 +1,41 @@
+package io.chronik.cli.apply;
+
+import io.chronik.commands.output.Counted;
+import io.chronik.commands.output.OneLine;
+import io.chronik.commands.output.Output;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Prints a plan, and then what became of it. JSON is one object at the end.
+record PlanReport(Output output, Plan plan, List<Risk> risks) {
+    private record Result(List<ListedChange> changes, List<Risk> risks, List<String> notes, List<String> errors, List<ListedChange> applied) {}
+
+    void showPlan() {
+        if (output.isJson()) return;
+        List<String> lines = new ArrayList<>();
+        listed(plan.all(Change.class)).forEach(change -> lines.add(change.text()));
+        risks.forEach(risk -> lines.add("warning: topic " + risk.topic() + ": " + risk.text()));
+        plan.notes().forEach(note -> lines.add("note: " + note));
+        lines.forEach(line -> output.out().print(OneLine.of(line) + "\n"));
+        output.out().flush();
+    }
+
+    void showOutcome(List<Change> done, boolean wasSent) {
+        List<String> errors = plan.problems().stream().distinct().toList();
+        errors.forEach(output::warn);
+        Result result = new Result(listed(plan.all(Change.class)), risks, plan.notes(), errors, listed(done));
+        String planned = Counted.of(result.changes.size(), "change");
+        output.show(result, out -> {
+            if (wasSent && errors.isEmpty()) out.println(planned + " applied");
+            else if (wasSent) {
+                result.applied.forEach(change -> out.println(OneLine.of("done: " + change.text())));
+                out.println("stopped after " + done.size() + " of " + planned + "; run the command again to finish");
+            } else if (!errors.isEmpty()) out.println("nothing was changed");
+            else out.println(result.changes.isEmpty() ? "no changes" : planned + " planned; nothing was changed");
+        });
+    }
+
+    private static List<ListedChange> listed(List<Change> changes) {
+        return changes.stream().map(ListedChange::of).toList();
+    }
+}

@@ -1,0 +1,133 @@
+package io.chronik.cli.apply;
+
+import io.chronik.admin.cluster.BrokerSettings;
+import io.chronik.admin.cluster.ClusterNodes;
+import io.chronik.admin.cluster.ConfigPages;
+import io.chronik.admin.link.LinkClient;
+import io.chronik.admin.link.MirrorOf;
+import io.chronik.admin.security.UserAdmin;
+import io.chronik.cli.security.acl.AclSyntax;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.protocol.AdminResults;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.trash.TrashClient;
+import io.chronik.protocol.trash.TrashResponse;
+import io.chronik.security.acl.AuthorizationState;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.Future;
+import java.util.function.Supplier;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.ListConfigResourcesOptions;
+import org.apache.kafka.clients.admin.PartitionReassignment;
+import org.apache.kafka.clients.admin.ScramCredentialInfo;
+import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.TopicPartitionInfo;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
+import org.apache.kafka.common.errors.SecurityDisabledException;
+import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
+import org.apache.kafka.common.errors.UnsupportedVersionException;
+
+/// Reads what a cluster has. A named topic or group that the caller may not describe is an error.
+final class StateReader {
+    private final ClusterClients clients;
+    private final Admin admin;
+
+    StateReader(ClusterClients clients) {
+        this.clients = clients;
+        this.admin = clients.admin();
+    }
+
+    /// Sorted, and without internal topics.
+    List<String> topicNames() {
+        return AdminResults.await(admin.listTopics().names()).stream().filter(name -> !InternalTopics.contains(name)).sorted().toList();
+    }
+
+    /// Those of `names` that exist.
+    Map<String, TopicState> topics(Collection<String> names) {
+        if (names.isEmpty()) return Map.of();
+        var moving = admin.listPartitionReassignments().reassignments();
+        var described = admin.describeTopics(names).topicNameValues();
+        Map<String, Integer> targets = ifAvailable(() -> clients.extensions()
+                .send(BalancingRequest.EXTENSION, new BalancingRequest.Describe()).status().replicationFactors()).orElse(Map.of());
+        Map<TopicPartition, PartitionReassignment> moves = ifAvailable(() -> AdminResults.await(moving)).orElse(Map.of());
+        Map<String, TopicState> topics = new TreeMap<>();
+        configs(ConfigResource.Type.TOPIC, names).forEach((name, own) ->
+            ifExists("topic", name, AdminResults.resultFor(name, described)).ifPresent(topic -> topics.put(name,
+                new TopicState(topic.partitions().size(), Optional.ofNullable(targets.get(name)).or(() -> replicas(topic, moves)), own))));
+        return topics;
+    }
+
+    static Optional<Integer> replicas(TopicDescription topic, Map<TopicPartition, PartitionReassignment> moves) {
+        Set<Integer> counts = new HashSet<>();
+        for (TopicPartitionInfo partition : topic.partitions()) {
+            PartitionReassignment move = moves.get(new TopicPartition(topic.name(), partition.partition()));
+            counts.add(move == null ? partition.replicas().size() : move.replicas().size() - move.removingReplicas().size());
+        }
+        return counts.size() == 1 ? Optional.of(counts.iterator().next()) : Optional.empty();
+    }
+
+    /// The own settings of those topics or groups that exist.
+    Map<String, Map<String, String>> configs(ConfigResource.Type type, Collection<String> names) {
+        Map<String, Map<String, String>> configs = new TreeMap<>();
+        String kind = AclSyntax.lower(type);
+        ConfigPages.describe(admin, type, names, false, (name, response) ->
+                ifExists(kind, name, response).ifPresent(config -> configs.put(name, OwnSettings.of(config))));
+        return configs;
+    }
+
+    List<String> configuredGroups() {
+        var listed = admin.listConfigResources(Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions());
+        return AdminResults.await(listed.all()).stream().map(ConfigResource::name).toList();
+    }
+
+    Set<String> mirrors() {
+        try (LinkClient links = new LinkClient(clients.properties())) {
+            return MirrorOf.topics(links::list).keySet();
+        }
+    }
+
+    /// Empty if deleted topics go to the trash.
+    Optional<String> whyNoTrash() {
+        return new TrashClient(clients.extensions()).status().map(TrashResponse.TrashStatus::disabledReason).orElse(Optional.of("This broker has none."));
+    }
+
+    AccessState access() {
+        var described = admin.describeAcls(AclBindingFilter.ANY).values();
+        boolean storesAcls = AdminResults.errorOf(described).filter(SecurityDisabledException.class::isInstance).isEmpty();
+        Collection<AclBinding> acls = storesAcls ? AdminResults.await(described) : List.of();
+        Map<String, List<ScramMechanism>> users = new TreeMap<>();
+        UserAdmin.all(admin).forEach(user -> users.put(user.name(), user.credentialInfos().stream().map(ScramCredentialInfo::mechanism).sorted().toList()));
+        Map<String, String> settings = ifAvailable(() -> BrokerSettings.of(admin, ClusterNodes.of(admin).preferredNode().id())).orElse(Map.of());
+        return new AccessState(storesAcls, AuthorizationState.of(settings, acls, !users.isEmpty()).policy(), users,
+                clients.identities().directory(), clients.identities().findIdentity(Optional.empty()));
+    }
+
+    /// Empty if the broker lacks the request, or denies it.
+    static <T> Optional<T> ifAvailable(Supplier<T> request) {
+        try {
+            return Optional.of(request.get());
+        } catch (Failure e) {
+            if (e.getCause() instanceof UnsupportedVersionException || e.getCause() instanceof AuthorizationException) return Optional.empty();
+            throw e;
+        }
+    }
+
+    private static <T> Optional<T> ifExists(String kind, String name, Future<T> response) {
+        Throwable error = AdminResults.errorOf(response).orElse(null);
+        if (error instanceof UnknownTopicOrPartitionException) return Optional.empty();
+        if (error != null) throw new Failure("cannot describe " + kind + " " + name + ": " + AdminResults.reason(error), error);
+        return Optional.of(AdminResults.await(response));
+    }
+}

@@ -1,0 +1,147 @@
+package io.chronik.cli.apply.file;
+
+import io.chronik.admin.security.PrincipalNames;
+import io.chronik.admin.security.Team;
+import io.chronik.cli.apply.file.Manifest.AclsEntry;
+import io.chronik.cli.apply.file.Manifest.ClusterEntry;
+import io.chronik.cli.apply.file.Manifest.GroupEntry;
+import io.chronik.cli.apply.file.Manifest.MembersEntry;
+import io.chronik.cli.apply.file.Manifest.QuotaEntry;
+import io.chronik.cli.apply.file.Manifest.SubjectEntry;
+import io.chronik.cli.apply.file.Manifest.TeamEntry;
+import io.chronik.cli.apply.file.Manifest.TopicEntry;
+import io.chronik.cli.apply.file.Manifest.UserEntry;
+import io.chronik.cli.security.quota.QuotaLimits;
+import io.chronik.cli.security.quota.QuotaOwner;
+import io.chronik.cli.seed.Seed;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.protocol.Failure;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import org.apache.kafka.clients.admin.ScramMechanism;
+
+/// Builds a [Manifest] from entries, and rejects what is wrong without a look at the cluster.
+final class ManifestReader {
+    private static final List<String> KINDS = List.of("topic", "subject", "group", "user", "userGroup", "team", "principal", "quota", "cluster");
+
+    private final List<Manifest.Declared> entries = new ArrayList<>();
+    private final Map<String, Place> names = new HashMap<>();
+    private final Map<String, Place> ofRecords = new LinkedHashMap<>();
+
+    /// @param file what relative paths are next to
+    void add(Tree tree, Path file) {
+        Entry entry = Entry.of(tree, "an entry");
+        switch (KINDS.stream().filter(entry::has).findFirst().orElse("")) {
+            case "topic" -> topic(entry);
+            case "subject" -> subject(entry, file);
+            case "group" -> group(entry);
+            case "user" -> user(entry, file);
+            case "userGroup" -> {
+                entry.allowOnly(List.of("userGroup", "members"));
+                members(entry, entry.get("userGroup", PrincipalNames::group));
+            }
+            case "team" -> team(entry);
+            case "principal" -> {
+                AclsEntry acls = AclEntries.read(entry);
+                declare("principal " + acls.principal(), acls);
+            }
+            case "quota" -> quota(entry);
+            case "cluster" -> {
+                entry.allowOnly(List.of("cluster"));
+                entries.add(new ClusterEntry(entry.place(), entry.text("cluster")));
+            }
+            default -> throw entry.place().failure("a file is a list of entries such as `- topic: orders`, each with one of the fields "
+                    + String.join(", ", KINDS) + "; this one has " + entry.fields().keySet());
+        }
+    }
+
+    Manifest manifest() {
+        List<String> notes = new ArrayList<>();
+        ofRecords.forEach((topic, place) -> {
+            notes.add(place.say("the records for " + topic + " are ignored; only --seed writes records"));
+            if (!names.containsKey("topic " + topic)) entries.add(new TopicEntry(place, topic, Optional.empty(), Optional.empty(), Map.of()));
+        });
+        return new Manifest(List.copyOf(entries), notes);
+    }
+
+    private void topic(Entry entry) {
+        String name = entry.get("topic", text -> {
+            org.apache.kafka.common.internals.Topic.validate(text);
+            if (InternalTopics.contains(text)) throw new Failure(text + " is an internal topic, which the cluster manages");
+            return text;
+        });
+        if (entry.has("value")) {
+            ofRecords.putIfAbsent(name, entry.place());
+            return;
+        }
+        entry.allowOnly(Seed.TOPIC_FIELDS);
+        declare("topic " + name, new TopicEntry(entry.placeWith("configs"), name, entry.count("partitions", Integer.MAX_VALUE),
+                entry.count("replicas", Short.MAX_VALUE), entry.entry("configs").settings()));
+    }
+
+    private void subject(Entry entry, Path file) {
+        SubjectEntry subject = SubjectEntries.read(entry, file);
+        String name = "subject " + entry.text("subject");
+        Place first = names.computeIfAbsent(name, _ -> entry.place());
+        if (!first.file().equals(entry.place().file()))
+            throw entry.place().failure(name + " is given twice, first in " + first + "; keep its versions in one file");
+        entries.add(subject);
+    }
+
+    private void group(Entry entry) {
+        if (entry.has("members")) throw entry.place().failure("group is a consumer or share group; for a group of users, write userGroup");
+        entry.allowOnly(List.of("group", "configs"));
+        String id = entry.text("group");
+        declare("group " + id, new GroupEntry(entry.placeWith("configs"), id, entry.entry("configs").settings()));
+    }
+
+    private void user(Entry entry, Path file) {
+        entry.allowOnly(List.of("user", "mechanisms", "passwordEnv", "passwordFile"));
+        if (entry.has("passwordEnv") && entry.has("passwordFile")) throw entry.place().failure("give either passwordEnv or passwordFile");
+        List<ScramMechanism> mechanisms = entry.list("mechanisms", ScramMechanism::fromMechanismName);
+        if (mechanisms.contains(ScramMechanism.UNKNOWN) || (entry.has("mechanisms") && mechanisms.isEmpty()))
+            throw entry.place().failure("mechanisms must be SCRAM-SHA-256, SCRAM-SHA-512 or both");
+        String name = entry.get("user", PrincipalNames::user);
+        declare("user " + name, new UserEntry(entry.place(), name, mechanisms, entry.find("passwordEnv", text -> text), entry.find("passwordFile", file::resolveSibling)));
+    }
+
+    private void members(Entry entry, String group) {
+        if (!entry.has("members")) throw entry.place().failure("members is missing; write [] for none");
+        declare("userGroup " + group, new MembersEntry(entry.place(), group, entry.list("members", PrincipalNames::user)));
+    }
+
+    private void team(Entry entry) {
+        entry.allowOnly(List.of("team", "prefix", "members", "sqlGrant", "allowOverlap"));
+        String name = entry.get("team", PrincipalNames::group);
+        List<Team> teams = entry.has("prefix") ? entry.list("prefix", prefix -> Team.of(name, prefix))
+                : List.of(entry.place().at(() -> Team.of(name, Team.defaultPrefix(name))));
+        declare("team " + name, new TeamEntry(entry.place(), name, teams, entry.isTrue("sqlGrant"), entry.isTrue("allowOverlap")));
+        if (entry.has("members")) members(entry, name);
+    }
+
+    private void quota(Entry entry) {
+        entry.allowOnly(List.of("quota", "limits"));
+        Entry written = entry.entry("quota");
+        written.allowOnly(QuotaOwner.KINDS);
+        Map<String, String> parts = new TreeMap<>();
+        written.fields().keySet().forEach(kind -> parts.put(kind, written.text(kind)));
+        QuotaOwner owner = written.place().at(() -> QuotaOwner.parse(parts));
+        entry.entry("limits").allowOnly(QuotaLimits.NAMES);
+        Place place = entry.placeWith("limits");
+        Map<String, Optional<String>> limits = entry.entry("limits").settings();
+        limits.replaceAll((name, value) -> place.at(() -> value.map(text -> QuotaLimits.parse(name, text))));
+        declare("quota " + owner, new QuotaEntry(place, owner, limits));
+    }
+
+    private void declare(String name, Manifest.Declared entry) {
+        Place first = names.putIfAbsent(name, entry.place());
+        if (first != null) throw entry.place().failure(name + " is given twice, first in " + first);
+        entries.add(entry);
+    }
+}
