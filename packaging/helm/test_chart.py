@@ -25,6 +25,7 @@ EVERYTHING = {
     "external": BALANCERS | {"loadBalancerSourceRanges": ["10.0.0.0/8"]},
     "serviceMonitor": {"enabled": True, "basicAuthSecretName": "metrics", "labels": {"release": "prometheus"}},
     "rack": {"fromZone": True},
+    "apply": {"file": "- topic: 007\n", "configMapName": "files", "passwordsSecretName": "users", "args": ["--check"]},
     "antiAffinity": "required",
     "image": {"tag": "1", "pullSecrets": ["registry"]},
     "storage": {"storageClass": "fast"},
@@ -164,6 +165,25 @@ class ChartTest(unittest.TestCase):
         self.assertEqual("chronik-bucket", pod["serviceAccountName"])
         self.assertIn("AWS_SECRET_ACCESS_KEY", [each["name"] for each in pod["containers"][0]["env"]])
         self.assertIn("chronik.backup.enable=true", objects["ConfigMap/chronik"]["data"]["server.properties"])
+
+    def test_the_apply_job_is_no_node_and_has_no_key_of_one(self) -> None:
+        objects = render(EVERYTHING)
+        pod = objects["Job/chronik-apply"]["spec"]["template"]
+        self.assertFalse(objects["Service/chronik"]["spec"]["selector"].items() <= pod["metadata"]["labels"].items())
+        secrets = {each["name"]: each["secret"] for each in pod["spec"]["volumes"] if "secret" in each}
+        self.assertEqual({"tls", "auth", "passwords"}, secrets.keys())
+        self.assertEqual([{"key": "ca.crt", "path": "ca.crt"}], secrets["tls"]["items"])
+        arguments = ["/mnt/apply/file", "/mnt/files", "--password-dir=/etc/chronik/passwords", "--check"]
+        self.assertEqual(arguments, pod["spec"]["containers"][0]["command"][2:])
+        self.assertEqual("- topic: 007\n", objects["ConfigMap/chronik-apply"]["data"]["file"])
+
+    def test_the_apply_job_needs_no_defaults_and_restarts_no_pod(self) -> None:
+        without = render({"apply": None})
+        self.assertNotIn("Job/chronik-apply", without | render({}))
+        unset = dict.fromkeys(yaml.safe_load((CHART / "values.yaml").read_text())["apply"])
+        objects = render({"apply": unset | {"file": "[]"}})
+        kubernetes_validate.validate(objects["Job/chronik-apply"], OLDEST_KUBERNETES, strict=True)
+        self.assertEqual(pod_of(without), pod_of(objects))
 
     def test_three_pods_bootstrap_and_the_fourth_joins(self) -> None:
         objects = render(EVERYTHING)

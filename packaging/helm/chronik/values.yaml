@@ -57,6 +57,21 @@ auth:
   # A secret whose key `password` is that of the super user `admin`. If set, clients need SASL and ACLs. Needs TLS.
   secretName: ""
 
+# A job that runs `chronik apply` as `admin` after each installation and upgrade (docs/apply.md).
+apply:
+  # The text of a file, as from `--set-file apply.file=cluster.yaml`.
+  file: ""
+  # A config map of yours with more such files, and the schema files that they name.
+  configMapName: ""
+  # A secret with one key for each user of the files, whose value is the password.
+  passwordsSecretName: ""
+  # More arguments, such as --prune=payments- or --allow-data-loss=logs.
+  args: []
+  timeoutSeconds: 900
+  # If empty, it requests 100m and 256Mi, and is limited to 1Gi.
+  resources: {}
+  podAnnotations: {}
+
 # Access from outside Kubernetes, through one service for each pod and one for bootstrapping.
 external:
   enabled: false

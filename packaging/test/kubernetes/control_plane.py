@@ -17,7 +17,7 @@ SERVER = "https://127.0.0.1:6443"
 TOKEN = secrets.token_hex()
 MACHINES = {"machine-a": "10.244.0.11", "machine-b": "10.244.0.12", "machine-c": "10.244.0.13"}
 CONTROLLERS = (
-    "statefulset,disruption,endpointslice,serviceaccount,persistentvolume-binder,garbagecollector,pvc-protection"
+    "statefulset,disruption,endpointslice,serviceaccount,persistentvolume-binder,garbagecollector,pvc-protection,job"
 )
 # As for the kubelet's probes, whose targets have certificates that it cannot verify.
 ANY_CERTIFICATE = ssl._create_unverified_context()

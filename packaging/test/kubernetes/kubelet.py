@@ -30,7 +30,8 @@ def serve() -> None:
                 provision(claim)
         for pod in api(PODS)["items"]:
             if "nodeName" in pod["spec"] and pod["metadata"]["uid"] not in lives:
-                lives[pod["metadata"]["uid"]] = threads.submit(live, pod)
+                is_job = pod["spec"]["restartPolicy"] == "Never"
+                lives[pod["metadata"]["uid"]] = threads.submit(run_once if is_job else live, pod)
         for life in lives.values():
             if life.done():
                 life.result()
@@ -57,6 +58,13 @@ def live(pod: dict) -> None:
             supervise(containers[name])
             run("ip", "netns", "delete", containers[name].ip)
     api(f"{PODS}/{name}?gracePeriodSeconds=0", "DELETE")
+
+
+def run_once(pod: dict) -> None:
+    container = Container(pod)
+    assert container.process.wait(240) == 0, f"{container.name} has failed"
+    run("ip", "netns", "delete", container.ip)
+    api(f"{PODS}/{container.name}/status", "PATCH", {"status": {"phase": "Succeeded"}})
 
 
 def is_deleted(name: str) -> bool:

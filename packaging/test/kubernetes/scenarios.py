@@ -26,6 +26,12 @@ SECURED = (
 QUICK = "minReadySeconds=0,heapOptions=-Xmx512m"
 KCAT = ["kcat", "-b", "10.244.0.11:30092", "-X", "security.protocol=SASL_SSL", "-X", "ssl.ca.location=tls-ca.crt"]
 ANN = [*KCAT, "-X", "sasl.mechanism=SCRAM-SHA-512", "-X", "sasl.username=ann", "-X", "sasl.password=of-ann"]
+DECLARED = """
+- {topic: records, partitions: 6, replicas: 3}
+- user: ann
+- principal: ann
+  acls: [{allow: [read, write], resource: topic:records}, {allow: describe, resource: cluster}]
+"""
 began = time.monotonic()
 
 
@@ -114,13 +120,14 @@ def install_secured() -> None:
     for definition in DEFINITIONS:
         run("kubectl", "create", "-f", definition)
         run("kubectl", "wait", "--for=condition=Established", "-f", definition)
-    helm("chronik", f"{SECURED},{QUICK}")
+    run("kubectl", "create", "secret", "generic", "users", "--from-literal=ann=of-ann")
+    run("kubectl", "create", "configmap", "files", f"--from-literal=cluster.yaml={DECLARED}")
+    helm("chronik", f"{SECURED},{QUICK},apply.configMapName=files,apply.passwordsSecretName=users")
+    expect("the job has applied the file", "no changes", chronik("apply - --check", DECLARED).strip())
+    run("kubectl", "delete", "job", "chronik-apply")
+    helm("chronik", "apply.configMapName=")
     expect("three nodes in three racks", ["zone-a", "zone-b", "zone-c"], sorted(node["rack"] for node in nodes()))
     expect("the alerts are installed", True, "ChronikNoQuorum" in run("kubectl", "get", "prometheusrules", "-oyaml"))
-    chronik("topic create records -p 6")
-    chronik("security user set ann", "of-ann")
-    chronik("security acl add ann read,write topic:records")
-    chronik("security acl add ann describe cluster")
     wanted = {f"{kubelet.containers[f'chronik-{i}'].host_ip}:{30093 + i}" for i in range(3)}
     expect("addresses for clients outside", wanted, {broker["name"] for broker in metadata()["brokers"]})
     wrong = failure_of(lambda: run(*ANN, "-X", "sasl.password=wrong", "-L", "-m", "2"))

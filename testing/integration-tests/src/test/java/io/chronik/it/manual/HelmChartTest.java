@@ -61,6 +61,7 @@ class HelmChartTest {
     void theCommandsOfThePageRender(@TempDir Path directory) throws IOException {
         Files.createSymbolicLink(directory.resolve("packaging"), PACKAGING);
         Files.writeString(directory.resolve("metrics-password"), "a password");
+        Files.writeString(directory.resolve("cluster.yaml"), "- topic: orders\n");
         try (NodeProcess node = NodeProcess.in(directory.resolve("node"))
                         .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                         .set("super.users", "User:ANONYMOUS")
@@ -79,6 +80,7 @@ class HelmChartTest {
             assertThat(page.run("cluster health").out()).startsWith("healthy");
             assertThat(page.run("auth.secretName").out()).contains("CLIENTS:SASL_SSL");
             page.run("user set ann");
+            assertThat(page.run("apply.file").out()).contains("kind: Job", "topic: orders", "chronik-users");
             assertThat(page.run("external.yaml").out()).contains("type: LoadBalancer", "kafka-2.example.com");
             assertThat(page.run("NodePort").out()).contains("nodePort: 30092", "nodePort: 30094");
             assertThat(page.run("rack.fromZone").out()).contains("POD_ZONE");
