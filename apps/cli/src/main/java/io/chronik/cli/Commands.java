@@ -60,8 +60,8 @@ final class Commands {
 
         commands = addTask(tasks, "Develop and deploy");
         commands.put("apply", () -> new io.chronik.cli.apply.ApplyCommand());
-commands.put("export", () -> new io.chronik.cli.apply.ExportCommand());
-commands.put("demo", () -> new io.chronik.cli.seed.DemoCommand());
+        commands.put("export", () -> new io.chronik.cli.apply.ExportCommand());
+        commands.put("demo", () -> new io.chronik.cli.seed.DemoCommand());
         commands.put("dev", () -> new io.chronik.cli.dev.DevCommand());
         commands.put("generate", () -> new io.chronik.cli.generate.GenerateCommand());
 

@@ -19,6 +19,7 @@ final class CommandRehearsal {
             String address = node.await(NodeRehearsal.SERVING);
             commands.run(address);
             commands.runQueries(address);
+            commands.runApply(address);
         } finally {
             Files.deleteIfExists(commands.input());
             Files.delete(directory);

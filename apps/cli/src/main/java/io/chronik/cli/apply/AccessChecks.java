@@ -24,7 +24,9 @@ record AccessChecks(Plan plan, AccessState state) {
     void run(List<TeamEntry> teams) {
         List<Change.AddAcl> added = plan.all(Change.AddAcl.class);
         if (!state.storesAcls() && !added.isEmpty())
-            plan.reject(added.getFirst().place(), "this cluster has no ACLs, because authorization is not enabled; run `chronik security init` first");
+            plan.reject(
+                    added.getFirst().place(),
+                    "this cluster has no ACLs, because authorization is not enabled; run `chronik security init` first");
         for (Change.AddAcl change : added) {
             AccessControlEntry acl = change.acl().entry();
             if (acl.principal().startsWith(Principals.GROUP)) checkGroupsExist(change);
@@ -38,7 +40,10 @@ record AccessChecks(Plan plan, AccessState state) {
         for (Change.SetPassword change : plan.all(Change.SetPassword.class)) {
             String user = change.user().name();
             checkNotRevoked(change, user);
-            if (state.directory().providerPrefix().filter(prefix -> !prefix.isEmpty() && user.startsWith(prefix)).isPresent())
+            if (state.directory()
+                    .providerPrefix()
+                    .filter(prefix -> !prefix.isEmpty() && user.startsWith(prefix))
+                    .isPresent())
                 plan.reject(change.place(), user + " is a user of the identity provider, and cannot have a password");
         }
         checkPrefixes(teams);
@@ -46,12 +51,17 @@ record AccessChecks(Plan plan, AccessState state) {
     }
 
     private void checkGroupsExist(Change change) {
-        if (state.caller().isEmpty()) plan.reject(change.place(), "this broker has no groups of users: it is Apache Kafka, or an older release of Chronik");
+        if (state.caller().isEmpty())
+            plan.reject(
+                    change.place(),
+                    "this broker has no groups of users: it is Apache Kafka, or an older release of Chronik");
     }
 
     private void checkNotRevoked(Change change, String user) {
         if (state.directory().revokedUsers().containsKey(user))
-            plan.reject(change.place(), "user " + user + " is revoked; remove it from the file, or run `chronik security user reinstate`");
+            plan.reject(
+                    change.place(),
+                    "user " + user + " is revoked; remove it from the file, or run `chronik security user reinstate`");
     }
 
     private void checkPrefixes(List<TeamEntry> entries) {
@@ -63,35 +73,57 @@ record AccessChecks(Plan plan, AccessState state) {
         for (TeamEntry entry : entries)
             for (Team team : entry.teams())
                 if (!entry.mayOverlap() && !before.contains(team))
-                    team.overlap(after).ifPresent(why -> plan.reject(entry.place(), why + "; choose another, or add `allowOverlap: true`"));
+                    team.overlap(after)
+                            .ifPresent(why ->
+                                    plan.reject(entry.place(), why + "; choose another, or add `allowOverlap: true`"));
     }
 
     /// The caller's address is unknown, so it must keep ALTER on the cluster from every address that has it now.
     private void checkLockout(IdentityResponse.Identity caller) {
-        if (caller.superUserAs().filter(entry -> entry.equals(caller.principal())).isPresent()) return;
+        if (caller.superUserAs()
+                .filter(entry -> entry.equals(caller.principal()))
+                .isPresent()) return;
         String name = caller.principal().substring(caller.principal().indexOf(':') + 1);
         Set<AclBinding> acls = new HashSet<>(state.policy().acls());
         Set<String> superUsers = new HashSet<>(state.policy().superUsers());
         caller.superUserAs().ifPresent(superUsers::add);
         List<String> groups = new ArrayList<>(caller.providerGroups());
         groups.addAll(caller.clusterGroups());
-        Predicate<String> mayAlterFrom = host -> new AclPolicy(acls, superUsers, state.policy().allowIfNoAcl())
-                .decide(Principals.withGroups(Principals.user(name), groups), host, AclOperation.ALTER, ResourceType.CLUSTER, Resource.CLUSTER_NAME).allowed();
-        List<String> hosts = mayAlterFrom.test(AclHost.ANY) ? List.of(AclHost.ANY)
-                : acls.stream().map(acl -> acl.entry().host().replaceFirst("/.*", "")).distinct().filter(mayAlterFrom).toList();
+        Predicate<String> mayAlterFrom =
+                host -> new AclPolicy(acls, superUsers, state.policy().allowIfNoAcl())
+                        .decide(
+                                Principals.withGroups(Principals.user(name), groups),
+                                host,
+                                AclOperation.ALTER,
+                                ResourceType.CLUSTER,
+                                Resource.CLUSTER_NAME)
+                        .allowed();
+        List<String> hosts = mayAlterFrom.test(AclHost.ANY)
+                ? List.of(AclHost.ANY)
+                : acls.stream()
+                        .map(acl -> acl.entry().host().replaceFirst("/.*", ""))
+                        .distinct()
+                        .filter(mayAlterFrom)
+                        .toList();
         for (Change change : plan.all(Change.class)) {
-                boolean matters = switch (change) {
-                    case Change.AddAcl(var _, var acl) -> isOnCluster(acl) && acls.add(acl);
-                    case Change.RemoveAcl(var _, var acl) -> isOnCluster(acl) && acls.remove(acl);
-                    case Change.Members(var _, String group, var users, boolean areAdded) -> users.contains(name) && (areAdded ? groups.add(group) : groups.remove(group));
-                    default -> false;
-                };
-                if (!matters || hosts.stream().allMatch(mayAlterFrom)) continue;
-                plan.reject(change.place(), "this would lock you out: " + caller.principal() + " would lose ALTER on the cluster; let another administrator apply it"); return;
+            boolean matters = switch (change) {
+                case Change.AddAcl(var _, var acl) -> isOnCluster(acl) && acls.add(acl);
+                case Change.RemoveAcl(var _, var acl) -> isOnCluster(acl) && acls.remove(acl);
+                case Change.Members(var _, String group, var users, boolean areAdded) ->
+                    users.contains(name) && (areAdded ? groups.add(group) : groups.remove(group));
+                default -> false;
+            };
+            if (!matters || hosts.stream().allMatch(mayAlterFrom)) continue;
+            plan.reject(
+                    change.place(),
+                    "this would lock you out: " + caller.principal()
+                            + " would lose ALTER on the cluster; let another administrator apply it");
+            return;
         }
     }
 
     private static boolean isOnCluster(AclBinding acl) {
-        return acl.pattern().resourceType() == ResourceType.CLUSTER && acl.pattern().name().equals(Resource.CLUSTER_NAME);
+        return acl.pattern().resourceType() == ResourceType.CLUSTER
+                && acl.pattern().name().equals(Resource.CLUSTER_NAME);
     }
 }

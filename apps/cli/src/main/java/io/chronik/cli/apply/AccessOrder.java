@@ -23,12 +23,15 @@ import org.apache.kafka.common.resource.ResourcePatternFilter;
 
 /// Orders the changes of ACLs and members so that, wherever the run stops, each user may do only what it could do
 /// before or can do afterwards. Where that permits, an ALLOW is added before the one that it replaces is removed. Pure.
-record AccessOrder(AclPolicy before, List<Change.AddAcl> added, List<Change.RemoveAcl> removed, List<Change.Members> members) {
+record AccessOrder(
+        AclPolicy before, List<Change.AddAcl> added, List<Change.RemoveAcl> removed, List<Change.Members> members) {
     private static final String ANY_GROUP = Principals.GROUP + "*";
 
     void addTo(Plan plan) {
-        List<Change.Members> joins = members.stream().filter(Change.Members::areAdded).toList();
-        List<Change.Members> leaves = members.stream().filter(each -> !each.areAdded()).toList();
+        List<Change.Members> joins =
+                members.stream().filter(Change.Members::areAdded).toList();
+        List<Change.Members> leaves =
+                members.stream().filter(each -> !each.areAdded()).toList();
         // A new member must not get a group's former ALLOW, nor a former member its new one.
         Predicate<AclBinding> gainsMembers = ofGroups(joins);
         Predicate<AclBinding> losesMembers = ofGroups(leaves);
@@ -45,37 +48,49 @@ record AccessOrder(AclPolicy before, List<Change.AddAcl> added, List<Change.Remo
     }
 
     private void add(Plan plan, Set<AclBinding> acls, Predicate<AclBinding> which) {
-        List<Change.AddAcl> step = added.stream().filter(each -> which.test(each.acl())).toList();
+        List<Change.AddAcl> step =
+                added.stream().filter(each -> which.test(each.acl())).toList();
         step.forEach(each -> acls.add(each.acl()));
         plan.step(step);
     }
 
     private void remove(Plan plan, Set<AclBinding> acls, Predicate<AclBinding> which) {
-        List<Change.RemoveAcl> step = removed.stream().filter(each -> which.test(each.acl())).toList();
+        List<Change.RemoveAcl> step =
+                removed.stream().filter(each -> which.test(each.acl())).toList();
         step.forEach(each -> acls.remove(each.acl()));
         plan.step(step);
         if (!before.allowIfNoAcl()) return;
         for (Change.RemoveAcl gone : step)
             if (added.stream().anyMatch(later -> !acls.contains(later.acl()) && overlap(later.acl(), gone.acl())))
-                plan.reject(gone.place(), "with allow.everyone.if.no.acl.found, " + gone.acl().pattern().name()
-                        + " could be open to everyone for a moment; change the members and the ACLs in separate runs");
+                plan.reject(
+                        gone.place(),
+                        "with allow.everyone.if.no.acl.found, "
+                                + gone.acl().pattern().name()
+                                + " could be open to everyone for a moment; change the members and the ACLs in separate runs");
     }
 
     /// A group comes before those whose ALLOW it overrides for one of the users.
     private static List<Change.Members> denyingFirst(Plan plan, Set<AclBinding> acls, List<Change.Members> changes) {
         Map<String, List<AclBinding>> allows = byPrincipal(acls, ALLOW);
         Map<String, List<AclBinding>> denies = byPrincipal(acls, DENY);
-        BiPredicate<Change.Members, Change.Members> overrides = (one, other) -> !one.group().equals(other.group())
-                && denies.getOrDefault(Principals.GROUP + one.group(), List.of()).stream().anyMatch(deny ->
-                        Stream.of(Principals.GROUP + other.group(), ANY_GROUP).flatMap(group -> allows.getOrDefault(group, List.of()).stream()).anyMatch(allow -> overlap(allow, deny)))
-                && !Collections.disjoint(Set.copyOf(one.users()), other.users());
+        BiPredicate<Change.Members, Change.Members> overrides =
+                (one, other) -> !one.group().equals(other.group())
+                        && denies.getOrDefault(Principals.GROUP + one.group(), List.of()).stream()
+                                .anyMatch(deny -> Stream.of(Principals.GROUP + other.group(), ANY_GROUP)
+                                        .flatMap(group -> allows.getOrDefault(group, List.of()).stream())
+                                        .anyMatch(allow -> overlap(allow, deny)))
+                        && !Collections.disjoint(Set.copyOf(one.users()), other.users());
         List<Change.Members> ordered = new ArrayList<>();
         List<Change.Members> left = new ArrayList<>(changes);
         while (!left.isEmpty()) {
-            List<Change.Members> free = left.stream().filter(each -> left.stream().noneMatch(other -> overrides.test(other, each))).toList();
+            List<Change.Members> free = left.stream()
+                    .filter(each -> left.stream().noneMatch(other -> overrides.test(other, each)))
+                    .toList();
             if (free.isEmpty()) {
-                plan.reject(left.getFirst().place(), "the groups " + left.stream().map(Change.Members::group).toList()
-                        + " deny what the others allow, so a member would have more access for a moment; change their members in separate runs");
+                plan.reject(
+                        left.getFirst().place(),
+                        "the groups " + left.stream().map(Change.Members::group).toList()
+                                + " deny what the others allow, so a member would have more access for a moment; change their members in separate runs");
                 return changes;
             }
             ordered.addAll(free);
@@ -85,7 +100,9 @@ record AccessOrder(AclPolicy before, List<Change.AddAcl> added, List<Change.Remo
     }
 
     private static Map<String, List<AclBinding>> byPrincipal(Set<AclBinding> acls, AclPermissionType permission) {
-        return acls.stream().filter(is(permission)).collect(Collectors.groupingBy(acl -> acl.entry().principal()));
+        return acls.stream()
+                .filter(is(permission))
+                .collect(Collectors.groupingBy(acl -> acl.entry().principal()));
     }
 
     private static Predicate<AclBinding> is(AclPermissionType permission) {
@@ -93,7 +110,9 @@ record AccessOrder(AclPolicy before, List<Change.AddAcl> added, List<Change.Remo
     }
 
     private static Predicate<AclBinding> ofGroups(List<Change.Members> changes) {
-        Set<String> groups = changes.stream().flatMap(each -> Stream.of(Principals.GROUP + each.group(), ANY_GROUP)).collect(Collectors.toSet());
+        Set<String> groups = changes.stream()
+                .flatMap(each -> Stream.of(Principals.GROUP + each.group(), ANY_GROUP))
+                .collect(Collectors.toSet());
         return acl -> groups.contains(acl.entry().principal());
     }
 

@@ -23,7 +23,8 @@ import org.apache.kafka.common.acl.AclBinding;
 
 /// Plans the changes of passwords, members and ACLs. Pure.
 record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
-    private static final List<ScramMechanism> BOTH = List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
+    private static final List<ScramMechanism> BOTH =
+            List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512);
 
     /// An old password ends before its user gains anything, and a new user begins when its ACLs are final. The caller's
     /// own password comes last, because the command needs it.
@@ -32,7 +33,9 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
     /// @param hasPassword whether a password is supplied for the user
     void run(Predicate<String> isRotated, Predicate<UserEntry> hasPassword) {
         List<Change.SetPassword> passwords = passwords(isRotated, hasPassword);
-        plan.step(passwords.stream().filter(each -> !each.isNew() && !mayBeCaller(each)).toList());
+        plan.step(passwords.stream()
+                .filter(each -> !each.isNew() && !mayBeCaller(each))
+                .toList());
         Map<AclBinding, Place> wanted = wantedAcls();
         List<Change.RemoveAcl> removed = removedAcls(wanted.keySet());
         state.policy().acls().forEach(wanted::remove);
@@ -40,12 +43,17 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
         wanted.forEach((acl, place) -> added.add(new Change.AddAcl(place, acl)));
         new AccessOrder(state.policy(), added, removed, members()).addTo(plan);
         plan.step(passwords.stream().filter(Change.SetPassword::isNew).toList());
-        plan.step(passwords.stream().filter(each -> !each.isNew() && mayBeCaller(each)).toList());
+        plan.step(passwords.stream()
+                .filter(each -> !each.isNew() && mayBeCaller(each))
+                .toList());
         new AccessChecks(plan, state).run(manifest.all(TeamEntry.class));
     }
 
     private boolean mayBeCaller(Change.SetPassword change) {
-        return state.caller().map(caller -> caller.principal().equals(PrincipalNames.USER + change.user().name())).orElse(true);
+        return state.caller()
+                .map(caller -> caller.principal()
+                        .equals(PrincipalNames.USER + change.user().name()))
+                .orElse(true);
     }
 
     /// Each mechanism takes a request, so a user with only one of them may be left from an interrupted run.
@@ -73,12 +81,15 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
 
     /// A principal's entry stands for all its ACLs, and a team's for those that a team can have.
     private List<Change.RemoveAcl> removedAcls(Set<AclBinding> wanted) {
-        Map<String, Place> principals = manifest.all(AclsEntry.class).stream().collect(Collectors.toMap(AclsEntry::principal, AclsEntry::place));
-        Map<String, Place> teams = manifest.all(TeamEntry.class).stream().collect(Collectors.toMap(team -> Principals.GROUP + team.name(), TeamEntry::place));
+        Map<String, Place> principals = manifest.all(AclsEntry.class).stream()
+                .collect(Collectors.toMap(AclsEntry::principal, AclsEntry::place));
+        Map<String, Place> teams = manifest.all(TeamEntry.class).stream()
+                .collect(Collectors.toMap(team -> Principals.GROUP + team.name(), TeamEntry::place));
         List<Change.RemoveAcl> removed = new ArrayList<>();
         for (AclBinding acl : state.policy().acls()) {
             Place place = principals.get(acl.entry().principal());
-            if (place == null && Team.canHave(acl)) place = teams.get(acl.entry().principal());
+            if (place == null && Team.canHave(acl))
+                place = teams.get(acl.entry().principal());
             if (place != null && !wanted.contains(acl)) removed.add(new Change.RemoveAcl(place, acl));
         }
         removed.sort(Comparator.comparing(change -> AclPolicy.text(change.acl())));
@@ -97,6 +108,8 @@ record AccessPlanner(Plan plan, Manifest manifest, AccessState state) {
     }
 
     private static List<String> without(List<String> users, List<String> others) {
-        return users.stream().filter(Predicate.not(Set.copyOf(others)::contains)).toList();
+        return users.stream()
+                .filter(Predicate.not(Set.copyOf(others)::contains))
+                .toList();
     }
 }

@@ -11,5 +11,9 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 ///
 /// @param storesAcls false if it has no authorizer
 /// @param caller empty at a broker without groups
-record AccessState(boolean storesAcls, AclPolicy policy, Map<String, List<ScramMechanism>> users,
-        IdentityResponse.Directory directory, Optional<IdentityResponse.Identity> caller) {}
+record AccessState(
+        boolean storesAcls,
+        AclPolicy policy,
+        Map<String, List<ScramMechanism>> users,
+        IdentityResponse.Directory directory,
+        Optional<IdentityResponse.Identity> caller) {}

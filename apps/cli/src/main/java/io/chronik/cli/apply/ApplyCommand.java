@@ -33,18 +33,32 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik apply`: reads the files and the cluster, plans, validates the whole plan, shows it, and then sends it.
-@Command(name = "apply",
-        description = {"Make topics, schemas, users, groups, ACLs and quotas match a file.",
-            "Shows the plan first, and changes only what the file names. A topic is never recreated."},
-        footer = {"", "Examples:", "  chronik apply cluster.yaml --dry-run", "  chronik apply teams/ --check",
-            "  chronik apply payments.yaml --prune payments- --allow-data-loss payments-log"})
+@Command(
+        name = "apply",
+        description = {
+            "Make topics, schemas, users, groups, ACLs and quotas match a file.",
+            "Shows the plan first, and changes only what the file names. A topic is never recreated."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  chronik apply cluster.yaml --dry-run",
+            "  chronik apply teams/ --check",
+            "  chronik apply payments.yaml --prune payments- --allow-data-loss payments-log"
+        })
 public final class ApplyCommand extends AdministratorCommand {
     private static final String PATTERNS = " A final * matches any ending. Can be repeated.";
 
-    @Parameters(paramLabel = "FILE", arity = "0..*", description = "YAML or JSON files, directories of them, or - for standard input.")
+    @Parameters(
+            paramLabel = "FILE",
+            arity = "0..*",
+            description = "YAML or JSON files, directories of them, or - for standard input.")
     private List<Path> paths = List.of();
 
-    @Option(names = {"-f", "--file"}, paramLabel = "FILE", description = "The same as the argument FILE.")
+    @Option(
+            names = {"-f", "--file"},
+            paramLabel = "FILE",
+            description = "The same as the argument FILE.")
     private List<Path> morePaths = List.of();
 
     @Option(names = "--dry-run", description = "Validate and show the plan, without changing anything.")
@@ -53,22 +67,41 @@ public final class ApplyCommand extends AdministratorCommand {
     @Option(names = "--check", description = "Like --dry-run, but exit with 1 if the plan has any change.")
     private boolean check;
 
-    @Option(names = {"-y", "--yes"}, description = "Do not ask for confirmation in a terminal.")
+    @Option(
+            names = {"-y", "--yes"},
+            description = "Do not ask for confirmation in a terminal.")
     private boolean isConfirmed;
 
-    @Option(names = Risk.DATA_LOSS, paramLabel = "TOPIC", split = ",", description = "Allow settings that delete records of this topic." + PATTERNS)
+    @Option(
+            names = Risk.DATA_LOSS,
+            paramLabel = "TOPIC",
+            split = ",",
+            description = "Allow settings that delete records of this topic." + PATTERNS)
     private List<String> mayLose = List.of();
 
-    @Option(names = Risk.REPARTITION, paramLabel = "TOPIC", split = ",", description = "Allow more partitions for this topic although it has records." + PATTERNS)
+    @Option(
+            names = Risk.REPARTITION,
+            paramLabel = "TOPIC",
+            split = ",",
+            description = "Allow more partitions for this topic although it has records." + PATTERNS)
     private List<String> mayRepartition = List.of();
 
-    @Option(names = Risk.PRUNE, paramLabel = "PREFIX", description = "Move the topics with this prefix that no file lists to the trash; '*' is all topics. Can be repeated.")
+    @Option(
+            names = Risk.PRUNE,
+            paramLabel = "PREFIX",
+            description =
+                    "Move the topics with this prefix that no file lists to the trash; '*' is all topics. Can be repeated.")
     private List<String> pruned = List.of();
 
-    @Option(names = "--reset-unlisted", description = "Reset the settings of a topic, group or quota that its entry does not list.")
+    @Option(
+            names = "--reset-unlisted",
+            description = "Reset the settings of a topic, group or quota that its entry does not list.")
     private boolean resetsUnlisted;
 
-    @Option(names = "--rotate", paramLabel = "USER", description = "Set this user's password although the user exists." + PATTERNS)
+    @Option(
+            names = "--rotate",
+            paramLabel = "USER",
+            description = "Set this user's password although the user exists." + PATTERNS)
     private List<String> rotated = List.of();
 
     @Mixin
@@ -85,9 +118,11 @@ public final class ApplyCommand extends AdministratorCommand {
         if (pruned.contains("")) throw usage("the prefix of --prune is empty; for all topics, pass '*'");
         if (passwords.lacksDirectory()) throw usage("--generate-passwords needs --password-dir");
         moves.checkUsage(spec.commandLine(), true, "apply");
-        manifest = ManifestFiles.read(Stream.concat(paths.stream(), morePaths.stream()).toList());
+        manifest = ManifestFiles.read(
+                Stream.concat(paths.stream(), morePaths.stream()).toList());
         if (!pruned.isEmpty() && manifest.all(TopicEntry.class).isEmpty())
-            throw new Failure("--prune needs a file with at least one topic; to delete all, use `chronik topic delete`");
+            throw new Failure(
+                    "--prune needs a file with at least one topic; to delete all, use `chronik topic delete`");
         for (String pattern : rotated)
             if (manifest.all(UserEntry.class).stream().noneMatch(user -> matches(List.of(pattern), user.name())))
                 throw usage("--rotate " + pattern + " matches no user in the files");
@@ -98,21 +133,26 @@ public final class ApplyCommand extends AdministratorCommand {
         checkClusterId(admin);
         try (ClusterClients clients = new ClusterClients(admin, connection.clientProperties())) {
             StateReader reader = new StateReader(clients);
-            Set<String> listed = manifest.all(TopicEntry.class).stream().map(TopicEntry::name).collect(Collectors.toSet());
+            Set<String> listed = manifest.all(TopicEntry.class).stream()
+                    .map(TopicEntry::name)
+                    .collect(Collectors.toSet());
             Map<String, TopicState> unlisted = reader.topics(prunable(reader, listed));
             Map<String, TopicState> topics = new HashMap<>(reader.topics(listed));
             topics.putAll(unlisted);
             Plan plan = plan(clients, topics, unlisted);
 
             var _ = new ChangeSender(clients, passwords, moves.throttle(), true).send(plan);
-            List<Risk> risks = plan.problems().isEmpty() ? new RiskCounter(clients, topics, System.currentTimeMillis()).count(plan) : List.of();
+            List<Risk> risks = plan.problems().isEmpty()
+                    ? new RiskCounter(clients, topics, System.currentTimeMillis()).count(plan)
+                    : List.of();
             // A review has neither the flags nor the passwords of the run that follows it.
             boolean isReview = dryRun || check;
             (isReview ? plan.notes() : plan.problems()).addAll(missing(plan, risks));
 
             PlanReport report = new PlanReport(output, plan, risks);
             report.showPlan();
-            boolean applies = !isReview && plan.problems().isEmpty() && !plan.steps().isEmpty();
+            boolean applies =
+                    !isReview && plan.problems().isEmpty() && !plan.steps().isEmpty();
             report.showOutcome(applies ? apply(clients, plan) : List.of(), applies);
             return !plan.problems().isEmpty() || (check && !plan.steps().isEmpty()) ? 1 : 0;
         }
@@ -121,7 +161,8 @@ public final class ApplyCommand extends AdministratorCommand {
     private void checkClusterId(Admin admin) {
         for (ClusterEntry wanted : manifest.all(ClusterEntry.class)) {
             String id = AdminResults.await(admin.describeCluster().clusterId());
-            if (!wanted.id().equals(id)) throw wanted.place().failure("the file is for the cluster " + wanted.id() + ", but this is " + id);
+            if (!wanted.id().equals(id))
+                throw wanted.place().failure("the file is for the cluster " + wanted.id() + ", but this is " + id);
         }
     }
 
@@ -129,8 +170,12 @@ public final class ApplyCommand extends AdministratorCommand {
         if (pruned.isEmpty()) return List.of();
         Optional<String> why = reader.whyNoTrash();
         if (why.isPresent()) throw new Failure("--prune needs the trash. " + why.get());
-        List<String> patterns = pruned.stream().map(prefix -> prefix.endsWith("*") ? prefix : prefix + "*").toList();
-        return reader.topicNames().stream().filter(name -> !listed.contains(name) && matches(patterns, name)).toList();
+        List<String> patterns = pruned.stream()
+                .map(prefix -> prefix.endsWith("*") ? prefix : prefix + "*")
+                .toList();
+        return reader.topicNames().stream()
+                .filter(name -> !listed.contains(name) && matches(patterns, name))
+                .toList();
     }
 
     /// Access comes last, because the caller may give up a permission that the other changes need.
@@ -142,11 +187,17 @@ public final class ApplyCommand extends AdministratorCommand {
         ResourcePlanner resources = new ResourcePlanner(plan, resetsUnlisted);
         resources.topics(manifest.all(TopicEntry.class), topics);
         List<GroupEntry> groups = manifest.all(GroupEntry.class);
-        resources.groups(groups, reader.configs(ConfigResource.Type.GROUP, groups.stream().map(GroupEntry::id).toList()));
+        resources.groups(
+                groups,
+                reader.configs(
+                        ConfigResource.Type.GROUP,
+                        groups.stream().map(GroupEntry::id).toList()));
         List<QuotaEntry> quotas = manifest.all(QuotaEntry.class);
         if (!quotas.isEmpty()) resources.quotas(quotas, QuotaLimits.all(clients.admin()));
         if (!unlisted.isEmpty()) resources.prune(unlisted, reader.mirrors());
-        if (manifest.declaresAccess()) new AccessPlanner(plan, manifest, reader.access()).run(user -> matches(rotated, user), passwords::isSupplied);
+        if (manifest.declaresAccess())
+            new AccessPlanner(plan, manifest, reader.access())
+                    .run(user -> matches(rotated, user), passwords::isSupplied);
         if (!plan.all(Change.RemoveAcl.class).isEmpty()) plan.notes().addAll(LinkedAcls.notes(connection));
         return plan;
     }
@@ -155,7 +206,8 @@ public final class ApplyCommand extends AdministratorCommand {
     private Set<String> missing(Plan plan, List<Risk> risks) {
         Set<String> missing = new LinkedHashSet<>();
         for (Risk risk : risks)
-            if (!risk.flag().equals(Risk.PRUNE) && !matches(risk.flag().equals(Risk.DATA_LOSS) ? mayLose : mayRepartition, risk.topic()))
+            if (!risk.flag().equals(Risk.PRUNE)
+                    && !matches(risk.flag().equals(Risk.DATA_LOSS) ? mayLose : mayRepartition, risk.topic()))
                 missing.add("the change of topic " + risk.topic() + " needs " + risk.flag() + " " + risk.topic());
         for (Change.SetPassword change : plan.all(Change.SetPassword.class)) {
             try {
@@ -173,7 +225,11 @@ public final class ApplyCommand extends AdministratorCommand {
         for (Change.Resize change : plan.all(Change.Resize.class)) {
             if (!plan.problems().isEmpty()) break;
             try {
-                var _ = moves.awaitResize(clients.extensions(), output, new BalancingRequest.Resize(List.of(change.topic()), change.replicas(), moves.throttle(), false));
+                var _ = moves.awaitResize(
+                        clients.extensions(),
+                        output,
+                        new BalancingRequest.Resize(
+                                List.of(change.topic()), change.replicas(), moves.throttle(), false));
             } catch (Failure e) {
                 plan.reject(change.place(), e.getMessage());
             }
@@ -182,6 +238,8 @@ public final class ApplyCommand extends AdministratorCommand {
     }
 
     private static boolean matches(List<String> patterns, String name) {
-        return patterns.stream().anyMatch(each -> each.endsWith("*") ? name.startsWith(each.substring(0, each.length() - 1)) : each.equals(name));
+        return patterns.stream()
+                .anyMatch(each ->
+                        each.endsWith("*") ? name.startsWith(each.substring(0, each.length() - 1)) : each.equals(name));
     }
 }

@@ -18,21 +18,27 @@ sealed interface Change {
 
     record CreateTopic(Place place, NewTopic topic) implements Change {}
 
-    record Configure(Place place, ConfigResource resource, Map<String, String> before, Map<String, Optional<String>> values) implements Change {}
+    record Configure(
+            Place place, ConfigResource resource, Map<String, String> before, Map<String, Optional<String>> values)
+            implements Change {}
 
     record AddPartitions(Place place, String topic, int before, int count) implements Change {}
 
     /// @param minInSync what an earlier change will have set
-    record Resize(Place place, String topic, Optional<Integer> before, int replicas, Optional<Integer> minInSync) implements Change {}
+    record Resize(Place place, String topic, Optional<Integer> before, int replicas, Optional<Integer> minInSync)
+            implements Change {}
 
     record Trash(Place place, String topic) implements Change {}
 
-    record ConfigureSubject(Place place, String subject, Map<String, String> before, Map<String, Optional<String>> values) implements Change {}
+    record ConfigureSubject(
+            Place place, String subject, Map<String, String> before, Map<String, Optional<String>> values)
+            implements Change {}
 
     /// @param version the number that it is expected to get
     record Register(Place place, String subject, int version, SchemaDefinition schema) implements Change {}
 
-    record SetQuota(Place place, QuotaOwner owner, Map<String, String> before, Map<String, Optional<String>> values) implements Change {}
+    record SetQuota(Place place, QuotaOwner owner, Map<String, String> before, Map<String, Optional<String>> values)
+            implements Change {}
 
     record AddAcl(Place place, AclBinding acl) implements Change {}
 

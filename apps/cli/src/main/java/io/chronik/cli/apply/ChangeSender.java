@@ -64,7 +64,9 @@ final class ChangeSender {
                         outcome.accept(change);
                         done.add(change);
                     } catch (Failure e) {
-                        plan.reject(change.place(), "cannot " + ListedChange.of(change).title() + ": " + e.getMessage());
+                        plan.reject(
+                                change.place(),
+                                "cannot " + ListedChange.of(change).title() + ": " + e.getMessage());
                     }
                 }
             }
@@ -73,11 +75,14 @@ final class ChangeSender {
     }
 
     private static List<List<Change>> pages(List<Change> step) {
-        int largest = step.stream().mapToInt(change -> switch (change) {
-            case Change.CreateTopic(var _, NewTopic topic) -> Math.max(1, topic.numPartitions());
-            case Change.AddPartitions grown -> grown.count();
-            default -> 1;
-        }).max().orElse(1);
+        int largest = step.stream()
+                .mapToInt(change -> switch (change) {
+                    case Change.CreateTopic(var _, NewTopic topic) -> Math.max(1, topic.numPartitions());
+                    case Change.AddPartitions grown -> grown.count();
+                    default -> 1;
+                })
+                .max()
+                .orElse(1);
         int size = CHANGES_PER_REQUEST.limit(Math.clamp(PARTITIONS_PER_REQUEST / largest, 1, step.size()));
         return step.stream().gather(Gatherers.windowFixed(size)).toList();
     }
@@ -85,20 +90,54 @@ final class ChangeSender {
     /// Returns what completes one of the changes, or throws its failure.
     private Consumer<Change> start(List<Change> page) {
         return switch (page.getFirst()) {
-            case Change.CreateTopic _ -> batch(page, Change.CreateTopic.class, each -> each.topic().name(), Change.CreateTopic::topic,
-                    all -> admin.createTopics(all.values(), new CreateTopicsOptions().validateOnly(validateOnly)).values());
-            case Change.Configure _ -> batch(page, Change.Configure.class, Change.Configure::resource, each -> ConfigChanges.of(each.values()),
-                    all -> admin.incrementalAlterConfigs(Map.copyOf(all), new AlterConfigsOptions().validateOnly(validateOnly)).values());
-            case Change.AddPartitions _ -> batch(page, Change.AddPartitions.class, Change.AddPartitions::topic, each -> NewPartitions.increaseTo(each.count()),
-                    all -> admin.createPartitions(all, new CreatePartitionsOptions().validateOnly(validateOnly)).values());
+            case Change.CreateTopic _ ->
+                batch(
+                        page,
+                        Change.CreateTopic.class,
+                        each -> each.topic().name(),
+                        Change.CreateTopic::topic,
+                        all -> admin.createTopics(all.values(), new CreateTopicsOptions().validateOnly(validateOnly))
+                                .values());
+            case Change.Configure _ ->
+                batch(
+                        page,
+                        Change.Configure.class,
+                        Change.Configure::resource,
+                        each -> ConfigChanges.of(each.values()),
+                        all -> admin.incrementalAlterConfigs(
+                                        Map.copyOf(all), new AlterConfigsOptions().validateOnly(validateOnly))
+                                .values());
+            case Change.AddPartitions _ ->
+                batch(
+                        page,
+                        Change.AddPartitions.class,
+                        Change.AddPartitions::topic,
+                        each -> NewPartitions.increaseTo(each.count()),
+                        all -> admin.createPartitions(all, new CreatePartitionsOptions().validateOnly(validateOnly))
+                                .values());
             case Change.Resize _ -> change -> resize((Change.Resize) change);
             case Change.SetQuota _ -> change -> setQuota((Change.SetQuota) change);
             case Change _ when validateOnly -> _ -> {};
-            case Change.Trash _ -> batch(page, Change.Trash.class, Change.Trash::topic, each -> each, all -> admin.deleteTopics(all.keySet()).topicNameValues());
-            case Change.AddAcl _ -> batch(page, Change.AddAcl.class, Change.AddAcl::acl, each -> each, all -> admin.createAcls(all.keySet()).values());
+            case Change.Trash _ ->
+                batch(
+                        page,
+                        Change.Trash.class,
+                        Change.Trash::topic,
+                        each -> each,
+                        all -> admin.deleteTopics(all.keySet()).topicNameValues());
+            case Change.AddAcl _ ->
+                batch(
+                        page,
+                        Change.AddAcl.class,
+                        Change.AddAcl::acl,
+                        each -> each,
+                        all -> admin.createAcls(all.keySet()).values());
             case Change.RemoveAcl _ -> {
                 // Only the result of the whole request includes the errors of single ACLs.
-                Future<?> all = admin.deleteAcls(page.stream().map(each -> ((Change.RemoveAcl) each).acl().toFilter()).toList()).all();
+                Future<?> all = admin.deleteAcls(page.stream()
+                                .map(each -> ((Change.RemoveAcl) each).acl().toFilter())
+                                .toList())
+                        .all();
                 yield _ -> AdminResults.await(all);
             }
             case Change.ConfigureSubject _ -> change -> configure((Change.ConfigureSubject) change);
@@ -109,15 +148,27 @@ final class ChangeSender {
     }
 
     /// Sends one request, whose items and results have the same keys.
-    private static <C extends Change, K, V> Consumer<Change> batch(List<Change> page, Class<C> kind, Function<C, K> key, Function<C, V> item,
+    private static <C extends Change, K, V> Consumer<Change> batch(
+            List<Change> page,
+            Class<C> kind,
+            Function<C, K> key,
+            Function<C, V> item,
             Function<Map<K, V>, Map<K, KafkaFuture<Void>>> request) {
-        Map<K, KafkaFuture<Void>> results = request.apply(page.stream().map(kind::cast).collect(Collectors.toMap(key, item)));
+        Map<K, KafkaFuture<Void>> results =
+                request.apply(page.stream().map(kind::cast).collect(Collectors.toMap(key, item)));
         return change -> AdminResults.await(AdminResults.resultFor(key.apply(kind.cast(change)), results));
     }
 
     private void resize(Change.Resize change) {
-        clients.extensions().send(BalancingRequest.EXTENSION, new BalancingRequest.Resize(
-                List.of(change.topic()), change.replicas(), throttle, validateOnly, change.minInSync().filter(_ -> validateOnly)));
+        clients.extensions()
+                .send(
+                        BalancingRequest.EXTENSION,
+                        new BalancingRequest.Resize(
+                                List.of(change.topic()),
+                                change.replicas(),
+                                throttle,
+                                validateOnly,
+                                change.minInSync().filter(_ -> validateOnly)));
     }
 
     private void setQuota(Change.SetQuota change) {
@@ -129,16 +180,22 @@ final class ChangeSender {
     private void configure(Change.ConfigureSubject change) {
         boolean resets = change.values().containsValue(Optional.empty());
         if (resets) clients.registry().deleteConfig(change.subject());
-        new CopiedConfig(OwnSettings.after(resets ? change.before() : Map.of(), change.values()), List.of()).update()
+        new CopiedConfig(OwnSettings.after(resets ? change.before() : Map.of(), change.values()), List.of())
+                .update()
                 .ifPresent(json -> clients.registry().updateConfig(change.subject(), json));
     }
 
     private void register(Change.Register change) {
         List<SchemaReference> references = change.schema().references().stream()
-                .map(each -> new SchemaReference(each.name(), each.subject(),
-                        versions.getOrDefault(Map.entry(Subjects.resolve(each.subject(), change.subject()), each.version()), each.version())))
+                .map(each -> new SchemaReference(
+                        each.name(),
+                        each.subject(),
+                        versions.getOrDefault(
+                                Map.entry(Subjects.resolve(each.subject(), change.subject()), each.version()),
+                                each.version())))
                 .toList();
-        SchemaVersion registered = clients.registry().register(change.subject(), change.schema().withReferences(references), false);
+        SchemaVersion registered =
+                clients.registry().register(change.subject(), change.schema().withReferences(references), false);
         versions.put(Map.entry(change.subject(), change.version()), registered.version());
     }
 

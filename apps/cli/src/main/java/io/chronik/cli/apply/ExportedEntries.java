@@ -47,8 +47,16 @@ final class ExportedEntries {
 
     static List<Map<String, Object>> access(AccessState state) {
         List<Map<String, Object>> entries = new ArrayList<>();
-        state.users().forEach((name, mechanisms) -> add(entries, "user", name).put("mechanisms", mechanisms.stream().map(ScramMechanism::mechanismName).toList()));
-        new TreeMap<>(state.directory().groups()).forEach((name, members) -> add(entries, "userGroup", name).put("members", members.stream().sorted().toList()));
+        state.users()
+                .forEach((name, mechanisms) -> add(entries, "user", name)
+                        .put(
+                                "mechanisms",
+                                mechanisms.stream()
+                                        .map(ScramMechanism::mechanismName)
+                                        .toList()));
+        new TreeMap<>(state.directory().groups())
+                .forEach((name, members) -> add(entries, "userGroup", name)
+                        .put("members", members.stream().sorted().toList()));
         Set<AclBinding> acls = new HashSet<>(state.policy().acls());
         List<Team> teams = Team.in(acls);
         sortedBy(teams, Team::name).forEach((name, own) -> {
@@ -58,7 +66,8 @@ final class ExportedEntries {
             if (acls.remove(Team.sqlGrant(name))) entry.put("sqlGrant", true);
             if (own.stream().anyMatch(team -> team.overlap(teams).isPresent())) entry.put("allowOverlap", true);
         });
-        sortedBy(acls, acl -> acl.entry().principal()).forEach((principal, own) -> entries.add(AclEntries.write(principal, own)));
+        sortedBy(acls, acl -> acl.entry().principal())
+                .forEach((principal, own) -> entries.add(AclEntries.write(principal, own)));
         return entries;
     }
 

@@ -20,13 +20,15 @@ import org.jspecify.annotations.Nullable;
 /// @param subjects also contexts, and the empty name for the whole registry
 record ExportedSubjects(RegistryDraft registry, Set<String> subjects) {
     private static final Map<String, String> OF_NEW_REGISTRY = Map.of(CopiedConfig.LEVEL, "BACKWARD");
-    private static final Map<String, String> ACCEPTING_ALL = Map.of(CopiedConfig.LEVEL, "NONE", "validateNewSchemas", "false");
+    private static final Map<String, String> ACCEPTING_ALL =
+            Map.of(CopiedConfig.LEVEL, "NONE", "validateNewSchemas", "false");
 
     List<Map<String, Object>> entries() {
         List<Map<String, Object>> entries = new ArrayList<>();
         for (String subject : subjects) {
             Map<String, String> own = registry.ownConfig(subject);
-            if (!subject.equals(Subjects.contextOf(subject)) && !own.containsKey("alias")) addVersions(entries, subject, own);
+            if (!subject.equals(Subjects.contextOf(subject)) && !own.containsKey("alias"))
+                addVersions(entries, subject, own);
             else if (!own.equals(subject.isEmpty() ? OF_NEW_REGISTRY : Map.of())) add(entries, subject, own);
         }
         return entries;
@@ -37,7 +39,10 @@ record ExportedSubjects(RegistryDraft registry, Set<String> subjects) {
         List<SchemaVersion> versions = registry.versions(subject);
         Map<String, String> config = registry.config(subject);
         boolean isReplayable = own.keySet().stream().allMatch(CopiedConfig.LEVEL::equals)
-                && IntStream.range(0, versions.size()).allMatch(i -> registry.rejection(subject, versions.get(i).definition(), versions.subList(0, i), config).isEmpty());
+                && IntStream.range(0, versions.size())
+                        .allMatch(i -> registry.rejection(
+                                        subject, versions.get(i).definition(), versions.subList(0, i), config)
+                                .isEmpty());
         Map<String, String> settings = isReplayable ? own : ACCEPTING_ALL;
         for (SchemaVersion version : versions) {
             putSchema(add(entries, subject, settings), version);
@@ -66,7 +71,12 @@ record ExportedSubjects(RegistryDraft registry, Set<String> subjects) {
         List<Map<String, Object>> references = new ArrayList<>();
         for (SchemaReference reference : schema.references()) {
             String target = Subjects.resolve(reference.subject(), version.subject());
-            int index = subjects.contains(target) ? registry.versions(target).stream().map(SchemaVersion::version).toList().indexOf(reference.version()) : -1;
+            int index = subjects.contains(target)
+                    ? registry.versions(target).stream()
+                            .map(SchemaVersion::version)
+                            .toList()
+                            .indexOf(reference.version())
+                    : -1;
             Map<String, Object> item = ExportedEntries.add(references, "name", reference.name());
             item.put("subject", reference.subject());
             if (index < 0) item.put("version", reference.version());

@@ -12,26 +12,56 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 
 /// A [Change] as the plan shows it. The components are part of the JSON output.
 record ListedChange(Action action, String kind, String name, List<String> details) {
-    enum Action { create, alter, delete }
+    enum Action {
+        create,
+        alter,
+        delete
+    }
 
     static ListedChange of(Change change) {
         return switch (change) {
-            case Change.CreateTopic(var _, NewTopic topic) -> new ListedChange(Action.create, "topic", topic.name(), details(topic));
-            case Change.Configure(var _, var resource, var before, var values) -> settings(AclSyntax.lower(resource.type()), resource.name(), before, values);
-            case Change.AddPartitions(var _, String topic, int before, int count) -> new ListedChange(Action.alter, "topic", topic, List.of("partitions " + before + " -> " + count));
+            case Change.CreateTopic(var _, NewTopic topic) ->
+                new ListedChange(Action.create, "topic", topic.name(), details(topic));
+            case Change.Configure(var _, var resource, var before, var values) ->
+                settings(AclSyntax.lower(resource.type()), resource.name(), before, values);
+            case Change.AddPartitions(var _, String topic, int before, int count) ->
+                new ListedChange(Action.alter, "topic", topic, List.of("partitions " + before + " -> " + count));
             case Change.Resize(var _, String topic, var before, int replicas, var _) ->
-                new ListedChange(Action.alter, "topic", topic, List.of("replicas " + before.map(Object::toString).orElse("(uneven)") + " -> " + replicas));
-            case Change.Trash(var _, String topic) -> new ListedChange(Action.delete, "topic", topic, List.of("undo with `chronik topic restore " + topic + "`"));
-            case Change.ConfigureSubject(var _, String subject, var before, var values) -> settings("subject", subject.isEmpty() ? "*" : subject, before, values);
-            case Change.Register(var _, String subject, int version, var _) -> new ListedChange(Action.create, "schema", subject, List.of("version " + version));
-            case Change.SetQuota(var _, var owner, var before, var values) -> settings("quota", owner.toString(), before, values);
-            case Change.AddAcl(var _, var acl) -> new ListedChange(Action.create, "acl", AclPolicy.text(acl), List.of());
-            case Change.RemoveAcl(var _, var acl) -> new ListedChange(Action.delete, "acl", AclPolicy.text(acl), List.of());
+                new ListedChange(
+                        Action.alter,
+                        "topic",
+                        topic,
+                        List.of("replicas " + before.map(Object::toString).orElse("(uneven)") + " -> " + replicas));
+            case Change.Trash(var _, String topic) ->
+                new ListedChange(
+                        Action.delete, "topic", topic, List.of("undo with `chronik topic restore " + topic + "`"));
+            case Change.ConfigureSubject(var _, String subject, var before, var values) ->
+                settings("subject", subject.isEmpty() ? "*" : subject, before, values);
+            case Change.Register(var _, String subject, int version, var _) ->
+                new ListedChange(Action.create, "schema", subject, List.of("version " + version));
+            case Change.SetQuota(var _, var owner, var before, var values) ->
+                settings("quota", owner.toString(), before, values);
+            case Change.AddAcl(var _, var acl) ->
+                new ListedChange(Action.create, "acl", AclPolicy.text(acl), List.of());
+            case Change.RemoveAcl(var _, var acl) ->
+                new ListedChange(Action.delete, "acl", AclPolicy.text(acl), List.of());
             case Change.Members(var _, String group, var users, boolean areAdded) ->
-                new ListedChange(Action.alter, "userGroup", group, users.stream().map(user -> (areAdded ? "add " : "remove ") + user).toList());
+                new ListedChange(
+                        Action.alter,
+                        "userGroup",
+                        group,
+                        users.stream()
+                                .map(user -> (areAdded ? "add " : "remove ") + user)
+                                .toList());
             case Change.SetPassword(var _, var user, var mechanisms, boolean isNew) ->
-                new ListedChange(isNew ? Action.create : Action.alter, "user", user.name(),
-                        List.of("set the password for " + mechanisms.stream().map(ScramMechanism::mechanismName).collect(Collectors.joining(" and "))));
+                new ListedChange(
+                        isNew ? Action.create : Action.alter,
+                        "user",
+                        user.name(),
+                        List.of("set the password for "
+                                + mechanisms.stream()
+                                        .map(ScramMechanism::mechanismName)
+                                        .collect(Collectors.joining(" and "))));
         };
     }
 
@@ -43,9 +73,11 @@ record ListedChange(Action action, String kind, String name, List<String> detail
         return details;
     }
 
-    private static ListedChange settings(String kind, String name, Map<String, String> before, Map<String, Optional<String>> values) {
+    private static ListedChange settings(
+            String kind, String name, Map<String, String> before, Map<String, Optional<String>> values) {
         List<String> details = new ArrayList<>();
-        values.forEach((setting, value) -> details.add(setting + " " + before.getOrDefault(setting, "(default)") + " -> " + value.orElse("(default)")));
+        values.forEach((setting, value) -> details.add(
+                setting + " " + before.getOrDefault(setting, "(default)") + " -> " + value.orElse("(default)")));
         return new ListedChange(Action.alter, kind, name, details);
     }
 

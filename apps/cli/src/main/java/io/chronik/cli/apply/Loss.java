@@ -1,8 +1,11 @@
 package io.chronik.cli.apply;
 
+import io.chronik.commands.output.Counted;
 import io.chronik.metadata.config.ConfigKey;
 import io.chronik.metadata.config.ConfigSynonyms;
 import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.protocol.DurationText;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -19,15 +22,49 @@ import org.apache.kafka.common.config.TopicConfig;
 /// @param setting the one that causes it
 /// @param limit the new age in milliseconds, or the new size of a partition in bytes
 record Loss(Kind kind, String setting, long limit) {
-    enum Kind { AGE, SIZE, COMPACTION, REMOTE, TABLE_ROWS }
+    enum Kind {
+        AGE,
+        SIZE,
+        COMPACTION,
+        REMOTE,
+        TABLE_ROWS
+    }
 
     private static final String POLICY = TopicConfig.CLEANUP_POLICY_CONFIG;
     private static final String TIERED = TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG;
     private static final String ICEBERG = "chronik.iceberg.enable";
     private static final String ICEBERG_RETENTION = "chronik.iceberg.retention.ms";
 
-    /// Both are effective settings, with valid values.
-    static List<Loss> between(Map<String, String> before, Map<String, String> after) {
+    /// The losses from valid `changes` of a topic.
+    ///
+    /// @param config with its synonyms
+    /// @param ofNode a node's settings; empty if the caller may not read them
+    static List<Loss> of(Config config, Map<String, Optional<String>> changes, Map<String, String> ofNode) {
+        Map<String, String> before = new HashMap<>();
+        Map<String, Optional<String>> effective = new HashMap<>(changes);
+        for (ConfigEntry entry : config.entries()) {
+            if (entry.value() != null) before.put(entry.name(), entry.value());
+            effective.computeIfPresent(entry.name(), (_, value) -> value.or(() -> inherited(entry, ofNode)));
+        }
+        return between(before, OwnSettings.after(before, effective));
+    }
+
+    String text(long lost, long all) {
+        String amount = String.format(Locale.ROOT, "%,d of %s", lost, Counted.of(all, "record"));
+        String effect = switch (kind) {
+            case AGE ->
+                limit == 0
+                        ? "up to " + amount
+                        : amount + " now, and others at an age of " + DurationText.text(Duration.ofMillis(limit));
+            case SIZE -> (lost == all ? "up to " : "about ") + amount + " to meet the size limit";
+            case COMPACTION -> "up to " + amount + ": tombstones, and all but the last of each key";
+            case REMOTE -> amount + ", which are only in the object store";
+            case TABLE_ROWS -> "up to " + amount + " from the Iceberg table";
+        };
+        return "changing " + setting + " deletes " + effect;
+    }
+
+    private static List<Loss> between(Map<String, String> before, Map<String, String> after) {
         List<Loss> losses = new ArrayList<>();
         for (Kind kind : List.of(Kind.AGE, Kind.SIZE)) {
             String name = kind == Kind.AGE ? TopicConfig.RETENTION_MS_CONFIG : TopicConfig.RETENTION_BYTES_CONFIG;
@@ -40,8 +77,10 @@ record Loss(Kind kind, String setting, long limit) {
         }
         if (has(after, POLICY, "compact")) {
             if (!has(before, POLICY, "compact")) losses.add(new Loss(Kind.COMPACTION, POLICY, 0));
-            else for (String name : List.of(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, TopicConfig.DELETE_RETENTION_MS_CONFIG))
-                if (limit(after, name) < limit(before, name)) losses.add(new Loss(Kind.COMPACTION, name, 0));
+            else
+                for (String name :
+                        List.of(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, TopicConfig.DELETE_RETENTION_MS_CONFIG))
+                    if (limit(after, name) < limit(before, name)) losses.add(new Loss(Kind.COMPACTION, name, 0));
         }
         if (isSwitchedOff(before, after, TIERED)) losses.add(new Loss(Kind.REMOTE, TIERED, 0));
         // A table outlasts its setting, so this does not depend on whether it is enabled now.
@@ -50,24 +89,18 @@ record Loss(Kind kind, String setting, long limit) {
         return losses;
     }
 
-    /// The effective settings of a topic after `changes`. `config` has the synonyms, which give the defaults.
-    static Map<String, String> effective(Config config, Map<String, Optional<String>> changes) {
-        Map<String, String> values = new HashMap<>();
-        for (ConfigEntry entry : config.entries())
-            changes.getOrDefault(entry.name(), Optional.ofNullable(entry.value())).or(() -> inherited(entry)).ifPresent(value -> values.put(entry.name(), value));
-        return values;
-    }
-
-    private static Optional<String> inherited(ConfigEntry entry) {
-        return entry.synonyms().stream()
-                .filter(synonym -> !OwnSettings.isOwn(synonym.source()) && synonym.value() != null)
-                .findFirst()
-                .map(synonym -> ConfigSynonyms.inTopicUnit(synonym.name(), synonym.value()))
-                .or(() -> new KafkaConfigCatalog().find(ConfigResource.Type.TOPIC, entry.name()).map(ConfigKey::defaultValue));
-    }
-
-    static boolean isTiered(Map<String, String> settings) {
-        return has(settings, TIERED, "true");
+    private static Optional<String> inherited(ConfigEntry entry, Map<String, String> ofNode) {
+        for (ConfigEntry.ConfigSynonym synonym : entry.synonyms())
+            if (synonym.source() != ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG && synonym.value() != null)
+                return Optional.of(ConfigSynonyms.inTopicUnit(synonym.name(), synonym.value()));
+        if (!entry.name().equals(TopicConfig.RETENTION_MS_CONFIG))
+            return new KafkaConfigCatalog()
+                    .find(ConfigResource.Type.TOPIC, entry.name())
+                    .map(ConfigKey::defaultValue);
+        // As in Kafka, a topic's synonyms lack these two. An unknown retention counts as the shortest.
+        for (String name : List.of("log.retention.minutes", "log.retention.hours"))
+            if (ofNode.containsKey(name)) return Optional.of(ConfigSynonyms.inTopicUnit(name, ofNode.get(name)));
+        return Optional.of("0");
     }
 
     private static boolean isSwitchedOff(Map<String, String> before, Map<String, String> after, String name) {

@@ -10,8 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.apache.kafka.clients.admin.Config;
-import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.config.ConfigException;
 import org.apache.kafka.common.config.ConfigResource;
@@ -20,35 +18,34 @@ import org.apache.kafka.common.config.TopicConfig;
 /// Compares the settings that a topic or a group has of its own with those of a file. Pure.
 final class OwnSettings {
     /// Written by the cluster, or by the tools that move replicas.
-    private static final Set<String> OF_OTHERS = Set.of("chronik.share.dead.letter.owner", "leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
+    private static final Set<String> OF_OTHERS = Set.of(
+            "chronik.share.dead.letter.owner",
+            "leader.replication.throttled.replicas",
+            "follower.replication.throttled.replicas");
 
-    private static final Pattern ALIASED = Pattern.compile("(chronik|confluent)(\\.(key|value)\\.(schema\\.validation|subject\\.name\\.strategy))");
+    private static final Pattern ALIASED =
+            Pattern.compile("(chronik|confluent)(\\.(key|value)\\.(schema\\.validation|subject\\.name\\.strategy))");
 
     private OwnSettings() {}
 
-    static Map<String, String> of(Config config) {
-        Map<String, String> own = new TreeMap<>();
-        for (ConfigEntry entry : config.entries())
-            if (isOwn(entry.source()) && !isOfOthers(entry.name()) && entry.value() != null) own.put(entry.name(), entry.value());
-        return own;
-    }
-
-    static boolean isOwn(ConfigEntry.ConfigSource source) {
-        return source == ConfigEntry.ConfigSource.DYNAMIC_TOPIC_CONFIG || source == ConfigEntry.ConfigSource.DYNAMIC_GROUP_CONFIG;
-    }
+    
 
     static boolean isOfOthers(String name) {
         return OF_OTHERS.contains(name);
     }
 
-    static Map<String, Optional<String>> changes(ConfigResource.Type type, Map<String, String> own, Map<String, Optional<String>> wanted) {
+    static Map<String, Optional<String>> changes(
+            ConfigResource.Type type, Map<String, String> own, Map<String, Optional<String>> wanted) {
         Map<String, Optional<String>> changes = new TreeMap<>();
         wanted.forEach((name, value) -> {
             String now = own.get(name);
             if (now != null && value.isPresent() && isSame(type, name, now, value.get())) return;
             String alias = aliasOf(name);
             String ofAlias = wanted.containsKey(alias) ? null : own.get(alias);
-            if (now == null && ofAlias != null && value.isPresent() && isSameValidation(Map.of(alias, ofAlias), Map.of(name, value.get()))) return;
+            if (now == null
+                    && ofAlias != null
+                    && value.isPresent()
+                    && isSameValidation(Map.of(alias, ofAlias), Map.of(name, value.get()))) return;
             if (now != null || value.isPresent()) changes.put(name, value);
             if (ofAlias != null) changes.put(alias, Optional.empty());
         });
@@ -73,7 +70,8 @@ final class OwnSettings {
     /// An invalid value differs from all others, so that the cluster gets to reject it.
     private static boolean isSame(ConfigResource.Type type, String name, String one, String other) {
         if (one.equals(other)) return true;
-        ConfigDef.Type kind = new KafkaConfigCatalog().find(type, name).map(ConfigKey::type).orElse(ConfigDef.Type.STRING);
+        ConfigDef.Type kind =
+                new KafkaConfigCatalog().find(type, name).map(ConfigKey::type).orElse(ConfigDef.Type.STRING);
         try {
             return typed(name, one, kind).equals(typed(name, other, kind));
         } catch (ConfigException _) {
@@ -83,7 +81,9 @@ final class OwnSettings {
 
     private static Object typed(String name, String text, ConfigDef.Type kind) {
         Object value = ConfigDef.parseType(name, text, kind);
-        return name.equals(TopicConfig.CLEANUP_POLICY_CONFIG) && value instanceof List<?> list ? Set.copyOf(list) : value;
+        return name.equals(TopicConfig.CLEANUP_POLICY_CONFIG) && value instanceof List<?> list
+                ? Set.copyOf(list)
+                : value;
     }
 
     private static boolean isSameValidation(Map<String, String> one, Map<String, String> other) {

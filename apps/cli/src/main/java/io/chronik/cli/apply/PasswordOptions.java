@@ -16,10 +16,16 @@ import picocli.CommandLine.Option;
 
 /// Finds the passwords of a file's users. No password is ever printed.
 final class PasswordOptions {
-    @Option(names = "--password-dir", paramLabel = "DIR", description = "For users without passwordEnv or passwordFile: a directory with one file for each, named as the user.")
+    @Option(
+            names = "--password-dir",
+            paramLabel = "DIR",
+            description =
+                    "For users without passwordEnv or passwordFile: a directory with one file for each, named as the user.")
     private @Nullable Path directory;
 
-    @Option(names = "--generate-passwords", description = "Write a random password into --password-dir for each new user that has none there.")
+    @Option(
+            names = "--generate-passwords",
+            description = "Write a random password into --password-dir for each new user that has none there.")
     private boolean generates;
 
     /// A password's file may be a pipe, which can be read only once.
@@ -30,7 +36,9 @@ final class PasswordOptions {
     }
 
     boolean isSupplied(UserEntry user) {
-        return user.passwordEnv().isPresent() || user.passwordFile().isPresent() || inDirectory(user).filter(Files::exists).isPresent();
+        return user.passwordEnv().isPresent()
+                || user.passwordFile().isPresent()
+                || inDirectory(user).filter(Files::exists).isPresent();
     }
 
     /// Fails if [#get] would, and writes nothing.
@@ -50,12 +58,20 @@ final class PasswordOptions {
 
     private String read(UserEntry user) {
         if (user.passwordEnv().isPresent()) {
-            String password = System.getenv().getOrDefault(user.passwordEnv().get(), "").lines().findFirst().orElse("");
-            if (password.isEmpty()) throw new Failure("the variable " + user.passwordEnv().get() + " is not set, or empty");
+            String password = System.getenv()
+                    .getOrDefault(user.passwordEnv().get(), "")
+                    .lines()
+                    .findFirst()
+                    .orElse("");
+            if (password.isEmpty())
+                throw new Failure("the variable " + user.passwordEnv().get() + " is not set, or empty");
             return password;
         }
-        Path file = user.passwordFile().or(() -> inDirectory(user)).orElseThrow(() -> new Failure(
-                "it needs a password; add passwordEnv or passwordFile, or pass --password-dir DIR, with --generate-passwords for random ones"));
+        Path file = user.passwordFile()
+                .or(() -> inDirectory(user))
+                .orElseThrow(
+                        () -> new Failure(
+                                "it needs a password; add passwordEnv or passwordFile, or pass --password-dir DIR, with --generate-passwords for random ones"));
         String password = PasswordSource.inFile(file);
         if (password.isEmpty()) throw new Failure("the first line of " + file + " is empty");
         return password;
@@ -70,7 +86,8 @@ final class PasswordOptions {
     private static void generate(Path file) {
         try {
             // Only its owner can read a temporary file.
-            Path draft = Files.createTempFile(Files.createDirectories(file.toAbsolutePath().getParent()), ".", "");
+            Path draft = Files.createTempFile(
+                    Files.createDirectories(file.toAbsolutePath().getParent()), ".", "");
             Files.writeString(draft, PasswordGenerator.password() + "\n", StandardOpenOption.SYNC);
             Files.move(draft, file);
         } catch (IOException e) {

@@ -23,6 +23,10 @@ record Plan(List<List<Change>> steps, List<String> notes, List<String> problems)
     }
 
     <T extends Change> List<T> all(Class<T> kind) {
-        return steps.stream().flatMap(List::stream).filter(kind::isInstance).map(kind::cast).toList();
+        return steps.stream()
+                .flatMap(List::stream)
+                .filter(kind::isInstance)
+                .map(kind::cast)
+                .toList();
     }
 }

@@ -8,7 +8,12 @@ import java.util.List;
 
 /// Prints a plan, and then what became of it. JSON is one object at the end.
 record PlanReport(Output output, Plan plan, List<Risk> risks) {
-    private record Result(List<ListedChange> changes, List<Risk> risks, List<String> notes, List<String> errors, List<ListedChange> applied) {}
+    private record Result(
+            List<ListedChange> changes,
+            List<Risk> risks,
+            List<String> notes,
+            List<String> errors,
+            List<ListedChange> applied) {}
 
     void showPlan() {
         if (output.isJson()) return;

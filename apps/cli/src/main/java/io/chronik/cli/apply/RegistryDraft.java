@@ -42,15 +42,22 @@ final class RegistryDraft {
     }
 
     Optional<SchemaVersion> version(String subject, int number) {
-        return history(subject).stream().filter(each -> each.version() == number).findFirst();
+        return history(subject).stream()
+                .filter(each -> each.version() == number)
+                .findFirst();
     }
 
     /// The number of the version that has this schema. Only the registry knows how it normalizes one.
     Optional<Integer> find(String subject, SchemaDefinition schema) {
         List<SchemaVersion> versions = versions(subject);
-        Optional<SchemaVersion> same = versions.stream().filter(each -> each.definition().equals(schema)).findFirst();
+        Optional<SchemaVersion> same = versions.stream()
+                .filter(each -> each.definition().equals(schema))
+                .findFirst();
         boolean mayExist = versions.stream().anyMatch(RegistryDraft::isRegistered)
-                && schema.references().stream().allMatch(each -> version(Subjects.resolve(each.subject(), subject), each.version()).filter(RegistryDraft::isRegistered).isPresent());
+                && schema.references().stream()
+                        .allMatch(each -> version(Subjects.resolve(each.subject(), subject), each.version())
+                                .filter(RegistryDraft::isRegistered)
+                                .isPresent());
         return (same.isEmpty() && mayExist ? registry.find(subject, schema) : same).map(SchemaVersion::version);
     }
 
@@ -68,7 +75,8 @@ final class RegistryDraft {
 
     void configure(String subject, Map<String, String> config) {
         // What the registry reports as inherited stays valid while a subject only adds to its own settings.
-        if (subject.equals(Subjects.contextOf(subject)) || !config.keySet().containsAll(ownConfig(subject).keySet())) changed.add(subject);
+        if (subject.equals(Subjects.contextOf(subject))
+                || !config.keySet().containsAll(ownConfig(subject).keySet())) changed.add(subject);
         configs.put(subject, config);
     }
 
@@ -83,10 +91,13 @@ final class RegistryDraft {
     }
 
     /// Why the registry would reject `schema` after the versions `earlier`, with the settings `config`.
-    Optional<String> rejection(String subject, SchemaDefinition schema, List<SchemaVersion> earlier, Map<String, String> config) {
+    Optional<String> rejection(
+            String subject, SchemaDefinition schema, List<SchemaVersion> earlier, Map<String, String> config) {
         ParsedSchema parsed;
         try {
-            parsed = SchemaParser.parse(source(subject, schema), "false".equals(config.get("validateNewSchemas")) ? Strictness.LENIENT : Strictness.STRICT);
+            parsed = SchemaParser.parse(
+                    source(subject, schema),
+                    "false".equals(config.get("validateNewSchemas")) ? Strictness.LENIENT : Strictness.STRICT);
         } catch (InvalidSchemaException e) {
             return Optional.of("invalid schema: " + e.getMessage());
         }
@@ -96,17 +107,25 @@ final class RegistryDraft {
             for (CompatibilityCheck.Direction direction : level.directions()) {
                 String start = "the schema is not " + level + " compatible with " + old.label() + ": ";
                 if (old.definition().type() != schema.type()) return Optional.of(start + "it has another format");
-                var check = new CompatibilityCheck(direction, "LENIENT".equalsIgnoreCase(config.get("compatibilityPolicy")));
-                CompatibilityReport report = parsed.checkCompatibility(RegistryClient.parse(source(subject, old.definition())), check);
-                if (!report.isCompatible()) return Optional.of(start + report.problems().getFirst().message());
+                var check = new CompatibilityCheck(
+                        direction, "LENIENT".equalsIgnoreCase(config.get("compatibilityPolicy")));
+                CompatibilityReport report =
+                        parsed.checkCompatibility(RegistryClient.parse(source(subject, old.definition())), check);
+                if (!report.isCompatible())
+                    return Optional.of(start + report.problems().getFirst().message());
             }
         }
         return Optional.empty();
     }
 
     private SchemaSource source(String subject, SchemaDefinition schema) {
-        return ReferenceResolver.resolve(reference -> version(reference.subject(), reference.version())
-                .orElseThrow(() -> new Failure("subject " + reference.subject() + " has no version " + reference.version())).definition(), subject, schema);
+        return ReferenceResolver.resolve(
+                reference -> version(reference.subject(), reference.version())
+                        .orElseThrow(() -> new Failure(
+                                "subject " + reference.subject() + " has no version " + reference.version()))
+                        .definition(),
+                subject,
+                schema);
     }
 
     private List<SchemaVersion> history(String subject) {

@@ -33,19 +33,30 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
             Place place = topic.place();
             String name = topic.name();
             TopicState now = existing.get(name);
-            Change.Configure configure = configure(place, new ConfigResource(ConfigResource.Type.TOPIC, name), now == null ? Map.of() : now.configs(), topic.configs());
+            Change.Configure configure = configure(
+                    place,
+                    new ConfigResource(ConfigResource.Type.TOPIC, name),
+                    now == null ? Map.of() : now.configs(),
+                    topic.configs());
             if (now == null) {
-                NewTopic fresh = new NewTopic(name, topic.partitions(), topic.replicas().map(Integer::shortValue));
-                created.add(new Change.CreateTopic(place, fresh.configs(OwnSettings.after(Map.of(), configure.values()))));
+                NewTopic fresh =
+                        new NewTopic(name, topic.partitions(), topic.replicas().map(Integer::shortValue));
+                created.add(
+                        new Change.CreateTopic(place, fresh.configs(OwnSettings.after(Map.of(), configure.values()))));
                 continue;
             }
             if (!configure.values().isEmpty()) configured.add(configure);
             int partitions = topic.partitions().orElse(now.partitions());
-            if (partitions > now.partitions()) grown.add(new Change.AddPartitions(place, name, now.partitions(), partitions));
+            if (partitions > now.partitions())
+                grown.add(new Change.AddPartitions(place, name, now.partitions(), partitions));
             if (partitions < now.partitions())
-                plan.reject(place, "topic " + name + " has " + now.partitions() + " partitions and cannot have fewer, because a topic is never recreated");
+                plan.reject(
+                        place,
+                        "topic " + name + " has " + now.partitions()
+                                + " partitions and cannot have fewer, because a topic is never recreated");
             if (topic.replicas().isPresent() && !topic.replicas().equals(now.replicas()))
-                resized.add(new Change.Resize(place, name, now.replicas(), topic.replicas().get(), minInSync(configure)));
+                resized.add(new Change.Resize(
+                        place, name, now.replicas(), topic.replicas().get(), minInSync(configure)));
         }
         List.of(created, configured, grown, resized).forEach(plan::step);
     }
@@ -54,8 +65,9 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
         List<Change> trashed = new ArrayList<>();
         unlisted.forEach((name, topic) -> {
             if (mirrors.contains(name)) plan.notes().add("topic " + name + " is not pruned: it is a mirror");
-            else if (Boolean.parseBoolean(topic.configs().getOrDefault("chronik.deletion.protection", "").strip()))
-                plan.notes().add("topic " + name + " is not pruned: it has chronik.deletion.protection");
+            else if (Boolean.parseBoolean(topic.configs()
+                    .getOrDefault("chronik.deletion.protection", "")
+                    .strip())) plan.notes().add("topic " + name + " is not pruned: it has chronik.deletion.protection");
             else trashed.add(new Change.Trash(PRUNE, name));
         });
         plan.step(trashed);
@@ -63,7 +75,11 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
 
     void groups(List<GroupEntry> wanted, Map<String, Map<String, String>> existing) {
         plan.step(wanted.stream()
-                .map(group -> configure(group.place(), new ConfigResource(ConfigResource.Type.GROUP, group.id()), existing.getOrDefault(group.id(), Map.of()), group.configs()))
+                .map(group -> configure(
+                        group.place(),
+                        new ConfigResource(ConfigResource.Type.GROUP, group.id()),
+                        existing.getOrDefault(group.id(), Map.of()),
+                        group.configs()))
                 .filter(change -> !change.values().isEmpty())
                 .toList());
     }
@@ -71,36 +87,48 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
     void quotas(List<QuotaEntry> wanted, Map<QuotaOwner, Map<String, String>> existing) {
         for (QuotaEntry quota : wanted) {
             Map<String, String> own = existing.getOrDefault(quota.owner(), Map.of());
-            Map<String, Optional<String>> values = unlisted(quota.place(), "quota " + quota.owner(), own, quota.limits());
+            Map<String, Optional<String>> values =
+                    unlisted(quota.place(), "quota " + quota.owner(), own, quota.limits());
             values.putAll(OwnSettings.changes(ConfigResource.Type.UNKNOWN, own, quota.limits()));
             if (!values.isEmpty()) plan.step(List.of(new Change.SetQuota(quota.place(), quota.owner(), own, values)));
         }
     }
 
-    private Change.Configure configure(Place place, ConfigResource resource, Map<String, String> own, Map<String, Optional<String>> wanted) {
+    private Change.Configure configure(
+            Place place, ConfigResource resource, Map<String, String> own, Map<String, Optional<String>> wanted) {
         wanted.forEach((name, value) -> {
-            if (OwnSettings.isOfOthers(name)) plan.reject(place, name + " is set by the cluster or by a reassignment; remove it from the file");
+            if (OwnSettings.isOfOthers(name))
+                plan.reject(place, name + " is set by the cluster or by a reassignment; remove it from the file");
             // The cluster never sees this one, so it cannot report a typo.
-            if (value.isEmpty() && !own.containsKey(name) && new KafkaConfigCatalog().find(resource.type(), name).isEmpty())
+            if (value.isEmpty()
+                    && !own.containsKey(name)
+                    && new KafkaConfigCatalog().find(resource.type(), name).isEmpty())
                 plan.reject(place, "unknown setting " + name);
         });
-        Map<String, Optional<String>> values = unlisted(place, AclSyntax.lower(resource.type()) + " " + resource.name(), own, wanted);
+        Map<String, Optional<String>> values =
+                unlisted(place, AclSyntax.lower(resource.type()) + " " + resource.name(), own, wanted);
         values.putAll(OwnSettings.changes(resource.type(), own, wanted));
         return new Change.Configure(place, resource, own, values);
     }
 
-    private Map<String, Optional<String>> unlisted(Place place, String owner, Map<String, String> own, Map<String, Optional<String>> wanted) {
+    private Map<String, Optional<String>> unlisted(
+            Place place, String owner, Map<String, String> own, Map<String, Optional<String>> wanted) {
         Map<String, Optional<String>> resets = new TreeMap<>();
         own.forEach((name, value) -> {
             if (OwnSettings.isListed(name, wanted)) return;
             if (resetsUnlisted) resets.put(name, Optional.empty());
-            else plan.notes().add(place.say(owner + " keeps " + name + "=" + value + ", which is not listed; null or --reset-unlisted resets it"));
+            else
+                plan.notes()
+                        .add(place.say(owner + " keeps " + name + "=" + value
+                                + ", which is not listed; null or --reset-unlisted resets it"));
         });
         return resets;
     }
 
     private static Optional<Integer> minInSync(Change.Configure change) {
         return Optional.ofNullable(change.values().get(TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG))
-                .map(value -> value.filter(text -> text.matches("[0-9]{1,9}")).map(Integer::valueOf).orElse(BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC));
+                .map(value -> value.filter(text -> text.matches("[0-9]{1,9}"))
+                        .map(Integer::valueOf)
+                        .orElse(BalancingRequest.Resize.DEFAULT_MIN_IN_SYNC));
     }
 }

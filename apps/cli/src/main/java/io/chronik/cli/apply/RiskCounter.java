@@ -5,22 +5,20 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.admin.cluster.ConfigPages;
 import io.chronik.admin.cluster.TopicSize;
 import io.chronik.admin.cluster.Topics;
+import io.chronik.base.Cap;
+import io.chronik.base.Lazy;
 import io.chronik.commands.output.Counted;
+import io.chronik.metadata.config.TieringConfig;
 import io.chronik.protocol.AdminResults;
-import io.chronik.protocol.DurationText;
 import io.chronik.protocol.NodeClient;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
@@ -28,89 +26,131 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// Counts the records that a valid plan deletes or reroutes. An empty topic has nothing to lose.
 record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long nowMs) {
+    private static final Cap TOPICS_PER_REQUEST = Cap.of("apply.offsets.page", 1_000, 1);
+
+    /// Offsets by partition.
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    private record Range(long[] starts, long[] ends) {
+        long records() {
+            return recordsBefore(ends);
+        }
+
+        /// A negative offset means that no record is new enough.
+        long recordsBefore(long[] offsets) {
+            return IntStream.range(0, starts.length)
+                    .mapToLong(i -> Math.max(0, (offsets[i] < 0 ? ends[i] : offsets[i]) - starts[i]))
+                    .sum();
+        }
+    }
+
     List<Risk> count(Plan plan) {
-        Map<String, Change.Configure> configured = plan.all(Change.Configure.class).stream()
-                .filter(change -> change.resource().type() == ConfigResource.Type.TOPIC)
-                .collect(Collectors.toMap(change -> change.resource().name(), change -> change));
         List<Risk> risks = new ArrayList<>();
-        ConfigPages.describe(clients.admin(), ConfigResource.Type.TOPIC, configured.keySet(), true, (topic, response) -> {
-            Config config = AdminResults.await(response);
-            Map<String, String> before = Loss.effective(config, Map.of());
-            for (Loss loss : Loss.between(before, Loss.effective(config, requireNonNull(configured.get(topic)).values())))
-                risk(topic, loss, Loss.isTiered(before)).ifPresent(risks::add);
-        });
-        for (Change.AddPartitions change : plan.all(Change.AddPartitions.class)) {
-            long records = records(change.topic());
-            if (records > 0) risks.add(new Risk(change.topic(), records,
-                    "with more partitions, keys can go to other partitions than in its " + Counted.of(records, "record"), Risk.REPARTITION));
-        }
-        for (Change.Trash change : plan.all(Change.Trash.class)) {
-            long records = records(change.topic());
-            risks.add(new Risk(change.topic(), records, "goes to the trash with " + Counted.of(records, "record"), Risk.PRUNE));
-        }
-        risks.sort(Comparator.comparing(Risk::topic));
+        losses(plan).forEach((loss, names) -> risks.addAll(risks(loss, names)));
+        ranges(
+                        plan.all(Change.AddPartitions.class).stream()
+                                .map(Change.AddPartitions::topic)
+                                .toList(),
+                        false)
+                .forEach((topic, range) -> risks.add(new Risk(
+                        topic,
+                        range.records(),
+                        "with more partitions, keys can go to other partitions than in its "
+                                + Counted.of(range.records(), "record"),
+                        Risk.REPARTITION)));
+        ranges(plan.all(Change.Trash.class).stream().map(Change.Trash::topic).toList(), false)
+                .forEach((topic, range) -> risks.add(new Risk(
+                        topic,
+                        range.records(),
+                        "goes to the trash with " + Counted.of(range.records(), "record"),
+                        Risk.PRUNE)));
+        risks.sort(Comparator.comparing(Risk::topic).thenComparing(Risk::text));
         return risks;
     }
 
-    private Optional<Risk> risk(String topic, Loss loss, boolean isTiered) {
+    /// The topics of each loss. Topics with the same own settings inherit the same, so only one of them is described.
+    private Map<Loss, List<String>> losses(Plan plan) {
+        Map<String, List<Change.Configure>> alike = plan.all(Change.Configure.class).stream()
+                .filter(change -> change.resource().type() == ConfigResource.Type.TOPIC)
+                .collect(Collectors.groupingBy(change -> List.of(change.before(), change.values())))
+                .values()
+                .stream()
+                .collect(Collectors.toMap(
+                        changes -> changes.getFirst().resource().name(), changes -> changes));
+        Lazy<Map<String, String>> ofNode = new Lazy<>(new StateReader(clients)::nodeSettings);
+        Map<Loss, List<String>> losses = new HashMap<>();
+        ConfigPages.describe(clients.admin(), ConfigResource.Type.TOPIC, alike.keySet(), true, (topic, response) -> {
+            List<Change.Configure> changes = requireNonNull(alike.get(topic));
+            for (Loss loss :
+                    Loss.of(AdminResults.await(response), changes.getFirst().values(), ofNode.get()))
+                changes.forEach(change -> losses.computeIfAbsent(loss, _ -> new ArrayList<>())
+                        .add(change.resource().name()));
+        });
+        return losses;
+    }
+
+    private List<Risk> risks(Loss loss, List<String> names) {
         // A table also has the rows whose records the topic has deleted.
-        long[] starts = loss.kind() == Loss.Kind.TABLE_ROWS ? new long[partitions(topic)] : offsets(topic, OffsetSpec.earliest());
-        long[] ends = offsets(topic, OffsetSpec.latest());
-        long all = between(starts, ends);
-        if (all == 0) return Optional.empty();
-        long lost = switch (loss.kind()) {
-            case AGE, TABLE_ROWS -> {
-                long[] kept = offsets(topic, OffsetSpec.forTimestamp(Math.max(0, nowMs - loss.limit())));
-                Arrays.setAll(kept, i -> kept[i] < 0 ? ends[i] : kept[i]);
-                yield between(starts, kept);
-            }
-            case SIZE -> isTiered ? all : StateReader.ifAvailable(() -> beyondSize(topic, loss.limit(), starts, ends)).orElse(all);
-            case COMPACTION -> all;
-            case REMOTE -> between(starts, offsets(topic, OffsetSpec.earliestLocal()));
+        Map<String, Range> ranges = ranges(names, loss.kind() == Loss.Kind.TABLE_ROWS);
+        Map<String, long[]> firstKept = switch (loss.kind()) {
+            case AGE, TABLE_ROWS ->
+                offsets(ranges.keySet(), OffsetSpec.forTimestamp(Math.max(0, nowMs - loss.limit())));
+            case SIZE ->
+                StateReader.ifAvailable(() -> withinSize(ranges, loss.limit())).orElse(Map.of());
+            case COMPACTION -> Map.of();
+            case REMOTE -> offsets(ranges.keySet(), OffsetSpec.earliestLocal());
         };
-        String amount = String.format(Locale.ROOT, "%,d of %s", lost, Counted.of(all, "record"));
-        String effect = switch (loss.kind()) {
-            case AGE -> amount + " now, and the others at an age of " + DurationText.text(Duration.ofMillis(loss.limit()));
-            case SIZE -> (lost == all ? "up to " : "about ") + amount + " to meet the size limit";
-            case COMPACTION -> "up to " + amount + ": tombstones, and all but the last of each key";
-            case REMOTE -> amount + ", which are only in the object store";
-            case TABLE_ROWS -> "up to " + amount + " from the Iceberg table";
-        };
-        return Optional.of(new Risk(topic, lost, "changing " + loss.setting() + " deletes " + effect, Risk.DATA_LOSS));
+        List<Risk> risks = new ArrayList<>();
+        ranges.forEach((topic, range) -> {
+            long lost = range.recordsBefore(firstKept.getOrDefault(topic, range.ends));
+            risks.add(new Risk(topic, lost, loss.text(lost, range.records()), Risk.DATA_LOSS));
+        });
+        return risks;
     }
 
-    /// Assumes records of equal size. All records of a partition count if its size is unknown.
-    private long beyondSize(String topic, long limitBytes, long[] starts, long[] ends) {
+    /// Assumes records of equal size. Leaves out tiered topics, because nodes report only local sizes.
+    private Map<String, long[]> withinSize(Map<String, Range> ranges, long limitBytes) {
+        Map<String, long[]> firstKept = new HashMap<>();
         try (NodeClient client = new NodeClient(clients.properties())) {
-            TopicDescription described = AdminResults.resultFor(topic, Topics.named(clients.admin(), List.of(topic)));
-            Map<Integer, Long> sizes = TopicSize.of(client, described).partitionBytes();
-            long lost = 0;
-            for (int i = 0; i < starts.length; i++) {
-                long sizeBytes = sizes.getOrDefault(i, Long.MAX_VALUE);
-                if (sizeBytes > limitBytes) lost += (long) Math.ceil((ends[i] - starts[i]) * (1 - (double) limitBytes / sizeBytes));
+            for (TopicDescription topic : Topics.existing(clients.admin(), ranges.keySet())) {
+                if (TieringConfig.isEnabled(
+                        requireNonNull(topics.get(topic.name())).configs())) continue;
+                Range range = requireNonNull(ranges.get(topic.name()));
+                Map<Integer, Long> sizes = TopicSize.of(client, topic).partitionBytes();
+                long[] offsets = range.ends.clone();
+                for (int i = 0; i < offsets.length; i++) {
+                    double keptShare = Math.min(1, (double) limitBytes / sizes.getOrDefault(i, Long.MAX_VALUE));
+                    offsets[i] -= (long) ((range.ends[i] - range.starts[i]) * keptShare);
+                }
+                firstKept.put(topic.name(), offsets);
             }
-            return lost;
         }
+        return firstKept;
     }
 
-    private long records(String topic) {
-        return between(offsets(topic, OffsetSpec.earliest()), offsets(topic, OffsetSpec.latest()));
+    /// Without the empty ones.
+    private Map<String, Range> ranges(List<String> names, boolean fromZero) {
+        Map<String, long[]> starts = fromZero ? Map.of() : offsets(names, OffsetSpec.earliest());
+        Map<String, Range> ranges = new HashMap<>();
+        offsets(names, OffsetSpec.latest())
+                .forEach((topic, ends) ->
+                        ranges.put(topic, new Range(starts.getOrDefault(topic, new long[ends.length]), ends)));
+        ranges.values().removeIf(range -> range.records() == 0);
+        return ranges;
     }
 
-    /// By partition.
-    private long[] offsets(String topic, OffsetSpec spec) {
-        long[] offsets = new long[partitions(topic)];
-        Map<TopicPartition, OffsetSpec> request = new HashMap<>();
-        for (int i = 0; i < offsets.length; i++) request.put(new TopicPartition(topic, i), spec);
-        AdminResults.await(clients.admin().listOffsets(request).all()).forEach((partition, found) -> offsets[partition.partition()] = found.offset());
+    private Map<String, long[]> offsets(Collection<String> names, OffsetSpec spec) {
+        Map<String, long[]> offsets = new HashMap<>();
+        for (List<String> page : TOPICS_PER_REQUEST.split(List.copyOf(names))) {
+            Map<TopicPartition, OffsetSpec> request = new HashMap<>();
+            for (String topic : page) {
+                int partitions = requireNonNull(topics.get(topic)).partitions();
+                offsets.put(topic, new long[partitions]);
+                for (int i = 0; i < partitions; i++) request.put(new TopicPartition(topic, i), spec);
+            }
+            AdminResults.await(clients.admin().listOffsets(request).all())
+                    .forEach((partition, found) ->
+                            requireNonNull(offsets.get(partition.topic()))[partition.partition()] = found.offset());
+        }
         return offsets;
-    }
-
-    private int partitions(String topic) {
-        return requireNonNull(topics.get(topic)).partitions();
-    }
-
-    private static long between(long[] starts, long[] ends) {
-        return IntStream.range(0, starts.length).mapToLong(i -> Math.max(0, ends[i] - starts[i])).sum();
     }
 }

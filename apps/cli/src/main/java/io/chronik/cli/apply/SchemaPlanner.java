@@ -34,8 +34,9 @@ final class SchemaPlanner {
     private final Plan plan;
     private final RegistryDraft draft;
     /// The whole registry and the contexts come first, because subjects inherit their settings.
-    private final Map<String, Progress> subjects = new TreeMap<>(
-            Comparator.comparing((String name) -> !name.equals(Subjects.contextOf(name))).thenComparing(Comparator.naturalOrder()));
+    private final Map<String, Progress> subjects =
+            new TreeMap<>(Comparator.comparing((String name) -> !name.equals(Subjects.contextOf(name)))
+                    .thenComparing(Comparator.naturalOrder()));
 
     SchemaPlanner(Plan plan, RegistryDraft draft) {
         this.plan = plan;
@@ -43,12 +44,18 @@ final class SchemaPlanner {
     }
 
     void run(List<SubjectEntry> entries) {
-        entries.forEach(entry -> subjects.computeIfAbsent(entry.subject(), _ -> new Progress()).entries.add(entry));
+        entries.forEach(entry -> subjects.computeIfAbsent(entry.subject(), _ -> new Progress())
+                .entries
+                .add(entry));
         subjects.forEach((name, subject) -> {
             while (subject.hasNext()) advance(subject);
             int last = subject.versions.getLast();
             if (last != NO_SCHEMA && last < draft.versions(name).getLast().version())
-                plan.notes().add(subject.entries.getLast().place().say("this is version " + last + " of " + name + ", whose later versions stay"));
+                plan.notes()
+                        .add(subject.entries
+                                .getLast()
+                                .place()
+                                .say("this is version " + last + " of " + name + ", whose later versions stay"));
         });
     }
 
@@ -58,7 +65,9 @@ final class SchemaPlanner {
         subject.isResolving = true;
         subject.configs.putAll(entry.configs());
         subject.versions.add(entry.place().at(() -> {
-            int version = entry.schema().map(schema -> version(entry, schema, subject)).orElse(NO_SCHEMA);
+            int version = entry.schema()
+                    .map(schema -> version(entry, schema, subject))
+                    .orElse(NO_SCHEMA);
             if (subject.versions.size() + 1 == subject.entries.size()) configure(entry, subject.configs);
             return version;
         }));
@@ -68,12 +77,15 @@ final class SchemaPlanner {
     private int version(SubjectEntry entry, SchemaDefinition written, Progress subject) {
         String name = entry.subject();
         List<SchemaReference> references = new ArrayList<>();
-        for (Manifest.Reference each : entry.references()) references.add(new SchemaReference(each.name(), each.subject(), resolve(each, name)));
+        for (Manifest.Reference each : entry.references())
+            references.add(new SchemaReference(each.name(), each.subject(), resolve(each, name)));
         SchemaDefinition schema = written.withReferences(references);
         Optional<Integer> known = draft.find(name, schema);
         if (known.isPresent()) {
             int first = subject.versions.indexOf(known.get());
-            if (first >= 0) throw new Failure("this schema of " + name + " is given twice, first in line " + subject.entries.get(first).place().line());
+            if (first >= 0)
+                throw new Failure("this schema of " + name + " is given twice, first in line "
+                        + subject.entries.get(first).place().line());
             return known.get();
         }
         configure(entry, subject.configs);
@@ -92,8 +104,10 @@ final class SchemaPlanner {
             while (target.hasNext() && draft.version(name, number).isEmpty()) advance(target);
             return number;
         }
-        if (number > target.entries.size() || target.entries.get(number - 1).schema().isEmpty())
-            throw new Failure("reference " + reference.name() + ": the files have no schema of " + name + " at position " + number);
+        if (number > target.entries.size()
+                || target.entries.get(number - 1).schema().isEmpty())
+            throw new Failure("reference " + reference.name() + ": the files have no schema of " + name
+                    + " at position " + number);
         while (target.versions.size() < number) advance(target);
         return target.versions.get(number - 1);
     }
@@ -103,10 +117,13 @@ final class SchemaPlanner {
         Map<String, String> before = draft.ownConfig(entry.subject());
         Map<String, String> after = OwnSettings.after(before, wanted);
         // The registry would report the inherited level as this config's own, and the plan would never become empty.
-        if (wanted.containsKey(CopiedConfig.LEVEL) && !after.containsKey(CopiedConfig.LEVEL) && (entry.subject().isEmpty() || !after.isEmpty()))
+        if (wanted.containsKey(CopiedConfig.LEVEL)
+                && !after.containsKey(CopiedConfig.LEVEL)
+                && (entry.subject().isEmpty() || !after.isEmpty()))
             throw new Failure("compatibility can be null only for a subject without other configs; name a level");
         Map<String, Optional<String>> values = new TreeMap<>(wanted);
-        values.keySet().removeIf(name -> CopiedConfig.isSame(before.getOrDefault(name, ""), after.getOrDefault(name, "")));
+        values.keySet()
+                .removeIf(name -> CopiedConfig.isSame(before.getOrDefault(name, ""), after.getOrDefault(name, "")));
         if (values.isEmpty()) return;
         plan.step(List.of(new Change.ConfigureSubject(entry.place(), entry.subject(), before, values)));
         draft.configure(entry.subject(), after);

@@ -1,20 +1,23 @@
 package io.chronik.cli.apply;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.ConfigPages;
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.MirrorOf;
 import io.chronik.admin.security.UserAdmin;
-import io.chronik.cli.security.acl.AclSyntax;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import io.chronik.protocol.balancing.BalancingRequest;
 import io.chronik.protocol.trash.TrashClient;
 import io.chronik.protocol.trash.TrashResponse;
 import io.chronik.security.acl.AuthorizationState;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -51,7 +54,10 @@ final class StateReader {
 
     /// Sorted, and without internal topics.
     List<String> topicNames() {
-        return AdminResults.await(admin.listTopics().names()).stream().filter(name -> !InternalTopics.contains(name)).sorted().toList();
+        return AdminResults.await(admin.listTopics().names()).stream()
+                .filter(name -> !InternalTopics.contains(name))
+                .sorted()
+                .toList();
     }
 
     /// Those of `names` that exist.
@@ -60,36 +66,52 @@ final class StateReader {
         var moving = admin.listPartitionReassignments().reassignments();
         var described = admin.describeTopics(names).topicNameValues();
         Map<String, Integer> targets = ifAvailable(() -> clients.extensions()
-                .send(BalancingRequest.EXTENSION, new BalancingRequest.Describe()).status().replicationFactors()).orElse(Map.of());
-        Map<TopicPartition, PartitionReassignment> moves = ifAvailable(() -> AdminResults.await(moving)).orElse(Map.of());
+                        .send(BalancingRequest.EXTENSION, new BalancingRequest.Describe())
+                        .status()
+                        .replicationFactors())
+                .orElse(Map.of());
+        Map<TopicPartition, PartitionReassignment> moves =
+                ifAvailable(() -> AdminResults.await(moving)).orElse(Map.of());
+        Map<String, TopicDescription> existing = new HashMap<>();
+        described.forEach(
+                (name, response) -> ifExists( name, response).ifPresent(topic -> existing.put(name, topic)));
         Map<String, TopicState> topics = new TreeMap<>();
-        configs(ConfigResource.Type.TOPIC, names).forEach((name, own) ->
-            ifExists("topic", name, AdminResults.resultFor(name, described)).ifPresent(topic -> topics.put(name,
-                new TopicState(topic.partitions().size(), Optional.ofNullable(targets.get(name)).or(() -> replicas(topic, moves)), own))));
+        configs(ConfigResource.Type.TOPIC, existing.keySet()).forEach((name, own) -> {
+            TopicDescription topic = requireNonNull(existing.get(name));
+            Optional<Integer> replicas = Optional.ofNullable(targets.get(name)).or(() -> replicas(topic, moves));
+            topics.put(name, new TopicState(topic.partitions().size(), replicas, own));
+        });
         return topics;
     }
 
-    static Optional<Integer> replicas(TopicDescription topic, Map<TopicPartition, PartitionReassignment> moves) {
+    private static Optional<Integer> replicas(
+            TopicDescription topic, Map<TopicPartition, PartitionReassignment> moves) {
         Set<Integer> counts = new HashSet<>();
         for (TopicPartitionInfo partition : topic.partitions()) {
             PartitionReassignment move = moves.get(new TopicPartition(topic.name(), partition.partition()));
-            counts.add(move == null ? partition.replicas().size() : move.replicas().size() - move.removingReplicas().size());
+            counts.add(
+                    move == null
+                            ? partition.replicas().size()
+                            : move.replicas().size() - move.removingReplicas().size());
         }
         return counts.size() == 1 ? Optional.of(counts.iterator().next()) : Optional.empty();
     }
 
     /// The own settings of those topics or groups that exist.
     Map<String, Map<String, String>> configs(ConfigResource.Type type, Collection<String> names) {
-        Map<String, Map<String, String>> configs = new TreeMap<>();
-        String kind = AclSyntax.lower(type);
-        ConfigPages.describe(admin, type, names, false, (name, response) ->
-                ifExists(kind, name, response).ifPresent(config -> configs.put(name, OwnSettings.of(config))));
-        return configs;
+        if (names.isEmpty()) return Map.of();
+try (NodeClient client = new NodeClient(clients.properties())) {
+var configs = ConfigPages.own(client, AdminResults.await(admin.describeCluster().nodes()), type, names);
+configs.values().forEach(own -> own.keySet().removeIf(OwnSettings::isOfOthers));
+return configs;
+}
     }
 
     List<String> configuredGroups() {
         var listed = admin.listConfigResources(Set.of(ConfigResource.Type.GROUP), new ListConfigResourcesOptions());
-        return AdminResults.await(listed.all()).stream().map(ConfigResource::name).toList();
+        return AdminResults.await(listed.all()).stream()
+                .map(ConfigResource::name)
+                .toList();
     }
 
     Set<String> mirrors() {
@@ -100,18 +122,40 @@ final class StateReader {
 
     /// Empty if deleted topics go to the trash.
     Optional<String> whyNoTrash() {
-        return new TrashClient(clients.extensions()).status().map(TrashResponse.TrashStatus::disabledReason).orElse(Optional.of("This broker has none."));
+        return new TrashClient(clients.extensions())
+                .status()
+                .map(TrashResponse.TrashStatus::disabledReason)
+                .orElse(Optional.of("This broker has none."));
     }
 
     AccessState access() {
         var described = admin.describeAcls(AclBindingFilter.ANY).values();
-        boolean storesAcls = AdminResults.errorOf(described).filter(SecurityDisabledException.class::isInstance).isEmpty();
+        boolean storesAcls = AdminResults.errorOf(described)
+                .filter(SecurityDisabledException.class::isInstance)
+                .isEmpty();
         Collection<AclBinding> acls = storesAcls ? AdminResults.await(described) : List.of();
         Map<String, List<ScramMechanism>> users = new TreeMap<>();
-        UserAdmin.all(admin).forEach(user -> users.put(user.name(), user.credentialInfos().stream().map(ScramCredentialInfo::mechanism).sorted().toList()));
-        Map<String, String> settings = ifAvailable(() -> BrokerSettings.of(admin, ClusterNodes.of(admin).preferredNode().id())).orElse(Map.of());
-        return new AccessState(storesAcls, AuthorizationState.of(settings, acls, !users.isEmpty()).policy(), users,
-                clients.identities().directory(), clients.identities().findIdentity(Optional.empty()));
+        UserAdmin.all(admin)
+                .forEach(user -> users.put(
+                        user.name(),
+                        user.credentialInfos().stream()
+                                .map(ScramCredentialInfo::mechanism)
+                                .sorted()
+                                .toList()));
+
+        return new AccessState(
+                storesAcls,
+                AuthorizationState.of(nodeSettings(), acls, !users.isEmpty()).policy(),
+                users,
+                clients.identities().directory(),
+                clients.identities().findIdentity(Optional.empty()));
+    }
+
+    /// Empty if the caller may not read them.
+    Map<String, String> nodeSettings() {
+        return ifAvailable(() -> BrokerSettings.of(
+                        admin, ClusterNodes.of(admin).preferredNode().id()))
+                .orElse(Map.of());
     }
 
     /// Empty if the broker lacks the request, or denies it.
@@ -119,15 +163,17 @@ final class StateReader {
         try {
             return Optional.of(request.get());
         } catch (Failure e) {
-            if (e.getCause() instanceof UnsupportedVersionException || e.getCause() instanceof AuthorizationException) return Optional.empty();
+            if (e.getCause() instanceof UnsupportedVersionException || e.getCause() instanceof AuthorizationException)
+                return Optional.empty();
             throw e;
         }
     }
 
-    private static <T> Optional<T> ifExists(String kind, String name, Future<T> response) {
+    private static Optional<TopicDescription> ifExists(String name, Future<TopicDescription> response) {
         Throwable error = AdminResults.errorOf(response).orElse(null);
         if (error instanceof UnknownTopicOrPartitionException) return Optional.empty();
-        if (error != null) throw new Failure("cannot describe " + kind + " " + name + ": " + AdminResults.reason(error), error);
+        if (error != null)
+            throw new Failure("cannot describe topic " + name + ": " + AdminResults.reason(error), error);
         return Optional.of(AdminResults.await(response));
     }
 }

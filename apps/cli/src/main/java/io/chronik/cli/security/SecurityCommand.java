@@ -36,7 +36,11 @@ public final class SecurityCommand extends CommandGroup {
                 new RenewCommand(),
                 new AdmitCommand(),
                 new CheckCommand(),
-                new UserCommand(), new UserGroupCommand(), new TeamCommand(), new LoginsCommand(), new QuotaCommand(),
+                new UserCommand(),
+                new UserGroupCommand(),
+                new TeamCommand(),
+                new LoginsCommand(),
+                new QuotaCommand(),
                 new AclCommand(),
                 new CanCommand());
     }

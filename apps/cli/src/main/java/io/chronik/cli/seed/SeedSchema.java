@@ -24,14 +24,16 @@ public record SeedSchema(String subject, SchemaDefinition definition, Optional<S
                 throw new Failure("a schema allows only " + String.join(", ", FIELDS) + "; this entry has " + name);
         }
         SchemaDefinition definition = definition(entry, seedFile);
-// References can only be resolved once the node runs.
-if (definition.references().isEmpty()) { var _ = RegistryClient.parse(SchemaSource.of(definition.type(), definition.text())); }
-return new SeedSchema(entry.text("subject"), definition, entry.find("compatibility"));
-}
+        // References can only be resolved once the node runs.
+        if (definition.references().isEmpty()) {
+            var _ = RegistryClient.parse(SchemaSource.of(definition.type(), definition.text()));
+        }
+        return new SeedSchema(entry.text("subject"), definition, entry.find("compatibility"));
+    }
 
-/// The entry's schema, which is not parsed yet.
-public static SchemaDefinition definition(JsonObject entry, Path seedFile) {
-if (entry.has("schema") == entry.has("schemaFile"))
+    /// The entry's schema, which is not parsed yet.
+    public static SchemaDefinition definition(JsonObject entry, Path seedFile) {
+        if (entry.has("schema") == entry.has("schemaFile"))
             throw new Failure("a schema needs either the field schema or the field schemaFile");
         String fileName = entry.find("schemaFile").orElse("");
         String text = fileName.isEmpty() ? entry.text("schema") : SchemaFile.read(seedFile.resolveSibling(fileName));

@@ -48,7 +48,14 @@ public final class EffectiveConfig {
         return inherited(new ConfigResource(ConfigResource.Type.TOPIC, name));
     }
 
-    /// All settings of a group, sorted by name.
+    /// The settings that are set on the topic itself.
+public List<EffectiveSetting> ownOfTopic(String name) {
+ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+Map<String, String> own = image.configOf(resource);
+return own.keySet().stream().flatMap(setting -> catalog.find(resource.type(), setting).stream()).map(key -> inherited(key, own, resource)).toList();
+}
+
+/// All settings of a group, sorted by name.
     public List<EffectiveSetting> group(String id) {
         return inherited(new ConfigResource(ConfigResource.Type.GROUP, id));
     }

@@ -1,14 +1,31 @@
 package io.chronik.admin.cluster;
 
 import io.chronik.base.Cap;
+import io.chronik.base.Tags;
+import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
+import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.Deque;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Future;
 import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.NetworkException;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData.DescribeConfigsResource;
+import org.apache.kafka.common.message.DescribeConfigsResponseData.DescribeConfigsResult;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.protocol.types.RawTaggedField;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
 /// Describes the settings of many topics or groups.
 public final class ConfigPages {
@@ -18,10 +35,58 @@ public final class ConfigPages {
     private ConfigPages() {}
 
     /// `reader` gets each name with its response, and waits for that.
-    public static void describe(Admin admin, ConfigResource.Type type, Collection<String> names, boolean withSynonyms, BiConsumer<String, Future<Config>> reader) {
-        List<ConfigResource> resources = names.stream().map(name -> new ConfigResource(type, name)).toList();
+    public static void describe(
+            Admin admin,
+            ConfigResource.Type type,
+            Collection<String> names,
+            boolean withSynonyms,
+            BiConsumer<String, Future<Config>> reader) {
+        List<ConfigResource> resources =
+                names.stream().map(name -> new ConfigResource(type, name)).toList();
         for (List<ConfigResource> page : RESOURCES_PER_REQUEST.split(resources))
-            admin.describeConfigs(page, new DescribeConfigsOptions().includeSynonyms(withSynonyms)).values()
+            admin.describeConfigs(page, new DescribeConfigsOptions().includeSynonyms(withSynonyms))
+                    .values()
                     .forEach((resource, response) -> reader.accept(resource.name(), response));
     }
+
+/// The settings that are set on the topics or groups themselves. Chronik sends only those for a topic; other
+/// brokers ignore the tag that asks for it. A topic that does not exist is left out.
+///
+/// @param nodes tried in turn until one responds
+public static Map<String, Map<String, String>> own(NodeClient client, Collection<Node> nodes, ConfigResource.Type type, Collection<String> names) {
+Map<String, Map<String, String>> configs = new TreeMap<>();
+Deque<Node> untried = new ArrayDeque<>(nodes);
+for (List<String> page : RESOURCES_PER_REQUEST.split(List.copyOf(names))) {
+DescribeConfigsRequestData request = new DescribeConfigsRequestData();
+request.unknownTaggedFields().add(new RawTaggedField(Tags.OWN_CONFIGS, new byte[0]));
+for (String name : page) request.resources().add(new DescribeConfigsResource().setResourceType(type.id()).setResourceName(name).setConfigurationKeys(null));
+for (DescribeConfigsResult result : send(client, untried, request).data().results()) {
+if (result.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) continue;
+NodeClient.check(result.errorCode(), result.errorMessage(), "the settings of " + result.resourceName());
+configs.put(result.resourceName(), own(result));
+}
+}
+return configs;
+}
+
+private static Map<String, String> own(DescribeConfigsResult result) {
+Map<String, String> own = new TreeMap<>();
+for (var entry : result.configs()) {
+boolean isOwn = entry.configSource() == ConfigSource.TOPIC_CONFIG.id() || entry.configSource() == ConfigSource.GROUP_CONFIG.id();
+if (isOwn && entry.value() != null) own.put(entry.name(), entry.value());
+}
+return own;
+}
+
+private static DescribeConfigsResponse send(NodeClient client, Deque<Node> nodes, DescribeConfigsRequestData request) {
+while (!nodes.isEmpty()) {
+try { return client.send(nodes.getFirst(), new DescribeConfigsRequest.Builder(request), DescribeConfigsResponse.class); }
+catch (Failure e) {
+if (!(e.getCause() instanceof NetworkException)) throw e;
+nodes.removeFirst();
+}
+}
+throw new Failure("cannot read the settings, because no node responds");
+}
+
 }

@@ -23,11 +23,13 @@ public final class ReferenceResolver {
     private final List<SchemaSource.Dependency> dependencies = new ArrayList<>();
     private long totalChars;
 
-    private ReferenceResolver(Function<SchemaReference, SchemaDefinition> versions) { this.versions = versions;
+    private ReferenceResolver(Function<SchemaReference, SchemaDefinition> versions) {
+        this.versions = versions;
     }
 
     /// @param versions finds the schema of a reference with a qualified subject
-public static SchemaSource resolve(Function<SchemaReference, SchemaDefinition> versions, String subject, SchemaDefinition definition) {
+    public static SchemaSource resolve(
+            Function<SchemaReference, SchemaDefinition> versions, String subject, SchemaDefinition definition) {
         ReferenceResolver resolver = new ReferenceResolver(versions);
         for (SchemaReference reference : definition.references())
             resolver.direct.putIfAbsent(reference.name(), qualified(reference, subject));

@@ -158,11 +158,12 @@ public final class RegistryClient {
     }
 
     /// The version that has this schema, unless it is deleted.
-public Optional<SchemaVersion> find(String subject, SchemaDefinition definition) {
-return RegistryCalls.ifFound(() -> calls.call(post(definition.fields(), "subjects", subject), RegistryClient::readVersion));
-}
+    public Optional<SchemaVersion> find(String subject, SchemaDefinition definition) {
+        return RegistryCalls.ifFound(
+                () -> calls.call(post(definition.fields(), "subjects", subject), RegistryClient::readVersion));
+    }
 
-/// Registers a schema, or returns the version that already has it.
+    /// Registers a schema, or returns the version that already has it.
     public SchemaVersion register(String subject, SchemaDefinition definition, boolean normalize) {
         RegistryRequest request = post(definition.fields(), "subjects", subject, "versions");
         return calls.call(
@@ -261,7 +262,11 @@ return RegistryCalls.ifFound(() -> calls.call(post(definition.fields(), "subject
 
     /// Fetches the references of a schema, which are relative to the context of `subject`.
     public SchemaSource source(String subject, SchemaDefinition definition) {
-        return ReferenceResolver.resolve(reference -> version(reference.subject(), Integer.toString(reference.version()), true).definition(), subject, definition);
+        return ReferenceResolver.resolve(
+                reference -> version(reference.subject(), Integer.toString(reference.version()), true)
+                        .definition(),
+                subject,
+                definition);
     }
 
     public ParsedSchema parse(SchemaDefinition definition) {

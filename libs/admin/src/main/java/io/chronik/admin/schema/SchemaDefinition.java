@@ -39,9 +39,11 @@ public record SchemaDefinition(
                 RegistryJson.object(json, "ruleSet"));
     }
 
-    public SchemaDefinition withReferences(List<SchemaReference> others) { return new SchemaDefinition(type, text, others, metadata, ruleSet); }
+    public SchemaDefinition withReferences(List<SchemaReference> others) {
+        return new SchemaDefinition(type, text, others, metadata, ruleSet);
+    }
 
-/// The fields of the REST API's form, for [Json].
+    /// The fields of the REST API's form, for [Json].
     public Map<String, Object> fields() {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("schemaType", type);

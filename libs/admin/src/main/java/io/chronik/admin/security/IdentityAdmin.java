@@ -44,7 +44,9 @@ public final class IdentityAdmin implements AutoCloseable {
     }
 
     public Directory directory() {
-        return ifSupported(new IdentityRequest.DescribeDirectory()).map(Directory.class::cast).orElse(EMPTY_DIRECTORY);
+        return ifSupported(new IdentityRequest.DescribeDirectory())
+                .map(Directory.class::cast)
+                .orElse(EMPTY_DIRECTORY);
     }
 
     public void addMembers(String group, List<String> users) {

@@ -15,8 +15,7 @@ public final class PrincipalNames {
     private PrincipalNames() {}
 
     public static String user(String written) {
-        if (written.startsWith(Principals.GROUP))
-            throw new Failure(written + " is a group, but a user is needed here");
+        if (written.startsWith(Principals.GROUP)) throw new Failure(written + " is a group, but a user is needed here");
         return without(USER, written);
     }
 
@@ -30,7 +29,11 @@ public final class PrincipalNames {
 
     /// The groups that list `user` as a member, sorted.
     public static List<String> groupsOf(String user, Map<String, List<String>> members) {
-        return members.entrySet().stream().filter(group -> group.getValue().contains(user)).map(Map.Entry::getKey).sorted().toList();
+        return members.entrySet().stream()
+                .filter(group -> group.getValue().contains(user))
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
     }
 
     /// The principals that name a member of `groups`, apart from `User:*`.
@@ -43,7 +46,8 @@ public final class PrincipalNames {
 
     private static String without(String type, String written) {
         String name = written.startsWith(type) ? written.substring(type.length()) : written;
-        if (name.isBlank() || name.equals("*")) throw new Failure("'" + written + "' is not the name of one user or group");
+        if (name.isBlank() || name.equals("*"))
+            throw new Failure("'" + written + "' is not the name of one user or group");
         return name;
     }
 }

@@ -57,27 +57,32 @@ public record Team(String name, String prefix) {
     }
 
     /// What queries also need with `chronik.sql.grant.required`.
-    public static AclBinding sqlGrant(String name) { return allow(name, AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "chronik-sql", PatternType.LITERAL));
+    public static AclBinding sqlGrant(String name) {
+        return allow(
+                name, AclOperation.READ, new ResourcePattern(ResourceType.GROUP, "chronik-sql", PatternType.LITERAL));
     }
 
     /// Whether it is one of the ACLs of some team, even if the others are missing.
-public static boolean canHave(AclBinding acl) {
-if (!acl.entry().principal().startsWith(Principals.GROUP)) return false;
-Team team = namedBy(acl);
-return team.acls().contains(acl) || acl.equals(sqlGrant(team.name));
-}
+    public static boolean canHave(AclBinding acl) {
+        if (!acl.entry().principal().startsWith(Principals.GROUP)) return false;
+        Team team = namedBy(acl);
+        return team.acls().contains(acl) || acl.equals(sqlGrant(team.name));
+    }
 
-private static Team namedBy(AclBinding acl) {
-return new Team(acl.entry().principal().substring(Principals.GROUP.length()), ListedAcl.of(acl).name());
-}
+    private static Team namedBy(AclBinding acl) {
+        return new Team(
+                acl.entry().principal().substring(Principals.GROUP.length()),
+                ListedAcl.of(acl).name());
+    }
 
-/// Names another team with which this one would share names. In topic names, `.` and `_` collide.
+    /// Names another team with which this one would share names. In topic names, `.` and `_` collide.
     public Optional<String> overlap(Collection<Team> teams) {
         String own = prefix.replace('.', '_');
         for (Team other : teams) {
             String theirs = other.prefix.replace('.', '_');
             if (!other.name.equals(name) && (own.startsWith(theirs) || theirs.startsWith(own)))
-                return Optional.of("the prefix " + prefix + " overlaps the prefix " + other.prefix + " of team " + other.name);
+                return Optional.of(
+                        "the prefix " + prefix + " overlaps the prefix " + other.prefix + " of team " + other.name);
         }
         return Optional.empty();
     }
@@ -87,6 +92,7 @@ return new Team(acl.entry().principal().substring(Principals.GROUP.length()), Li
     }
 
     private static AclBinding allow(String name, AclOperation operation, ResourcePattern pattern) {
-        return new AclBinding(pattern, new AccessControlEntry(Principals.GROUP + name, "*", operation, AclPermissionType.ALLOW));
+        return new AclBinding(
+                pattern, new AccessControlEntry(Principals.GROUP + name, "*", operation, AclPermissionType.ALLOW));
     }
 }

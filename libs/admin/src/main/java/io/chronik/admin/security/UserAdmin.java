@@ -46,7 +46,10 @@ public final class UserAdmin {
     /// Sends only the salted hash, never the password.
     public static Future<Void> set(Admin admin, String user, ScramMechanism mechanism, String password) {
         int iterations = SaslPrep.mayChange(password) ? ScramMarks.UNPREPARED_ITERATIONS : ITERATIONS;
-return alter(admin, user, new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, iterations), password));
+        return alter(
+                admin,
+                user,
+                new UserScramCredentialUpsertion(user, new ScramCredentialInfo(mechanism, iterations), password));
     }
 
     public static Future<Void> delete(Admin admin, String user, ScramMechanism mechanism) {

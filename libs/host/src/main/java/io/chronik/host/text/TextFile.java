@@ -21,11 +21,11 @@ public final class TextFile {
     /// Reads the whole text. Bytes that cannot be decoded are an error.
     public static String read(Path file) throws IOException {
         return read(file.toString(), open(file));
-}
+    }
 
-/// Like [#read(Path)] for a stream, which it closes. `file` is its name in errors.
-public static String read(String file, InputStream opened) throws IOException {
-String text = readAnyway(file, opened);
+    /// Like [#read(Path)] for a stream, which it closes. `file` is its name in errors.
+    public static String read(String file, InputStream opened) throws IOException {
+        String text = readAnyway(file, opened);
         int damaged = text.indexOf(NO_TEXT);
         if (damaged < 0) return text;
         long line = 1
@@ -39,9 +39,9 @@ String text = readAnyway(file, opened);
     /// Bytes that cannot be decoded become [#NO_TEXT], so that the caller can decide whether they matter.
     static String readAnyway(Path file) throws IOException {
         return readAnyway(file.toString(), open(file));
-}
+    }
 
-private static String readAnyway(String file, InputStream opened) throws IOException {
+    private static String readAnyway(String file, InputStream opened) throws IOException {
         try (opened) {
             byte[] bytes = opened.readNBytes(MOST_BYTES + 1);
             if (bytes.length > MOST_BYTES) throw new IOException("it is larger than 16 MiB");

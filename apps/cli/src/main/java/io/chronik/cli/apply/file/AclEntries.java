@@ -29,9 +29,11 @@ public final class AclEntries {
         entry.allowOnly(List.of("principal", "acls", "unchecked"));
         if (!entry.has("acls")) throw entry.place().failure("acls is missing; write [] for none");
         boolean isUnchecked = entry.isTrue("unchecked");
-        String principal = entry.get("principal", text -> isUnchecked && text.contains(":") ? text : AclSyntax.knownPrincipal(text));
+        String principal = entry.get(
+                "principal", text -> isUnchecked && text.contains(":") ? text : AclSyntax.knownPrincipal(text));
         List<AclBinding> acls = new ArrayList<>();
-        for (Tree item : entry.items("acls")) acls.addAll(item.place().at(() -> acls(Entry.of(item, "an ACL"), principal, isUnchecked)));
+        for (Tree item : entry.items("acls"))
+            acls.addAll(item.place().at(() -> acls(Entry.of(item, "an ACL"), principal, isUnchecked)));
         return new AclsEntry(entry.place(), principal, acls);
     }
 
@@ -39,33 +41,50 @@ public final class AclEntries {
         acl.allowOnly(List.of("allow", "deny", "resource", "pattern", "host"));
         if (acl.has("allow") == acl.has("deny")) throw new Failure("an ACL needs either allow or deny");
         AclPermissionType permission = acl.has("allow") ? AclPermissionType.ALLOW : AclPermissionType.DENY;
-        PatternType pattern = acl.oneOf("pattern", "literal", "prefixed").equals("literal") ? PatternType.LITERAL : PatternType.PREFIXED;
+        PatternType pattern = acl.oneOf("pattern", "literal", "prefixed").equals("literal")
+                ? PatternType.LITERAL
+                : PatternType.PREFIXED;
         List<String> hosts = acl.has("host") ? acl.list("host", text -> text) : List.of(AclHost.ANY);
         List<AclBinding> acls = new ArrayList<>();
         for (AclSyntax.AclResource target : acl.list("resource", AclSyntax::target))
             for (AclOperation operation : acl.list(AclSyntax.lower(permission), AclSyntax::operation))
                 for (String host : hosts) {
                     var access = new AccessControlEntry(principal, host, operation, permission);
-                    acls.add(isUnchecked ? new AclBinding(new ResourcePattern(target.type(), target.name(), pattern), access) : checked(target, pattern, access));
+                    acls.add(
+                            isUnchecked
+                                    ? new AclBinding(new ResourcePattern(target.type(), target.name(), pattern), access)
+                                    : checked(target, pattern, access));
                 }
-        if (acls.isEmpty()) throw new Failure("an ACL needs an operation and a resource, and its hosts cannot be empty");
+        if (acls.isEmpty())
+            throw new Failure("an ACL needs an operation and a resource, and its hosts cannot be empty");
         return acls;
     }
 
     private static AclBinding checked(AclSyntax.AclResource target, PatternType pattern, AccessControlEntry access) {
         Optional<String> unmatched = AclHost.whyNeverMatches(AclHost.canonical(access.host()));
-        if (unmatched.isPresent()) throw new IllegalArgumentException("this ACL would match no client: " + unmatched.get());
+        if (unmatched.isPresent())
+            throw new IllegalArgumentException("this ACL would match no client: " + unmatched.get());
         if (target.name().length() > 1 && target.name().endsWith("*"))
-            throw new IllegalArgumentException("only a whole name can be *; for a prefix, write `pattern: prefixed` without the *");
+            throw new IllegalArgumentException(
+                    "only a whole name can be *; for a prefix, write `pattern: prefixed` without the *");
         return AclSyntax.acl(target, pattern, access);
     }
 
     public static Map<String, Object> write(String principal, List<AclBinding> acls) {
         Map<String, Object> entry = new LinkedHashMap<>(Map.of("principal", principal));
         if (!acls.stream().allMatch(AclEntries::passesChecks)) entry.put("unchecked", true);
-        entry.put("acls", acls.stream()
-                .collect(Collectors.groupingBy(acl -> acl.pattern() + " " + acl.entry().permissionType() + " " + acl.entry().host(), TreeMap::new, Collectors.toList()))
-                .values().stream().map(AclEntries::item).toList());
+        entry.put(
+                "acls",
+                acls.stream()
+                        .collect(Collectors.groupingBy(
+                                acl -> acl.pattern() + " " + acl.entry().permissionType() + " "
+                                        + acl.entry().host(),
+                                TreeMap::new,
+                                Collectors.toList()))
+                        .values()
+                        .stream()
+                        .map(AclEntries::item)
+                        .toList());
         return entry;
     }
 
@@ -74,7 +93,13 @@ public final class AclEntries {
         ListedAcl acl = ListedAcl.of(alike.getFirst());
         String kind = acl.resource().toLowerCase(Locale.ROOT).replace('_', '-');
         Map<String, Object> item = new LinkedHashMap<>();
-        item.put(acl.permission().toLowerCase(Locale.ROOT), alike.stream().map(each -> each.entry().operation()).sorted().map(AclSyntax::lower).toList());
+        item.put(
+                acl.permission().toLowerCase(Locale.ROOT),
+                alike.stream()
+                        .map(each -> each.entry().operation())
+                        .sorted()
+                        .map(AclSyntax::lower)
+                        .toList());
         item.put("resource", kind.equals("cluster") ? kind : kind + ":" + acl.name());
         if (acl.pattern().equals(PatternType.PREFIXED.name())) item.put("pattern", "prefixed");
         if (!acl.host().equals(AclHost.ANY)) item.put("host", acl.host());
@@ -82,7 +107,8 @@ public final class AclEntries {
     }
 
     private static boolean passesChecks(AclBinding acl) {
-        var target = new AclSyntax.AclResource(acl.pattern().resourceType(), acl.pattern().name());
+        var target = new AclSyntax.AclResource(
+                acl.pattern().resourceType(), acl.pattern().name());
         try {
             return acl.equals(checked(target, acl.pattern().patternType(), acl.entry()));
         } catch (IllegalArgumentException _) {

@@ -23,7 +23,9 @@ record Entry(Place place, Map<String, Tree> fields) {
         fields.forEach((name, value) -> {
             if (names.contains(name)) return;
             String near = DidYouMean.among(names, name);
-            throw value.place().failure("unknown field " + name + (near.isEmpty() ? "; choose from " + String.join(", ", names) : near));
+            throw value.place()
+                    .failure("unknown field " + name
+                            + (near.isEmpty() ? "; choose from " + String.join(", ", names) : near));
         });
     }
 
@@ -44,12 +46,15 @@ record Entry(Place place, Map<String, Tree> fields) {
     }
 
     Optional<Integer> count(String name, int most) {
-        return find(name, text -> single(name, text).number(name, 1, most).orElseThrow().intValue());
+        return find(
+                name,
+                text -> single(name, text).number(name, 1, most).orElseThrow().intValue());
     }
 
     /// The first choice is the default.
     String oneOf(String name, String... choices) {
-        return find(name, text -> single(name, text.toLowerCase(Locale.ROOT)).oneOf(name, choices)).orElse(choices[0]);
+        return find(name, text -> single(name, text.toLowerCase(Locale.ROOT)).oneOf(name, choices))
+                .orElse(choices[0]);
     }
 
     boolean isTrue(String name) {
@@ -79,11 +84,13 @@ record Entry(Place place, Map<String, Tree> fields) {
     /// The fields as settings, of which a null is to be reset. A list's items are joined by commas.
     Map<String, Optional<String>> settings() {
         Map<String, Optional<String>> settings = new TreeMap<>();
-        fields.forEach((name, value) -> settings.put(name, switch (value) {
-            case Tree.Null _ -> Optional.empty();
-            case Tree.Sequence _ -> Optional.of(String.join(",", list(name, text -> text)));
-            case Tree.Scalar _, Tree.Mapping _ -> Optional.of(value.text(name));
-        }));
+        fields.forEach((name, value) -> settings.put(
+                name,
+                switch (value) {
+                    case Tree.Null _ -> Optional.empty();
+                    case Tree.Sequence _ -> Optional.of(String.join(",", list(name, text -> text)));
+                    case Tree.Scalar _, Tree.Mapping _ -> Optional.of(value.text(name));
+                }));
         return settings;
     }
 

@@ -24,7 +24,9 @@ record JsonTrees(String file, JsonParser json) {
         try {
             return items(0);
         } catch (JsonProcessingException e) {
-            throw new Failure(new Place(file, json.currentLocation().getLineNr()).say("invalid JSON: " + e.getOriginalMessage()), e);
+            throw new Failure(
+                    new Place(file, json.currentLocation().getLineNr()).say("invalid JSON: " + e.getOriginalMessage()),
+                    e);
         }
     }
 
@@ -38,7 +40,8 @@ record JsonTrees(String file, JsonParser json) {
         Tree.checkDepth(place, depth);
         if (json.hasToken(JsonToken.VALUE_NULL)) return new Tree.Null(place);
         if (json.hasToken(JsonToken.START_ARRAY)) return new Tree.Sequence(place, items(depth + 1));
-        if (!json.hasToken(JsonToken.START_OBJECT)) return new Tree.Scalar(place, json.getText(), json.hasToken(JsonToken.VALUE_STRING));
+        if (!json.hasToken(JsonToken.START_OBJECT))
+            return new Tree.Scalar(place, json.getText(), json.hasToken(JsonToken.VALUE_STRING));
         Tree.Mapping mapping = new Tree.Mapping(place);
         for (String name = json.nextFieldName(); name != null; name = json.nextFieldName()) {
             Place ofName = here();

@@ -18,8 +18,13 @@ public record Manifest(List<Declared> entries, List<String> notes) {
 
     public record ClusterEntry(Place place, String id) implements Declared {}
 
-    public record TopicEntry(Place place, String name, Optional<Integer> partitions, Optional<Integer> replicas,
-            Map<String, Optional<String>> configs) implements Declared {}
+    public record TopicEntry(
+            Place place,
+            String name,
+            Optional<Integer> partitions,
+            Optional<Integer> replicas,
+            Map<String, Optional<String>> configs)
+            implements Declared {}
 
     /// A consumer, share or streams group.
     public record GroupEntry(Place place, String id, Map<String, Optional<String>> configs) implements Declared {}
@@ -28,20 +33,31 @@ public record Manifest(List<Declared> entries, List<String> notes) {
     ///
     /// @param subject also a context, or empty for the whole registry
     /// @param schema without its `references`
-    public record SubjectEntry(Place place, String subject, Map<String, Optional<String>> configs,
-            Optional<SchemaDefinition> schema, List<Reference> references) implements Declared {}
+    public record SubjectEntry(
+            Place place,
+            String subject,
+            Map<String, Optional<String>> configs,
+            Optional<SchemaDefinition> schema,
+            List<Reference> references)
+            implements Declared {}
 
     /// @param number a version in the registry, or if `isPosition` the place among the subject's entries, from 1
     public record Reference(String name, String subject, int number, boolean isPosition) {}
 
     /// @param mechanisms empty if they are not given
-    public record UserEntry(Place place, String name, List<ScramMechanism> mechanisms, Optional<String> passwordEnv,
-            Optional<Path> passwordFile) implements Declared {}
+    public record UserEntry(
+            Place place,
+            String name,
+            List<ScramMechanism> mechanisms,
+            Optional<String> passwordEnv,
+            Optional<Path> passwordFile)
+            implements Declared {}
 
     public record MembersEntry(Place place, String group, List<String> members) implements Declared {}
 
     /// @param teams one for each prefix
-    public record TeamEntry(Place place, String name, List<Team> teams, boolean hasSqlGrant, boolean mayOverlap) implements Declared {}
+    public record TeamEntry(Place place, String name, List<Team> teams, boolean hasSqlGrant, boolean mayOverlap)
+            implements Declared {}
 
     public record AclsEntry(Place place, String principal, List<AclBinding> acls) implements Declared {}
 
@@ -52,6 +68,10 @@ public record Manifest(List<Declared> entries, List<String> notes) {
     }
 
     public boolean declaresAccess() {
-        return entries.stream().anyMatch(each -> each instanceof UserEntry || each instanceof MembersEntry || each instanceof TeamEntry || each instanceof AclsEntry);
+        return entries.stream()
+                .anyMatch(each -> each instanceof UserEntry
+                        || each instanceof MembersEntry
+                        || each instanceof TeamEntry
+                        || each instanceof AclsEntry);
     }
 }

@@ -29,12 +29,15 @@ public final class ManifestFiles {
                 for (Path file : filesOf(path)) if (!files.containsKey(file)) files.put(file, entriesOf(file));
             Set<Path> schemas = new HashSet<>();
             files.forEach((file, entries) -> entries.forEach(entry -> {
-                if (entry instanceof Tree.Mapping mapping && mapping.fields().get("schemaFile") instanceof Tree.Scalar name)
-                    schemas.add(file.resolveSibling(name.text()).toAbsolutePath().normalize());
+                if (entry instanceof Tree.Mapping mapping
+                        && mapping.fields().get("schemaFile") instanceof Tree.Scalar name)
+                    schemas.add(
+                            file.resolveSibling(name.text()).toAbsolutePath().normalize());
             }));
             ManifestReader reader = new ManifestReader();
             files.forEach((file, entries) -> {
-                if (!schemas.contains(file.toAbsolutePath().normalize())) entries.forEach(entry -> reader.add(entry, file));
+                if (!schemas.contains(file.toAbsolutePath().normalize()))
+                    entries.forEach(entry -> reader.add(entry, file));
             });
             return reader.manifest();
         } catch (IOException e) {
@@ -65,11 +68,18 @@ public final class ManifestFiles {
     private static List<Tree> entriesOf(Path file) throws IOException {
         boolean isInput = file.toString().equals("-");
         String name = isInput ? "standard input" : file.toString();
-        String text = (isInput ? TextFile.read(name, System.in) : TextFile.read(file)).replace("\r\n", "\n").replace('\r', '\n');
-        boolean isJson = EXTENSION.matcher(name).matches() ? !name.matches("(?i).*ml") : JSON_START.matcher(text).lookingAt();
+        String text = (isInput ? TextFile.read(name, System.in) : TextFile.read(file))
+                .replace("\r\n", "\n")
+                .replace('\r', '\n');
+        boolean isJson = EXTENSION.matcher(name).matches()
+                ? !name.matches("(?i).*ml")
+                : JSON_START.matcher(text).lookingAt();
         List<Tree> documents = isJson ? JsonTrees.parse(name, text) : YamlTrees.parse(name, text);
         // This is what a failed step of a pipeline leaves behind.
         if (text.isBlank()) throw new Failure(name + " is empty; to declare nothing, write []");
-        return documents.stream().filter(document -> !(document instanceof Tree.Null)).flatMap(document -> document.items().stream()).toList();
+        return documents.stream()
+                .filter(document -> !(document instanceof Tree.Null))
+                .flatMap(document -> document.items().stream())
+                .toList();
     }
 }

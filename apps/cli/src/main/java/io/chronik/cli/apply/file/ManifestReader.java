@@ -28,7 +28,8 @@ import org.apache.kafka.clients.admin.ScramMechanism;
 
 /// Builds a [Manifest] from entries, and rejects what is wrong without a look at the cluster.
 final class ManifestReader {
-    private static final List<String> KINDS = List.of("topic", "subject", "group", "user", "userGroup", "team", "principal", "quota", "cluster");
+    private static final List<String> KINDS =
+            List.of("topic", "subject", "group", "user", "userGroup", "team", "principal", "quota", "cluster");
 
     private final List<Manifest.Declared> entries = new ArrayList<>();
     private final Map<String, Place> names = new HashMap<>();
@@ -56,8 +57,11 @@ final class ManifestReader {
                 entry.allowOnly(List.of("cluster"));
                 entries.add(new ClusterEntry(entry.place(), entry.text("cluster")));
             }
-            default -> throw entry.place().failure("a file is a list of entries such as `- topic: orders`, each with one of the fields "
-                    + String.join(", ", KINDS) + "; this one has " + entry.fields().keySet());
+            default ->
+                throw entry.place()
+                        .failure("a file is a list of entries such as `- topic: orders`, each with one of the fields "
+                                + String.join(", ", KINDS) + "; this one has "
+                                + entry.fields().keySet());
         }
     }
 
@@ -65,7 +69,8 @@ final class ManifestReader {
         List<String> notes = new ArrayList<>();
         ofRecords.forEach((topic, place) -> {
             notes.add(place.say("the records for " + topic + " are ignored; only --seed writes records"));
-            if (!names.containsKey("topic " + topic)) entries.add(new TopicEntry(place, topic, Optional.empty(), Optional.empty(), Map.of()));
+            if (!names.containsKey("topic " + topic))
+                entries.add(new TopicEntry(place, topic, Optional.empty(), Optional.empty(), Map.of()));
         });
         return new Manifest(List.copyOf(entries), notes);
     }
@@ -73,7 +78,8 @@ final class ManifestReader {
     private void topic(Entry entry) {
         String name = entry.get("topic", text -> {
             org.apache.kafka.common.internals.Topic.validate(text);
-            if (InternalTopics.contains(text)) throw new Failure(text + " is an internal topic, which the cluster manages");
+            if (InternalTopics.contains(text))
+                throw new Failure(text + " is an internal topic, which the cluster manages");
             return text;
         });
         if (entry.has("value")) {
@@ -81,8 +87,14 @@ final class ManifestReader {
             return;
         }
         entry.allowOnly(Seed.TOPIC_FIELDS);
-        declare("topic " + name, new TopicEntry(entry.placeWith("configs"), name, entry.count("partitions", Integer.MAX_VALUE),
-                entry.count("replicas", Short.MAX_VALUE), entry.entry("configs").settings()));
+        declare(
+                "topic " + name,
+                new TopicEntry(
+                        entry.placeWith("configs"),
+                        name,
+                        entry.count("partitions", Integer.MAX_VALUE),
+                        entry.count("replicas", Short.MAX_VALUE),
+                        entry.entry("configs").settings()));
     }
 
     private void subject(Entry entry, Path file) {
@@ -90,38 +102,56 @@ final class ManifestReader {
         String name = "subject " + entry.text("subject");
         Place first = names.computeIfAbsent(name, _ -> entry.place());
         if (!first.file().equals(entry.place().file()))
-            throw entry.place().failure(name + " is given twice, first in " + first + "; keep its versions in one file");
+            throw entry.place()
+                    .failure(name + " is given twice, first in " + first + "; keep its versions in one file");
         entries.add(subject);
     }
 
     private void group(Entry entry) {
-        if (entry.has("members")) throw entry.place().failure("group is a consumer or share group; for a group of users, write userGroup");
+        if (entry.has("members"))
+            throw entry.place().failure("group is a consumer or share group; for a group of users, write userGroup");
         entry.allowOnly(List.of("group", "configs"));
         String id = entry.text("group");
-        declare("group " + id, new GroupEntry(entry.placeWith("configs"), id, entry.entry("configs").settings()));
+        declare(
+                "group " + id,
+                new GroupEntry(
+                        entry.placeWith("configs"), id, entry.entry("configs").settings()));
     }
 
     private void user(Entry entry, Path file) {
         entry.allowOnly(List.of("user", "mechanisms", "passwordEnv", "passwordFile"));
-        if (entry.has("passwordEnv") && entry.has("passwordFile")) throw entry.place().failure("give either passwordEnv or passwordFile");
+        if (entry.has("passwordEnv") && entry.has("passwordFile"))
+            throw entry.place().failure("give either passwordEnv or passwordFile");
         List<ScramMechanism> mechanisms = entry.list("mechanisms", ScramMechanism::fromMechanismName);
         if (mechanisms.contains(ScramMechanism.UNKNOWN) || (entry.has("mechanisms") && mechanisms.isEmpty()))
             throw entry.place().failure("mechanisms must be SCRAM-SHA-256, SCRAM-SHA-512 or both");
         String name = entry.get("user", PrincipalNames::user);
-        declare("user " + name, new UserEntry(entry.place(), name, mechanisms, entry.find("passwordEnv", text -> text), entry.find("passwordFile", file::resolveSibling)));
+        declare(
+                "user " + name,
+                new UserEntry(
+                        entry.place(),
+                        name,
+                        mechanisms,
+                        entry.find("passwordEnv", text -> text),
+                        entry.find("passwordFile", file::resolveSibling)));
     }
 
     private void members(Entry entry, String group) {
         if (!entry.has("members")) throw entry.place().failure("members is missing; write [] for none");
-        declare("userGroup " + group, new MembersEntry(entry.place(), group, entry.list("members", PrincipalNames::user)));
+        declare(
+                "userGroup " + group,
+                new MembersEntry(entry.place(), group, entry.list("members", PrincipalNames::user)));
     }
 
     private void team(Entry entry) {
         entry.allowOnly(List.of("team", "prefix", "members", "sqlGrant", "allowOverlap"));
         String name = entry.get("team", PrincipalNames::group);
-        List<Team> teams = entry.has("prefix") ? entry.list("prefix", prefix -> Team.of(name, prefix))
+        List<Team> teams = entry.has("prefix")
+                ? entry.list("prefix", prefix -> Team.of(name, prefix))
                 : List.of(entry.place().at(() -> Team.of(name, Team.defaultPrefix(name))));
-        declare("team " + name, new TeamEntry(entry.place(), name, teams, entry.isTrue("sqlGrant"), entry.isTrue("allowOverlap")));
+        declare(
+                "team " + name,
+                new TeamEntry(entry.place(), name, teams, entry.isTrue("sqlGrant"), entry.isTrue("allowOverlap")));
         if (entry.has("members")) members(entry, name);
     }
 

@@ -19,10 +19,11 @@ public record Place(String file, int line, Map<String, Place> settings) {
     /// Puts the place before `message`: that of a setting if the message names one, as the cluster's errors do.
     public String say(@Nullable String message) {
         return settings.entrySet().stream()
-                .filter(setting -> String.valueOf(message).contains(setting.getKey()))
-                .max(Comparator.comparingInt(setting -> setting.getKey().length()))
-                .map(Map.Entry::getValue)
-                .orElse(this) + ": " + message;
+                        .filter(setting -> String.valueOf(message).contains(setting.getKey()))
+                        .max(Comparator.comparingInt(setting -> setting.getKey().length()))
+                        .map(Map.Entry::getValue)
+                        .orElse(this)
+                + ": " + message;
     }
 
     public Failure failure(String message) {

@@ -25,15 +25,18 @@ sealed interface Tree {
 
         void add(String name, Tree value) {
             Tree first = fields.putIfAbsent(name, value);
-            if (first != null) throw value.place().failure(name + " is given twice, first in line " + first.place().line());
+            if (first != null)
+                throw value.place()
+                        .failure(name + " is given twice, first in line "
+                                + first.place().line());
         }
     }
 
     static void checkDepth(Place place, int depth) {
-if (depth > 200) throw place.failure("the values are nested more than 200 levels deep");
-}
+        if (depth > 200) throw place.failure("the values are nested more than 200 levels deep");
+    }
 
-default String text(String what) {
+    default String text(String what) {
         if (this instanceof Scalar scalar) return scalar.text;
         throw place().failure(what + (this instanceof Null ? " has no value" : " must be a single value"));
     }
@@ -45,14 +48,18 @@ default String text(String what) {
 
     /// A scalar's text, or the JSON of a structure.
     default Optional<String> textOrJson() {
-        return this instanceof Scalar scalar ? Optional.of(scalar.text) : Optional.ofNullable(forJson()).map(Json::line);
+        return this instanceof Scalar scalar
+                ? Optional.of(scalar.text)
+                : Optional.ofNullable(forJson()).map(Json::line);
     }
 
     private @Nullable Object forJson() {
         return switch (this) {
             case Null _ -> null;
-            case Scalar scalar -> !scalar.isQuoted && scalar.text.matches("true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?")
-                    ? new Json.Raw(scalar.text) : scalar.text;
+            case Scalar scalar ->
+                !scalar.isQuoted && scalar.text.matches("true|false|-?(0|[1-9]\\d*)(\\.\\d+)?([eE][-+]?\\d+)?")
+                        ? new Json.Raw(scalar.text)
+                        : scalar.text;
             case Sequence sequence -> sequence.items.stream().map(Tree::forJson).toList();
             case Mapping mapping -> {
                 Map<String, @Nullable Object> fields = new LinkedHashMap<>();

@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes entries as YAML. A text is quoted unless every version of YAML reads it as that text.
 public final class YamlText {
-    private static final Pattern PLAIN = Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z]([\\w./@:-]*[\\w.-])?");
-    private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{FEFF}\\x{FFFD}-\\x{FFFF}&&[^\\n]]");
+    private static final Pattern PLAIN =
+            Pattern.compile("(?!(?i:y|n|yes|no|on|off|true|false|null)$)[A-Za-z]([\\w./@:-]*[\\w.-])?");
+    private static final Pattern UNPRINTABLE =
+            Pattern.compile("[\\p{Cc}\\p{Zl}\\p{Zp}\\x{FEFF}\\x{FFFD}-\\x{FFFF}&&[^\\n]]");
 
     private YamlText() {}
 
@@ -29,24 +31,36 @@ public final class YamlText {
             String deeper = indent + "  ";
             switch (field.getValue()) {
                 case Map<?, ?> map when !map.isEmpty() -> block(out.append('\n'), map, deeper, deeper);
-                case List<?> list when !list.isEmpty() && list.getFirst() instanceof Map -> {
+                case List<?> list
+                when !list.isEmpty() && list.getFirst() instanceof Map -> {
                     out.append('\n');
                     list.forEach(item -> block(out, (Map<?, ?>) item, deeper + "- ", deeper + "  "));
                 }
-                case String text when text.equals(text.strip() + "\n") && !text.isBlank() && !UNPRINTABLE.matcher(text).find() -> {
+                case String text
+                when text.equals(text.strip() + "\n")
+                        && !text.isBlank()
+                        && !UNPRINTABLE.matcher(text).find() -> {
                     out.append(" |\n");
-                    text.lines().forEach(line -> out.append(line.isEmpty() ? "" : deeper + line).append('\n'));
+                    text.lines()
+                            .forEach(line -> out.append(line.isEmpty() ? "" : deeper + line)
+                                    .append('\n'));
                 }
-                case null, default -> out.append(' ').append(flow(field.getValue())).append('\n');
+                case null, default ->
+                    out.append(' ').append(flow(field.getValue())).append('\n');
             }
         }
     }
 
     private static String flow(@Nullable Object value) {
-        if (value instanceof List<?> list) return list.stream().map(YamlText::flow).collect(Collectors.joining(", ", "[", "]"));
+        if (value instanceof List<?> list)
+            return list.stream().map(YamlText::flow).collect(Collectors.joining(", ", "[", "]"));
         if (value instanceof String text && PLAIN.matcher(text).matches()) return text;
-        if (value instanceof String text && text.contains("\"") && !text.contains("\n") && !UNPRINTABLE.matcher(text).find())
-            return "'" + text.replace("'", "''") + "'";
-        return UNPRINTABLE.matcher(Json.line(value)).replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0)));
+        if (value instanceof String text
+                && text.contains("\"")
+                && !text.contains("\n")
+                && !UNPRINTABLE.matcher(text).find()) return "'" + text.replace("'", "''") + "'";
+        return UNPRINTABLE
+                .matcher(Json.line(value))
+                .replaceAll(found -> "\\\\u%04X".formatted((int) found.group().charAt(0)));
     }
 }

@@ -38,7 +38,10 @@ final class YamlTrees {
     private YamlTrees(String file, String text) {
         this.file = file;
         // One buffer, so that no surrogate pair is split between two.
-        var settings = LoadSettings.builder().setCodePointLimit(Integer.MAX_VALUE).setBufferSize(text.length() + 1).build();
+        var settings = LoadSettings.builder()
+                .setCodePointLimit(Integer.MAX_VALUE)
+                .setBufferSize(text.length() + 1)
+                .build();
         this.events = new Parse(settings).parseString(text).iterator();
     }
 
@@ -48,18 +51,30 @@ final class YamlTrees {
         } catch (MarkedYamlEngineException e) {
             int line = lineOf(e.getProblemMark());
             boolean hasTab = text.lines().skip(line - 1).limit(1).anyMatch(each -> each.contains("\t"));
-            String context = e.getContextMark().isEmpty() ? "" : ", " + e.getContext() + " from line " + lineOf(e.getContextMark());
+            String context = e.getContextMark().isEmpty()
+                    ? ""
+                    : ", " + e.getContext() + " from line " + lineOf(e.getContextMark());
             String hint = context.contains("alias") ? "; put a value that starts with * in quotes" : "";
-            throw new Failure(new Place(file, line).say("invalid YAML: " + (hasTab ? "this line has a tab; use spaces" : e.getProblem() + context + hint)), e);
+            throw new Failure(
+                    new Place(file, line)
+                            .say("invalid YAML: "
+                                    + (hasTab ? "this line has a tab; use spaces" : e.getProblem() + context + hint)),
+                    e);
         } catch (ReaderException e) {
-            int line = (int) text.substring(0, text.indexOf(e.getCodePoint()) + 1).lines().count();
-            throw new Failure(new Place(file, line).say("invalid YAML: the character U+%04X is not allowed".formatted(e.getCodePoint())), e);
+            int line = (int) text.substring(0, text.indexOf(e.getCodePoint()) + 1)
+                    .lines()
+                    .count();
+            throw new Failure(
+                    new Place(file, line)
+                            .say("invalid YAML: the character U+%04X is not allowed".formatted(e.getCodePoint())),
+                    e);
         }
     }
 
     private List<Tree> documents() {
         List<Tree> documents = new ArrayList<>();
-        while (events.hasNext()) if (events.next() instanceof NodeEvent start) documents.add(value(start, placeOf(start), 0));
+        while (events.hasNext())
+            if (events.next() instanceof NodeEvent start) documents.add(value(start, placeOf(start), 0));
         return documents;
     }
 
@@ -71,7 +86,9 @@ final class YamlTrees {
         Tree tree;
         if (event instanceof ScalarEvent scalar) tree = scalar(scalar, place);
         else tree = event instanceof SequenceStartEvent ? sequence(place, depth + 1) : mapping(place, depth + 1);
-        ((NodeEvent) event).getAnchor().ifPresent(anchor -> anchors.put(anchor, new Anchored(tree, expandedChars - charsBefore)));
+        ((NodeEvent) event)
+                .getAnchor()
+                .ifPresent(anchor -> anchors.put(anchor, new Anchored(tree, expandedChars - charsBefore)));
         return tree;
     }
 
@@ -89,7 +106,9 @@ final class YamlTrees {
             throw place.failure("the tag " + tag.get() + " is not supported; put a value that starts with ! in quotes");
         expandedChars += scalar.getValue().length();
         boolean isQuoted = !scalar.isPlain() || tag.isPresent();
-        return !isQuoted && NULLS.contains(scalar.getValue()) ? new Tree.Null(place) : new Tree.Scalar(place, scalar.getValue(), isQuoted);
+        return !isQuoted && NULLS.contains(scalar.getValue())
+                ? new Tree.Null(place)
+                : new Tree.Scalar(place, scalar.getValue(), isQuoted);
     }
 
     private Tree sequence(Place place, int depth) {

@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
             "  chronik security acl add bob read,write subject:orders-value            and its schemas",
             "  chronik security acl add '*' describe cluster                           all users",
             "  chronik security acl add eve all topic:payroll --deny",
-"  chronik security acl add Group:analysts read topic:orders               all members of a group",
+            "  chronik security acl add Group:analysts read topic:orders               all members of a group",
             "  chronik security acl add ann read topic:orders --host 10.0.0.0/8        from one network only",
         })
 final class AclAdd extends AdministratorCommand {
@@ -78,7 +78,11 @@ final class AclAdd extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         List<AclBinding> acls = acls();
-if (user.startsWith(Principals.GROUP)) { try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) { identities.requireGroups(); } }
+        if (user.startsWith(Principals.GROUP)) {
+            try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
+                identities.requireGroups();
+            }
+        }
         acls.stream()
                 .flatMap(acl -> AclHost.whyNeverMatches(acl.entry().host()).stream())
                 .distinct()
@@ -91,18 +95,19 @@ if (user.startsWith(Principals.GROUP)) { try (IdentityAdmin identities = new Ide
 
     /// @throws IllegalArgumentException for an ACL that could never match
     private List<AclBinding> acls() {
-        
+
         List<AclBinding> acls = new ArrayList<>();
         List<AclSyntax.AclResource> resources = options.withSubjects(targets);
         if (resources.isEmpty()) throw new IllegalArgumentException("Missing required parameter: 'RESOURCE'");
         for (AclSyntax.AclResource target : resources) {
             for (AclOperation operation : operations) {
                 for (String host : options.hosts.isEmpty() ? List.of(AclHost.ANY) : options.hosts)
-                    acls.add(AclSyntax.acl(target, options.pattern.kafka, new AccessControlEntry(user, host, operation, options.permission())));
+                    acls.add(AclSyntax.acl(
+                            target,
+                            options.pattern.kafka,
+                            new AccessControlEntry(user, host, operation, options.permission())));
             }
         }
         return acls.stream().distinct().toList();
     }
-
-    
 }

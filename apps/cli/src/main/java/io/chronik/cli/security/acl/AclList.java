@@ -63,21 +63,22 @@ public final class AclList extends AdministratorCommand {
                 ? ResourcePatternFilter.ANY
                 : new ResourcePatternFilter(target.type(), target.name(), PatternType.MATCH);
         var filter = new AclBindingFilter(about, AccessControlEntryFilter.ANY);
-List<AclBinding> acls = new ArrayList<>(AdminResults.await(admin.describeAcls(filter).values()));
-if (user != null) {
-List<String> principals = AclSyntax.storedPrincipals(user);
-acls.removeIf(acl -> !principals.contains(acl.entry().principal()));
-}
-show(acls, output);
-return 0;
-}
+        List<AclBinding> acls =
+                new ArrayList<>(AdminResults.await(admin.describeAcls(filter).values()));
+        if (user != null) {
+            List<String> principals = AclSyntax.storedPrincipals(user);
+            acls.removeIf(acl -> !principals.contains(acl.entry().principal()));
+        }
+        show(acls, output);
+        return 0;
+    }
 
-public static void show(Collection<AclBinding> acls, Output output) {
-List<ListedAcl> rows = ListedAcl.sorted(acls);
-output.show(rows, out -> table(rows).print(out));
-}
+    public static void show(Collection<AclBinding> acls, Output output) {
+        List<ListedAcl> rows = ListedAcl.sorted(acls);
+        output.show(rows, out -> table(rows).print(out));
+    }
 
-public static Table table(List<ListedAcl> acls) {
+    public static Table table(List<ListedAcl> acls) {
         Table table = new Table("PRINCIPAL", "PERMISSION", "OPERATION", "RESOURCE", "NAME", "PATTERN", "HOST");
         acls.forEach(acl -> table.row(
                 acl.principal(),

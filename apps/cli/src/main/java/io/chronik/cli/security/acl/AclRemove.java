@@ -70,7 +70,7 @@ final class AclRemove extends AdministratorCommand {
     @Override
     protected int run(Admin admin) {
         List<String> notes = LinkedAcls.notes(connection);
-Set<AclBinding> removed = new LinkedHashSet<>();
+        Set<AclBinding> removed = new LinkedHashSet<>();
         if (dryRun)
             for (AclBindingFilter filter : filters())
                 removed.addAll(AdminResults.await(admin.describeAcls(filter).values()));
@@ -78,7 +78,7 @@ Set<AclBinding> removed = new LinkedHashSet<>();
         if (removed.isEmpty())
             throw new Failure("no ACL matches; run `chronik security acl list " + user + "` to see the existing ones");
         AclList.show(removed, output);
-notes.forEach(output::warn);
+        notes.forEach(output::warn);
         return 0;
     }
 
@@ -91,10 +91,10 @@ notes.forEach(output::warn);
         for (ResourcePatternFilter pattern : patterns)
             for (AclOperation operation : operations.isEmpty() ? List.of(AclOperation.ANY) : operations)
                 for (@Nullable String host : hosts())
-                    for (String principal : AclSyntax.storedPrincipals(user)) filters.add(new AclBindingFilter(
-                            pattern,
-                            new AccessControlEntryFilter(
-                                    principal, host, operation, options.permission())));
+                    for (String principal : AclSyntax.storedPrincipals(user))
+                        filters.add(new AclBindingFilter(
+                                pattern,
+                                new AccessControlEntryFilter(principal, host, operation, options.permission())));
         return filters;
     }
 

@@ -83,12 +83,16 @@ public final class AclSyntax {
     public static String knownPrincipal(String written) {
         String principal = principal(written);
         if (principal.startsWith(PrincipalNames.USER) || principal.startsWith(Principals.GROUP)) return principal;
-        throw new IllegalArgumentException("the principal types are User and Group, with a capital; for a user of this name, use User:" + written);
+        throw new IllegalArgumentException(
+                "the principal types are User and Group, with a capital; for a user of this name, use User:" + written);
     }
 
     /// The stored principals that `written` can mean. Kafka's tools store any type, even `sso`.
     static List<String> storedPrincipals(String written) {
-        return Stream.of(principal(written), written).filter(each -> each.contains(":")).distinct().toList();
+        return Stream.of(principal(written), written)
+                .filter(each -> each.contains(":"))
+                .distinct()
+                .toList();
     }
 
     /// A new ACL, from an entry as it was written.
@@ -97,10 +101,16 @@ public final class AclSyntax {
     public static AclBinding acl(AclResource target, PatternType pattern, AccessControlEntry written) {
         requireFit(written.operation(), target);
         if (target.type == ResourceType.TOPIC && target.name.length() > 1 && target.name.endsWith("*"))
-            throw new IllegalArgumentException("topic names cannot contain *; to match a prefix, use --pattern prefixed topic:"
+            throw new IllegalArgumentException(
+                    "topic names cannot contain *; to match a prefix, use --pattern prefixed topic:"
                             + target.name.replaceFirst("\\*+$", ""));
-        return new AclBinding(new ResourcePattern(target.type, target.name, target.patternType(pattern)),
-                new AccessControlEntry(knownPrincipal(written.principal()), aclHost(written.host()), written.operation(), written.permissionType()));
+        return new AclBinding(
+                new ResourcePattern(target.type, target.name, target.patternType(pattern)),
+                new AccessControlEntry(
+                        knownPrincipal(written.principal()),
+                        aclHost(written.host()),
+                        written.operation(),
+                        written.permissionType()));
     }
 
     public static AclOperation operation(String written) {

@@ -41,9 +41,18 @@ public final class CanCommand extends AdministratorCommand {
 
     /// `operation` and `resource` use Kafka's names. `rule` is the ACL or setting that decided.
     private record Result(
-            String principal, String operation, String resource, String host, boolean allowed, String rule, Set<String> groups) {}
+            String principal,
+            String operation,
+            String resource,
+            String host,
+            boolean allowed,
+            String rule,
+            Set<String> groups) {}
 
-    @Parameters(index = "0", paramLabel = "USER", description = "A user name, a certificate's distinguished name, or Group:NAME for any member.")
+    @Parameters(
+            index = "0",
+            paramLabel = "USER",
+            description = "A user name, a certificate's distinguished name, or Group:NAME for any member.")
     private String user = "";
 
     @Parameters(
@@ -75,10 +84,13 @@ public final class CanCommand extends AdministratorCommand {
                     "The client's IP address, or a host name to resolve on this machine (default: " + LOOPBACK + ").")
     private @Nullable String host;
 
-    @Option(names = "--group", paramLabel = "NAME", description = "Assume that the user is also in this group. Can be repeated.")
-private List<String> assumedGroups = List.of();
+    @Option(
+            names = "--group",
+            paramLabel = "NAME",
+            description = "Assume that the user is also in this group. Can be repeated.")
+    private List<String> assumedGroups = List.of();
 
-/// The client's address as a node sees it.
+    /// The client's address as a node sees it.
     private String address = LOOPBACK;
 
     @Override
@@ -103,17 +115,24 @@ private List<String> assumedGroups = List.of();
         String principal = AclSyntax.principal(user);
         AuthorizationState state = ClusterAuthorization.of(admin);
         KafkaPrincipal named = SecurityUtils.parseKafkaPrincipal(principal);
-Optional<IdentityResponse.Identity> identity = principal.startsWith(PrincipalNames.USER) ? identity(named.getName()) : Optional.empty();
-Set<String> groups = new TreeSet<>();
-assumedGroups.forEach(group -> groups.add(PrincipalNames.group(group)));
-identity.ifPresent(known -> { groups.addAll(known.providerGroups()); groups.addAll(known.clusterGroups()); });
-boolean isGroup = principal.startsWith(Principals.GROUP);
-if (isGroup) groups.add(named.getName());
-KafkaPrincipal who = Principals.withGroups(isGroup ? Principals.user("*") : named, groups);
-AclPolicy.Verdict verdict = identity.filter(IdentityResponse.Identity::isRevoked).isPresent()
- ? new AclPolicy.Verdict(false, "the user is revoked") : ClusterAuthorization.judge(state, who, address, operation, target);
-boolean dependsOnHost = PrincipalNames.naming(who.getName(), groups).stream().anyMatch(each -> state.policy().dependsOnHost(each, target.type(), target.name()));
-if (host == null && state.enabled() && dependsOnHost)
+        Optional<IdentityResponse.Identity> identity =
+                principal.startsWith(PrincipalNames.USER) ? identity(named.getName()) : Optional.empty();
+        Set<String> groups = new TreeSet<>();
+        assumedGroups.forEach(group -> groups.add(PrincipalNames.group(group)));
+        identity.ifPresent(known -> {
+            groups.addAll(known.providerGroups());
+            groups.addAll(known.clusterGroups());
+        });
+        boolean isGroup = principal.startsWith(Principals.GROUP);
+        if (isGroup) groups.add(named.getName());
+        KafkaPrincipal who = Principals.withGroups(isGroup ? Principals.user("*") : named, groups);
+        AclPolicy.Verdict verdict =
+                identity.filter(IdentityResponse.Identity::isRevoked).isPresent()
+                        ? new AclPolicy.Verdict(false, "the user is revoked")
+                        : ClusterAuthorization.judge(state, who, address, operation, target);
+        boolean dependsOnHost = PrincipalNames.naming(who.getName(), groups).stream()
+                .anyMatch(each -> state.policy().dependsOnHost(each, target.type(), target.name()));
+        if (host == null && state.enabled() && dependsOnHost)
             output.warn("some of these ACLs depend on the client's address; this result is for " + LOOPBACK
                     + ", so pass --host to check another address");
         Result result = new Result(
@@ -123,17 +142,26 @@ if (host == null && state.enabled() && dependsOnHost)
                         + ListedAcl.nameOf(target.type(), target.name()),
                 host == null ? LOOPBACK : host,
                 verdict.allowed(),
-                verdict.rule(), groups);
+                verdict.rule(),
+                groups);
         output.show(result, out -> out.println((result.allowed ? "yes: " : "no: ") + result.rule));
         return result.allowed ? 0 : 1;
     }
 
-private Optional<IdentityResponse.Identity> identity(String name) {
-try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
-boolean isOfProvider = identities.directory().providerPrefix().filter(name::startsWith).isPresent();
-if (isOfProvider && assumedGroups.isEmpty() && identities.logins().stream().noneMatch(login -> login.user().equals(name)))
-output.warn(name + " has no login, so its groups at the identity provider are unknown; pass them with --group");
-return identities.findIdentity(Optional.of(name));
-}
-}
+    private Optional<IdentityResponse.Identity> identity(String name) {
+        try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
+            boolean isOfProvider = identities
+                    .directory()
+                    .providerPrefix()
+                    .filter(name::startsWith)
+                    .isPresent();
+            if (isOfProvider
+                    && assumedGroups.isEmpty()
+                    && identities.logins().stream()
+                            .noneMatch(login -> login.user().equals(name)))
+                output.warn(name
+                        + " has no login, so its groups at the identity provider are unknown; pass them with --group");
+            return identities.findIdentity(Optional.of(name));
+        }
+    }
 }

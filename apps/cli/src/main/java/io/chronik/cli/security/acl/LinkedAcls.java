@@ -20,15 +20,21 @@ public final class LinkedAcls {
             return links.list().stream()
                     .filter(link -> link.synced().contains(Synced.ACLS) && link.state() != LinkState.PROMOTED)
                     .map(link -> "the link " + link.name() + " will add a removed ACL again if " + link.source()
-                            + " has it; remove it there too, or run `chronik link alter " + link.name() + " --sync " + withoutAcls(link) + "` first")
+                            + " has it; remove it there too, or run `chronik link alter " + link.name() + " --sync "
+                            + withoutAcls(link) + "` first")
                     .toList();
         } catch (Failure e) {
-            return ExtensionClient.isUnsupported(e) ? List.of() : List.of("cannot tell whether a link will add a removed ACL again: " + e.getMessage());
+            return ExtensionClient.isUnsupported(e)
+                    ? List.of()
+                    : List.of("cannot tell whether a link will add a removed ACL again: " + e.getMessage());
         }
     }
 
     private static String withoutAcls(LinkSummary link) {
-        String others = link.synced().stream().filter(each -> each != Synced.ACLS).map(Synced::toString).collect(Collectors.joining(","));
+        String others = link.synced().stream()
+                .filter(each -> each != Synced.ACLS)
+                .map(Synced::toString)
+                .collect(Collectors.joining(","));
         return others.isEmpty() ? "none" : others;
     }
 }

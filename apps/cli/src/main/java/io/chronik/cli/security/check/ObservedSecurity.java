@@ -38,7 +38,9 @@ record ObservedSecurity(
         Set<String> topics,
         Optional<Set<String>> groups,
         Set<String> users,
-        List<X509Certificate> authorities, IdentityResponse.Directory directory, Set<String> claimedGroups) {
+        List<X509Certificate> authorities,
+        IdentityResponse.Directory directory,
+        Set<String> claimedGroups) {
     /// @param shown the certificate that the node presents to clients; empty without TLS
     record NodeView(int id, Map<String, String> settings, Optional<X509Certificate> shown) {}
 
@@ -54,12 +56,13 @@ record ObservedSecurity(
                     .toList();
         }
         IdentityResponse.Directory directory;
-Set<String> claimed = new HashSet<>();
-try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
-directory = identities.directory();
-if (directory.providerPrefix().isPresent()) identities.logins().forEach(login -> claimed.addAll(login.groups()));
-}
-return new ObservedSecurity(
+        Set<String> claimed = new HashSet<>();
+        try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
+            directory = identities.directory();
+            if (directory.providerPrefix().isPresent())
+                identities.logins().forEach(login -> claimed.addAll(login.groups()));
+        }
+        return new ObservedSecurity(
                 rules,
                 nodes,
                 Set.copyOf(AdminResults.await(admin.listTopics(new ListTopicsOptions().listInternal(true))
@@ -70,7 +73,9 @@ return new ObservedSecurity(
                 UserAdmin.all(admin).stream()
                         .map(UserScramCredentialsDescription::name)
                         .collect(Collectors.toSet()),
-                authorities(nodes), directory, claimed);
+                authorities(nodes),
+                directory,
+                claimed);
     }
 
     private static Set<String> groups(Admin admin) {

@@ -42,13 +42,16 @@ final class SecurityChecks {
     private final ObservedSecurity observed;
     private final Instant now;
     private final List<SecurityFinding> findings = new ArrayList<>();
-/// These are for names that may not exist yet.
-private final Set<AclBinding> ofTeams = new HashSet<>();
+    /// These are for names that may not exist yet.
+    private final Set<AclBinding> ofTeams = new HashSet<>();
 
     private SecurityChecks(ObservedSecurity observed, Instant now) {
         this.observed = observed;
         this.now = now;
-for (Team team : Team.in(observed.rules().policy().acls())) { ofTeams.addAll(team.acls()); ofTeams.add(Team.sqlGrant(team.name())); }
+        for (Team team : Team.in(observed.rules().policy().acls())) {
+            ofTeams.addAll(team.acls());
+            ofTeams.add(Team.sqlGrant(team.name()));
+        }
     }
 
     /// The findings, most severe first.
@@ -206,32 +209,46 @@ for (Team team : Team.in(observed.rules().policy().acls())) { ofTeams.addAll(tea
                             + ": " + AclPolicy.text(acl),
                     removal(acl)));
         else if (isEmptyGroup(principal))
-findings.add(SecurityFinding.note("an ACL names a group that has no members" + (observed.directory().providerPrefix().isPresent() ? " in the cluster or among the current logins" : "") + ": " + AclPolicy.text(acl),
-"add members with `chronik security group add`, or " + removal(acl)));
-else if (allows && isRevoked(principal))
-findings.add(SecurityFinding.note("an ACL allows a revoked user once it is reinstated: " + AclPolicy.text(acl), removal(acl)));
-else if (matchesNothing(acl) && !ofTeams.contains(acl))
+            findings.add(SecurityFinding.note(
+                    "an ACL names a group that has no members"
+                            + (observed.directory().providerPrefix().isPresent()
+                                    ? " in the cluster or among the current logins"
+                                    : "")
+                            + ": " + AclPolicy.text(acl),
+                    "add members with `chronik security group add`, or " + removal(acl)));
+        else if (allows && isRevoked(principal))
+            findings.add(SecurityFinding.note(
+                    "an ACL allows a revoked user once it is reinstated: " + AclPolicy.text(acl), removal(acl)));
+        else if (matchesNothing(acl) && !ofTeams.contains(acl))
             findings.add(
                     SecurityFinding.note("an ACL matches no existing resource: " + AclPolicy.text(acl), removal(acl)));
     }
 
     private Optional<String> whyNobodyIs(String principal) {
-if (principal.startsWith(PrincipalNames.USER) || principal.startsWith(Principals.GROUP)) return Optional.empty();
-return Optional.of(observed.directory().providerPrefix().filter(principal::startsWith).isPresent()
- ? "the identity provider's user is User:" + principal : "the principal types are User and Group");
-}
+        if (principal.startsWith(PrincipalNames.USER) || principal.startsWith(Principals.GROUP))
+            return Optional.empty();
+        return Optional.of(
+                observed.directory()
+                                .providerPrefix()
+                                .filter(principal::startsWith)
+                                .isPresent()
+                        ? "the identity provider's user is User:" + principal
+                        : "the principal types are User and Group");
+    }
 
-private boolean isEmptyGroup(String principal) {
-if (!principal.startsWith(Principals.GROUP)) return false;
-String group = principal.substring(Principals.GROUP.length());
-return Stream.of(observed.directory().groups().keySet(), observed.claimedGroups()).allMatch(known -> group.equals("*") ? known.isEmpty() : !known.contains(group));
-}
+    private boolean isEmptyGroup(String principal) {
+        if (!principal.startsWith(Principals.GROUP)) return false;
+        String group = principal.substring(Principals.GROUP.length());
+        return Stream.of(observed.directory().groups().keySet(), observed.claimedGroups())
+                .allMatch(known -> group.equals("*") ? known.isEmpty() : !known.contains(group));
+    }
 
-private boolean isRevoked(String principal) {
-return principal.startsWith(PrincipalNames.USER) && observed.directory().revokedUsers().containsKey(principal.substring(PrincipalNames.USER.length()));
-}
+    private boolean isRevoked(String principal) {
+        return principal.startsWith(PrincipalNames.USER)
+                && observed.directory().revokedUsers().containsKey(principal.substring(PrincipalNames.USER.length()));
+    }
 
-private boolean matchesNothing(AclBinding acl) {
+    private boolean matchesNothing(AclBinding acl) {
         ResourceType type = acl.pattern().resourceType();
         Optional<Set<String>> known = type == ResourceType.TOPIC
                 ? Optional.of(observed.topics())
@@ -267,10 +284,18 @@ private boolean matchesNothing(AclBinding acl) {
     private void checkUsers() {
         AclPolicy rules = observed.rules().policy();
         for (String user : observed.users().stream().sorted().toList()) {
-            if (observed.directory().providerPrefix().filter(prefix -> !prefix.isEmpty() && user.startsWith(prefix)).isPresent())
-findings.add(SecurityFinding.open("user " + user + " has a password, although its name belongs to the identity provider", "chronik security user delete " + shellQuoted(user)));
-Set<String> principals = PrincipalNames.naming(user, PrincipalNames.groupsOf(user, observed.directory().groups()));
-boolean isNamed = !Collections.disjoint(rules.superUsers(), principals) || rules.acls().stream().anyMatch(acl -> principals.contains(acl.entry().principal()));
+            if (observed.directory()
+                    .providerPrefix()
+                    .filter(prefix -> !prefix.isEmpty() && user.startsWith(prefix))
+                    .isPresent())
+                findings.add(SecurityFinding.open(
+                        "user " + user + " has a password, although its name belongs to the identity provider",
+                        "chronik security user delete " + shellQuoted(user)));
+            Set<String> principals = PrincipalNames.naming(
+                    user, PrincipalNames.groupsOf(user, observed.directory().groups()));
+            boolean isNamed = !Collections.disjoint(rules.superUsers(), principals)
+                    || rules.acls().stream()
+                            .anyMatch(acl -> principals.contains(acl.entry().principal()));
             if (!isNamed)
                 findings.add(new SecurityFinding(
                         SecurityFinding.Level.note,

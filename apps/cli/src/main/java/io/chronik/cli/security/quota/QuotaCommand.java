@@ -21,8 +21,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik security quota` and its subcommands.
-@Command(name = "quota", description = "Limit the throughput of users, groups and clients.",
-        footer = {"", "Examples:", "  chronik security quota set --group payments producer_byte_rate=10MB", "  chronik security quota list"})
+@Command(
+        name = "quota",
+        description = "Limit the throughput of users, groups and clients.",
+        footer = {
+            "",
+            "Examples:",
+            "  chronik security quota set --group payments producer_byte_rate=10MB",
+            "  chronik security quota list"
+        })
 public final class QuotaCommand extends CommandGroup {
     private record Row(Map<String, String> owner, String limit, double value) {}
 
@@ -30,7 +37,11 @@ public final class QuotaCommand extends CommandGroup {
         super(new QuotaList(), new QuotaSet(), new QuotaRemove());
     }
 
-    @Command(name = "list", aliases = "ls", description = "List quotas.", footer = {"", "Examples:", "  chronik security quota list"})
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "List quotas.",
+            footer = {"", "Examples:", "  chronik security quota list"})
     static final class QuotaList extends AdministratorCommand {
         @Override
         protected int run(Admin admin) {
@@ -38,14 +49,22 @@ public final class QuotaCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "set", description = {"Set limits of a quota, and keep its others.", "Each node enforces them separately."},
-            footer = {"", "Examples:", "  chronik security quota set --user ann producer_byte_rate=1MiB",
-                "  chronik security quota set --user '*' request_percentage=50"})
+    @Command(
+            name = "set",
+            description = {"Set limits of a quota, and keep its others.", "Each node enforces them separately."},
+            footer = {
+                "",
+                "Examples:",
+                "  chronik security quota set --user ann producer_byte_rate=1MiB",
+                "  chronik security quota set --user '*' request_percentage=50"
+            })
     static final class QuotaSet extends AdministratorCommand {
         @Mixin
         private final OwnerOptions options = new OwnerOptions();
 
-        @Parameters(paramLabel = "LIMIT=VALUE", arity = "1..*",
+        @Parameters(
+                paramLabel = "LIMIT=VALUE",
+                arity = "1..*",
                 description = "producer_byte_rate, consumer_byte_rate, request_percentage, controller_mutation_rate"
                         + " or, with --ip, connection_creation_rate.")
         private Map<String, String> limits = new LinkedHashMap<>();
@@ -66,7 +85,10 @@ public final class QuotaCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "remove", aliases = "rm", description = "Remove a quota, or some of its limits.",
+    @Command(
+            name = "remove",
+            aliases = "rm",
+            description = "Remove a quota, or some of its limits.",
             footer = {"", "Examples:", "  chronik security quota remove --user ann"})
     static final class QuotaRemove extends AdministratorCommand {
         @Mixin

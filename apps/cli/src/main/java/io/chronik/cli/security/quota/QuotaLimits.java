@@ -19,13 +19,15 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 
 /// Parses, reads and changes the limits of quotas. A value is a decimal number in its shortest form.
 public final class QuotaLimits {
-    public static final List<String> NAMES = Stream.of(QuotaKind.values()).map(QuotaKind::key).toList();
+    public static final List<String> NAMES =
+            Stream.of(QuotaKind.values()).map(QuotaKind::key).toList();
 
     private QuotaLimits() {}
 
     /// A byte rate may have a unit, as in `10MB`.
     public static String parse(String name, String written) {
-        if (!NAMES.contains(name)) throw new Failure("unknown limit " + name + "; choose from " + String.join(", ", NAMES));
+        if (!NAMES.contains(name))
+            throw new Failure("unknown limit " + name + "; choose from " + String.join(", ", NAMES));
         try {
             boolean hasUnit = name.endsWith("_byte_rate") && !written.matches(".*[0-9]");
             double value = hasUnit ? (double) ThrottleText.parse(written) : new BigDecimal(written).doubleValue();
@@ -40,17 +42,21 @@ public final class QuotaLimits {
     public static Map<QuotaOwner, Map<String, String>> all(Admin admin) {
         Map<QuotaOwner, Map<String, String>> quotas = new TreeMap<>(Comparator.comparing(QuotaOwner::toString));
         AdminResults.await(admin.describeClientQuotas(ClientQuotaFilter.all()).entities())
-                .forEach((entity, limits) -> limits.forEach((name, value) ->
-                        quotas.computeIfAbsent(QuotaOwner.of(entity), _ -> new TreeMap<>()).put(name, text(value))));
+                .forEach((entity, limits) -> limits.forEach(
+                        (name, value) -> quotas.computeIfAbsent(QuotaOwner.of(entity), _ -> new TreeMap<>())
+                                .put(name, text(value))));
         return quotas;
     }
 
     /// An absent value removes the limit.
-    public static void alter(Admin admin, QuotaOwner owner, Map<String, Optional<String>> limits, boolean validateOnly) {
+    public static void alter(
+            Admin admin, QuotaOwner owner, Map<String, Optional<String>> limits, boolean validateOnly) {
         List<ClientQuotaAlteration.Op> changes = new ArrayList<>();
-        limits.forEach((name, value) -> changes.add(new ClientQuotaAlteration.Op(name, value.map(Double::valueOf).orElse(null))));
+        limits.forEach((name, value) -> changes.add(
+                new ClientQuotaAlteration.Op(name, value.map(Double::valueOf).orElse(null))));
         var options = new AlterClientQuotasOptions().validateOnly(validateOnly);
-        AdminResults.await(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(owner.entity(), changes)), options).all());
+        AdminResults.await(admin.alterClientQuotas(List.of(new ClientQuotaAlteration(owner.entity(), changes)), options)
+                .all());
     }
 
     private static String text(double value) {

@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// Whose quota it is, as people write it: names by [#KINDS]. `*` is the default, and `\*` the name `*` itself.
 public record QuotaOwner(Map<String, String> names) {
     static final String GROUP = "group";
-    public static final List<String> KINDS = List.of(ClientQuotaEntity.USER, GROUP, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP);
+    public static final List<String> KINDS =
+            List.of(ClientQuotaEntity.USER, GROUP, ClientQuotaEntity.CLIENT_ID, ClientQuotaEntity.IP);
 
     /// Gives all spellings of an owner one form.
     public static QuotaOwner parse(Map<String, String> written) {
@@ -31,7 +32,8 @@ public record QuotaOwner(Map<String, String> names) {
         Map<String, String> names = new TreeMap<>();
         entity.entries().forEach((kind, name) -> {
             if (name == null) names.put(kind, "*");
-            else if (kind.equals(ClientQuotaEntity.USER) && name.matches("Group:[^*].*")) names.put(GROUP, PrincipalNames.group(name));
+            else if (kind.equals(ClientQuotaEntity.USER) && name.matches("Group:[^*].*"))
+                names.put(GROUP, PrincipalNames.group(name));
             else names.put(kind, name.equals("*") ? "\\*" : name);
         });
         return new QuotaOwner(names);
@@ -53,6 +55,9 @@ public record QuotaOwner(Map<String, String> names) {
 
     @Override
     public String toString() {
-        return KINDS.stream().filter(names::containsKey).map(kind -> kind + "=" + names.get(kind)).collect(Collectors.joining(","));
+        return KINDS.stream()
+                .filter(names::containsKey)
+                .map(kind -> kind + "=" + names.get(kind))
+                .collect(Collectors.joining(","));
     }
 }

@@ -16,14 +16,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik security login` and its subcommands.
-@Command(name = "login", description = "List and revoke logins.",
+@Command(
+        name = "login",
+        description = "List and revoke logins.",
         footer = {"", "Examples:", "  chronik security login list", "  chronik security login revoke --user sso:ann"})
 public final class LoginsCommand extends CommandGroup {
     public LoginsCommand() {
         super(new LoginListing(), new LoginRevoke());
     }
 
-    @Command(name = "list", aliases = "ls", description = {"List logins.", "Without DESCRIBE on the cluster, you see only your own."},
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = {"List logins.", "Without DESCRIBE on the cluster, you see only your own."},
             footer = {"", "Examples:", "  chronik security login list --user sso:ann"})
     static final class LoginListing extends IdentityCommand {
         @Option(names = "--user", paramLabel = "USER", description = "Only list the logins of this user.")
@@ -31,11 +36,20 @@ public final class LoginsCommand extends CommandGroup {
 
         @Override
         void run(Admin admin, IdentityAdmin identities) {
-            show(identities.logins().stream().filter(login -> user == null || login.user().equals(PrincipalNames.user(user))).toList(), output);
+            show(
+                    identities.logins().stream()
+                            .filter(login -> user == null || login.user().equals(PrincipalNames.user(user)))
+                            .toList(),
+                    output);
         }
     }
 
-    @Command(name = "revoke", description = {"End logins, and close their connections.", "The user can log in again; `security user revoke` prevents that."},
+    @Command(
+            name = "revoke",
+            description = {
+                "End logins, and close their connections.",
+                "The user can log in again; `security user revoke` prevents that."
+            },
             footer = {"", "Examples:", "  chronik security login revoke --user sso:ann"})
     static final class LoginRevoke extends IdentityCommand {
         @Parameters(paramLabel = "ID", arity = "0..*", description = "Ids from `security login list`.")
@@ -51,7 +65,8 @@ public final class LoginsCommand extends CommandGroup {
 
         @Override
         void run(Admin admin, IdentityAdmin identities) {
-            List<ListedLogin> ended = identities.revokeLogins(ids, Optional.ofNullable(user).map(PrincipalNames::user));
+            List<ListedLogin> ended =
+                    identities.revokeLogins(ids, Optional.ofNullable(user).map(PrincipalNames::user));
             show(ended, output);
             if (ended.isEmpty()) output.warn(user + " has no login; see `chronik security login list`");
         }
@@ -60,8 +75,14 @@ public final class LoginsCommand extends CommandGroup {
     private static void show(List<ListedLogin> logins, Output output) {
         Table table = new Table("ID", "USER", "METHOD", "FROM", "STARTED", "EXPIRES", "GROUPS");
         for (ListedLogin login : logins)
-            table.row(login.id(), login.user(), login.method(), login.from(), Instant.ofEpochSecond(login.issuedMs() / 1_000),
-                    Instant.ofEpochSecond(login.expiresMs() / 1_000), String.join(",", login.groups()));
+            table.row(
+                    login.id(),
+                    login.user(),
+                    login.method(),
+                    login.from(),
+                    Instant.ofEpochSecond(login.issuedMs() / 1_000),
+                    Instant.ofEpochSecond(login.expiresMs() / 1_000),
+                    String.join(",", login.groups()));
         output.show(logins, table::print);
     }
 }

@@ -46,7 +46,7 @@ public final class PasswordSource {
     }
 
     /// The first line.
-public static String inFile(Path file) {
+    public static String inFile(Path file) {
         try {
             return TextFile.read(file).lines().findFirst().orElse("");
         } catch (IOException e) {

@@ -27,14 +27,24 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik security team` and its subcommands.
-@Command(name = "team", description = "Give a group of users everything under a prefix.",
-        footer = {"", "Examples:", "  chronik security team add payments --member ann --member bob", "  chronik security team list"})
+@Command(
+        name = "team",
+        description = "Give a group of users everything under a prefix.",
+        footer = {
+            "",
+            "Examples:",
+            "  chronik security team add payments --member ann --member bob",
+            "  chronik security team list"
+        })
 public final class TeamCommand extends CommandGroup {
     public TeamCommand() {
         super(new TeamList(), new TeamAdd(), new TeamRemove());
     }
 
-    @Command(name = "list", aliases = "ls", description = "List teams with their prefixes and members.",
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = "List teams with their prefixes and members.",
             footer = {"", "Examples:", "  chronik security team list"})
     static final class TeamList extends IdentityCommand {
         private record Row(String team, String prefix, List<String> members) {}
@@ -51,21 +61,38 @@ public final class TeamCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "add", aliases = "create",
-            description = {"Allow Group:NAME everything under a prefix.",
-                "That covers topics with their tables and search indexes, consumer groups, transactional ids and subjects."},
-            footer = {"", "Examples:", "  chronik security team add payments --member ann", "  chronik security team add 'Data Science' --prefix ds."})
+    @Command(
+            name = "add",
+            aliases = "create",
+            description = {
+                "Allow Group:NAME everything under a prefix.",
+                "That covers topics with their tables and search indexes, consumer groups, transactional ids and subjects."
+            },
+            footer = {
+                "",
+                "Examples:",
+                "  chronik security team add payments --member ann",
+                "  chronik security team add 'Data Science' --prefix ds."
+            })
     static final class TeamAdd extends IdentityCommand {
         @Parameters(paramLabel = "NAME", description = "The group, of the cluster or of the identity provider.")
         private String name = "";
 
-        @Option(names = "--prefix", paramLabel = "PREFIX", description = "The start of the team's names (default: NAME-).")
+        @Option(
+                names = "--prefix",
+                paramLabel = "PREFIX",
+                description = "The start of the team's names (default: NAME-).")
         private @Nullable String prefix;
 
-        @Option(names = "--member", paramLabel = "USER", description = "Also add this user to the group. Can be repeated.")
+        @Option(
+                names = "--member",
+                paramLabel = "USER",
+                description = "Also add this user to the group. Can be repeated.")
         private List<String> members = List.of();
 
-        @Option(names = "--no-sql", description = "Leave out the ACL that queries need if chronik.sql.grant.required is set.")
+        @Option(
+                names = "--no-sql",
+                description = "Leave out the ACL that queries need if chronik.sql.grant.required is set.")
         private boolean withoutSql;
 
         @Option(names = "--force", description = "Accept a prefix that overlaps another team's.")
@@ -79,7 +106,8 @@ public final class TeamCommand extends CommandGroup {
             Team team = Team.of(name, prefix == null ? Team.defaultPrefix(name) : prefix);
             List<String> users = PrincipalNames.users(members);
             identities.requireGroups();
-            List<Team> teams = Team.in(AdminResults.await(admin.describeAcls(AclBindingFilter.ANY).values()));
+            List<Team> teams = Team.in(
+                    AdminResults.await(admin.describeAcls(AclBindingFilter.ANY).values()));
             Optional<String> overlap = team.overlap(teams);
             if (overlap.isPresent() && !force && !teams.contains(team))
                 throw new Failure(overlap.get() + "; choose another --prefix, or pass --force to let them share names");
@@ -93,13 +121,19 @@ public final class TeamCommand extends CommandGroup {
         }
 
         private static boolean needsSqlGrant(Admin admin) {
-            Map<String, String> settings = BrokerSettings.of(admin, ClusterNodes.of(admin).preferredNode().id());
+            Map<String, String> settings = BrokerSettings.of(
+                    admin, ClusterNodes.of(admin).preferredNode().id());
             return Boolean.parseBoolean(settings.get("chronik.sql.grant.required"));
         }
     }
 
-    @Command(name = "remove", aliases = "rm",
-            description = {"Remove the ACLs that `team add` has added.", "The team's topics, members and other ACLs stay."},
+    @Command(
+            name = "remove",
+            aliases = "rm",
+            description = {
+                "Remove the ACLs that `team add` has added.",
+                "The team's topics, members and other ACLs stay."
+            },
             footer = {"", "Examples:", "  chronik security team remove payments --dry-run"})
     static final class TeamRemove extends AdministratorCommand {
         @Parameters(paramLabel = "NAME", description = "The team.")
@@ -114,15 +148,22 @@ public final class TeamCommand extends CommandGroup {
         @Override
         protected int run(Admin admin) {
             Collection<AclBinding> all = ListedAcl.acls(admin);
-            List<Team> own = Team.in(all).stream().filter(team -> team.name().equals(PrincipalNames.group(name))).toList();
-            List<Team> removed = own.stream().filter(team -> prefix == null || team.prefix().equals(prefix)).toList();
+            List<Team> own = Team.in(all).stream()
+                    .filter(team -> team.name().equals(PrincipalNames.group(name)))
+                    .toList();
+            List<Team> removed = own.stream()
+                    .filter(team -> prefix == null || team.prefix().equals(prefix))
+                    .toList();
             if (removed.isEmpty()) throw new Failure("no team matches; see `chronik security team list`");
             List<AclBinding> acls = new ArrayList<>();
             removed.forEach(team -> acls.addAll(team.acls()));
             AclBinding sql = Team.sqlGrant(own.getFirst().name());
             if (removed.equals(own) && all.contains(sql)) acls.add(sql);
             List<String> notes = LinkedAcls.notes(connection);
-            if (!dryRun) AdminResults.await(admin.deleteAcls(acls.stream().map(AclBinding::toFilter).toList()).all());
+            if (!dryRun)
+                AdminResults.await(
+                        admin.deleteAcls(acls.stream().map(AclBinding::toFilter).toList())
+                                .all());
             AclList.show(acls, output);
             notes.forEach(output::warn);
             return 0;

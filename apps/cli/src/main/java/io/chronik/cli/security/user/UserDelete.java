@@ -21,7 +21,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "delete",
         aliases = "rm",
-        description = {"Delete the passwords of users.", "Their open connections lose access within seconds. Their ACLs, groups and certificates stay; `security user revoke` ends those too."},
+        description = {
+            "Delete the passwords of users.",
+            "Their open connections lose access within seconds. Their ACLs, groups and certificates stay; `security user revoke` ends those too."
+        },
         footer = {"", "Examples:", "  chronik security user delete ann bob"})
 final class UserDelete extends AdministratorCommand {
     @Parameters(paramLabel = "USER", arity = "1..*", description = "User names.")
@@ -32,8 +35,10 @@ final class UserDelete extends AdministratorCommand {
         ItemResults results = new ItemResults(admin, NotFound.Kind.user);
         AuthorizationState rules = ClusterAuthorization.of(admin);
         Map<String, List<String>> members;
-try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) { members = identities.directory().groups(); }
-for (String user : users.stream().distinct().toList()) {
+        try (IdentityAdmin identities = new IdentityAdmin(connection.clientProperties())) {
+            members = identities.directory().groups();
+        }
+        for (String user : users.stream().distinct().toList()) {
             List<ScramMechanism> known = UserAdmin.mechanisms(admin, user);
             if (known.isEmpty())
                 results.await(user, CompletableFuture.failedFuture(new ResourceNotFoundException("no such user")), "");
@@ -44,9 +49,12 @@ for (String user : users.stream().distinct().toList()) {
                     .anyMatch(acl -> acl.entry().principal().equals("User:" + user)))
                 output.warn("user " + user
                         + " still has ACLs, which apply to any client that authenticates with that name; remove"
-                        + " them with `chronik security acl remove " + user + "`, or end all access with `chronik security user revoke " + user + "`");
-List<String> groups = PrincipalNames.groupsOf(user, members);
-if (!groups.isEmpty()) output.warn("user " + user + " is still a member of " + String.join(", ", groups) + "; end all access with `chronik security user revoke " + user + "`");
+                        + " them with `chronik security acl remove " + user
+                        + "`, or end all access with `chronik security user revoke " + user + "`");
+            List<String> groups = PrincipalNames.groupsOf(user, members);
+            if (!groups.isEmpty())
+                output.warn("user " + user + " is still a member of " + String.join(", ", groups)
+                        + "; end all access with `chronik security user revoke " + user + "`");
         }
         return results.show(output);
     }

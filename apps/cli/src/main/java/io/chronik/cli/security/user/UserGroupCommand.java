@@ -18,8 +18,15 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik security group` and its subcommands.
-@Command(name = "group", description = "Manage groups of users, which ACLs and quotas name as Group:NAME.",
-        footer = {"", "Examples:", "  chronik security group add payments ann bob", "  chronik security acl add Group:payments read topic:orders"})
+@Command(
+        name = "group",
+        description = "Manage groups of users, which ACLs and quotas name as Group:NAME.",
+        footer = {
+            "",
+            "Examples:",
+            "  chronik security group add payments ann bob",
+            "  chronik security acl add Group:payments read topic:orders"
+        })
 public final class UserGroupCommand extends CommandGroup {
     private record Row(String group, List<String> members) {}
 
@@ -27,8 +34,13 @@ public final class UserGroupCommand extends CommandGroup {
         super(new MemberList(), new MemberAdd(), new MemberRemove());
     }
 
-    @Command(name = "list", aliases = "ls",
-            description = {"List groups and their members.", "Members that come from the identity provider are shown by `security login list`."},
+    @Command(
+            name = "list",
+            aliases = "ls",
+            description = {
+                "List groups and their members.",
+                "Members that come from the identity provider are shown by `security login list`."
+            },
             footer = {"", "Examples:", "  chronik security group list"})
     static final class MemberList extends IdentityCommand {
         @Override
@@ -37,13 +49,19 @@ public final class UserGroupCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "add", description = {"Add users to a group.", "A group exists while it has members."},
+    @Command(
+            name = "add",
+            description = {"Add users to a group.", "A group exists while it has members."},
             footer = {"", "Examples:", "  chronik security group add payments ann 'CN=billing,O=shop' sso:bob"})
     static final class MemberAdd extends IdentityCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The group.")
         private String name = "";
 
-        @Parameters(index = "1..*", arity = "1..*", paramLabel = "USER", description = "User names, or distinguished names of certificates.")
+        @Parameters(
+                index = "1..*",
+                arity = "1..*",
+                paramLabel = "USER",
+                description = "User names, or distinguished names of certificates.")
         private List<String> users = List.of();
 
         @Override
@@ -55,7 +73,10 @@ public final class UserGroupCommand extends CommandGroup {
         }
     }
 
-    @Command(name = "remove", aliases = "rm", description = {"Remove users from a group.", "The group's ACLs and quota stay."},
+    @Command(
+            name = "remove",
+            aliases = "rm",
+            description = {"Remove users from a group.", "The group's ACLs and quota stay."},
             footer = {"", "Examples:", "  chronik security group remove payments ann"})
     static final class MemberRemove extends IdentityCommand {
         @Parameters(index = "0", paramLabel = "NAME", description = "The group.")
@@ -78,23 +99,29 @@ public final class UserGroupCommand extends CommandGroup {
             Map<String, List<String>> groups = identities.directory().groups();
             List<String> members = groups.get(group);
             if (members == null)
-                throw new Failure("the cluster lists no members of group " + group + DidYouMean.among(groups.keySet(), group));
+                throw new Failure(
+                        "the cluster lists no members of group " + group + DidYouMean.among(groups.keySet(), group));
             List<String> removed = all ? members : PrincipalNames.users(users);
             for (String user : removed)
                 if (!members.contains(user))
-                    throw new Failure("the cluster does not list " + user + " in group " + group + DidYouMean.among(members, user));
+                    throw new Failure("the cluster does not list " + user + " in group " + group
+                            + DidYouMean.among(members, user));
             List<IdentityResponse.ListedLogin> logins = identities.logins();
             identities.removeMembers(group, removed);
             show(Map.of(group, removed), "REMOVED", output);
             for (String user : removed)
-                if (logins.stream().anyMatch(login -> login.user().equals(user) && login.groups().contains(group)))
+                if (logins.stream()
+                        .anyMatch(login ->
+                                login.user().equals(user) && login.groups().contains(group)))
                     output.warn(user + " is still a member through the identity provider");
         }
     }
 
     private static void show(Map<String, List<String>> groups, String heading, Output output) {
         List<Row> rows = new ArrayList<>();
-        new TreeMap<>(groups).forEach((group, members) -> rows.add(new Row(group, members.stream().sorted().toList())));
+        new TreeMap<>(groups)
+                .forEach((group, members) ->
+                        rows.add(new Row(group, members.stream().sorted().toList())));
         Table table = new Table("GROUP", heading);
         rows.forEach(row -> row.members.forEach(member -> table.row(row.group, member)));
         output.show(rows, table::print);

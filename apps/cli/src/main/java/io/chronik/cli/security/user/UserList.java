@@ -25,7 +25,13 @@ import picocli.CommandLine.Command;
         description = "List SCRAM users with their groups and number of ACLs, and revoked users.",
         footer = {"", "Examples:", "  chronik security user list", "  chronik security user list -o json"})
 final class UserList extends IdentityCommand {
-    private record Row(String user, List<String> mechanisms, boolean superUser, long rules, List<String> groups, Optional<Instant> revoked) {}
+    private record Row(
+            String user,
+            List<String> mechanisms,
+            boolean superUser,
+            long rules,
+            List<String> groups,
+            Optional<Instant> revoked) {}
 
     @Override
     void run(Admin admin, IdentityAdmin identities) {
@@ -37,19 +43,34 @@ final class UserList extends IdentityCommand {
         List<Row> rows = new ArrayList<>();
         users.forEach((user, credentials) -> rows.add(row(user, credentials, policy, directory)));
         Table table = new Table("USER", "MECHANISMS", "RULES", "GROUPS", "REVOKED").hideIfEmpty("GROUPS", "REVOKED");
-        rows.forEach(row -> table.row(row.user, String.join(",", row.mechanisms),
-                row.superUser ? "full access (super.users)" : row.rules, String.join(",", row.groups), row.revoked.orElse(null)));
+        rows.forEach(row -> table.row(
+                row.user,
+                String.join(",", row.mechanisms),
+                row.superUser ? "full access (super.users)" : row.rules,
+                String.join(",", row.groups),
+                row.revoked.orElse(null)));
         output.show(rows, table::print);
     }
 
-    private static Row row(String user, List<ScramCredentialInfo> credentials, AclPolicy policy, IdentityResponse.Directory directory) {
+    private static Row row(
+            String user,
+            List<ScramCredentialInfo> credentials,
+            AclPolicy policy,
+            IdentityResponse.Directory directory) {
         String principal = PrincipalNames.USER + user;
         List<String> groups = PrincipalNames.groupsOf(user, directory.groups());
-        Optional<Instant> revoked = Optional.ofNullable(directory.revokedUsers().get(user)).map(Instant::ofEpochMilli);
-        return new Row(user,
-                credentials.stream().map(credential -> credential.mechanism().mechanismName()).toList(),
+        Optional<Instant> revoked =
+                Optional.ofNullable(directory.revokedUsers().get(user)).map(Instant::ofEpochMilli);
+        return new Row(
+                user,
+                credentials.stream()
+                        .map(credential -> credential.mechanism().mechanismName())
+                        .toList(),
                 revoked.isEmpty() && !Collections.disjoint(policy.superUsers(), PrincipalNames.naming(user, groups)),
-                policy.acls().stream().filter(acl -> acl.entry().principal().equals(principal)).count(),
-                groups, revoked);
+                policy.acls().stream()
+                        .filter(acl -> acl.entry().principal().equals(principal))
+                        .count(),
+                groups,
+                revoked);
     }
 }

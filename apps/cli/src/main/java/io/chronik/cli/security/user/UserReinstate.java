@@ -12,8 +12,12 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik security user reinstate`.
-@Command(name = "reinstate",
-        description = {"Unblock the name of a revoked user.", "Nothing that was removed comes back, and earlier certificates and tokens stay invalid."},
+@Command(
+        name = "reinstate",
+        description = {
+            "Unblock the name of a revoked user.",
+            "Nothing that was removed comes back, and earlier certificates and tokens stay invalid."
+        },
         footer = {"", "Examples:", "  chronik security user reinstate ann"})
 final class UserReinstate extends IdentityCommand {
     private record Result(String user, boolean dryRun) {}
@@ -28,8 +32,11 @@ final class UserReinstate extends IdentityCommand {
     void run(Admin admin, IdentityAdmin identities) {
         String user = PrincipalNames.user(name);
         Set<String> revoked = identities.directory().revokedUsers().keySet();
-        if (!revoked.contains(user)) throw new Failure("user " + user + " is not revoked" + DidYouMean.among(revoked, user));
+        if (!revoked.contains(user))
+            throw new Failure("user " + user + " is not revoked" + DidYouMean.among(revoked, user));
         if (!dryRun) identities.reinstate(user);
-        output.show(new Result(user, dryRun), out -> out.println((dryRun ? "would reinstate " : "reinstated ") + OneLine.of(user)));
+        output.show(
+                new Result(user, dryRun),
+                out -> out.println((dryRun ? "would reinstate " : "reinstated ") + OneLine.of(user)));
     }
 }

@@ -14,15 +14,30 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// `chronik security user revoke`.
-@Command(name = "revoke",
-        description = {"End all access of a user who leaves.",
+@Command(
+        name = "revoke",
+        description = {
+            "End all access of a user who leaves.",
             "Removes the user's passwords, logins, delegation tokens, memberships and ALLOW ACLs, rejects its"
-                + " certificates, and closes its connections. The name is blocked until `security user reinstate`."},
-        footer = {"", "Examples:", "  chronik security user revoke ann --dry-run", "  chronik security user revoke sso:ann",
-            "  chronik security user revoke 'CN=billing,O=shop'"})
+                    + " certificates, and closes its connections. The name is blocked until `security user reinstate`."
+        },
+        footer = {
+            "",
+            "Examples:",
+            "  chronik security user revoke ann --dry-run",
+            "  chronik security user revoke sso:ann",
+            "  chronik security user revoke 'CN=billing,O=shop'"
+        })
 final class UserRevoke extends IdentityCommand {
-    private record Result(String user, boolean dryRun, boolean hadPassword, int logins, int delegationTokens,
-            List<String> groups, List<ListedAcl> acls, List<String> notes) {}
+    private record Result(
+            String user,
+            boolean dryRun,
+            boolean hadPassword,
+            int logins,
+            int delegationTokens,
+            List<String> groups,
+            List<ListedAcl> acls,
+            List<String> notes) {}
 
     @Parameters(paramLabel = "USER", description = "A user name, or a certificate's distinguished name.")
     private String name = "";
@@ -34,8 +49,17 @@ final class UserRevoke extends IdentityCommand {
     void run(Admin admin, IdentityAdmin identities) {
         String user = PrincipalNames.user(name);
         IdentityResponse.RevokedUser gone = identities.revoke(user, dryRun);
-        List<AclBinding> acls = gone.acls().stream().map(IdentityResponse.Rule::binding).toList();
-        var result = new Result(user, dryRun, gone.hadPassword(), gone.logins(), gone.delegationTokens(), gone.groups(), ListedAcl.sorted(acls), gone.notes());
+        List<AclBinding> acls =
+                gone.acls().stream().map(IdentityResponse.Rule::binding).toList();
+        var result = new Result(
+                user,
+                dryRun,
+                gone.hadPassword(),
+                gone.logins(),
+                gone.delegationTokens(),
+                gone.groups(),
+                ListedAcl.sorted(acls),
+                gone.notes());
         output.show(result, out -> {
             Fields fields = new Fields(out, 19);
             fields.print(dryRun ? "WOULD REVOKE" : "REVOKED", user);

@@ -49,7 +49,9 @@ class SecurityChecksTest {
                 Set.of("orders-eu"),
                 Optional.of(Set.of()),
                 Set.of("ann", "idle"),
-                authorities, IdentityAdmin.EMPTY_DIRECTORY, Set.of());
+                authorities,
+                IdentityAdmin.EMPTY_DIRECTORY,
+                Set.of());
         return SecurityChecks.of(observed, NOW).stream()
                 .map(finding -> finding.level() + " " + finding.what() + " > "
                         + finding.mend().orElse("-"))

@@ -38,13 +38,18 @@ public record CopiedConfig(Map<String, String> settings, List<String> unsupporte
     }
 
     public static List<String> namesBesidesLevel() {
-return Stream.concat(STRINGS.stream(), OTHER_JSON.stream()).filter(name -> !name.equals(LEVEL)).sorted().toList();
-}
+        return Stream.concat(STRINGS.stream(), OTHER_JSON.stream())
+                .filter(name -> !name.equals(LEVEL))
+                .sorted()
+                .toList();
+    }
 
-/// Whether two values of a setting are equal.
-public static boolean isSame(String one, String other) { return Conflicts.withoutSpace(one).equals(Conflicts.withoutSpace(other)); }
+    /// Whether two values of a setting are equal.
+    public static boolean isSame(String one, String other) {
+        return Conflicts.withoutSpace(one).equals(Conflicts.withoutSpace(other));
+    }
 
-/// Whether `other` has all of these settings.
+    /// Whether `other` has all of these settings.
     boolean isPartOf(CopiedConfig other) {
         return settings.entrySet().stream()
                 .allMatch(setting -> isSame(setting.getValue(), other.settings.getOrDefault(setting.getKey(), "")));

@@ -23,13 +23,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the DescribeConfigs entries of resources from one metadata image. For a resource that cannot be
 /// described, it throws the `ApiException` with the error code.
+///
+/// @param onlyOwn leaves out the settings that a topic inherits, which are most of a response
 record ConfigDescription(
         ClusterImage image,
         EffectiveConfig effective,
         Supplier<Map<String, String>> computedDefaults,
         int nodeId,
         boolean withSynonyms,
-        boolean withDocumentation) {
+        boolean withDocumentation, boolean onlyOwn) {
 
     /// `names` null or empty means all.
     List<DescribeConfigsResourceResult> of(ConfigResource.Type type, String name, @Nullable List<String> names) {
@@ -48,7 +50,7 @@ record ConfigDescription(
         Topic.validate(name);
         if (image.topic(name).isEmpty())
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
-        return effective.topic(name).stream().map(KafkaConfigView::ofTopic).toList();
+        return (onlyOwn ? effective.ownOfTopic(name) : effective.topic(name)).stream().map(KafkaConfigView::ofTopic).toList();
     }
 
     private List<EffectiveSetting> group(String id) {

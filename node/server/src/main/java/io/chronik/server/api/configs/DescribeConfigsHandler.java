@@ -2,11 +2,13 @@ package io.chronik.server.api.configs;
 
 import io.chronik.api.ComputedDefaults;
 import io.chronik.api.request.ApiHandler;
+import io.chronik.base.Tags;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.topics.TopicDefaults;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.TaggedFields;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -57,7 +59,7 @@ record DescribeConfigsHandler(
                 () -> computedDefaults(effective),
                 node.nodeId(),
                 requested.includeSynonyms(),
-                requested.includeDocumentation());
+                requested.includeDocumentation(), TaggedFields.find(requested, Tags.OWN_CONFIGS).isPresent());
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         Set<ConfigResource> seen = new HashSet<>();
         long settings = 0;
