@@ -1,5 +1,6 @@
 package io.chronik.groups.streams;
 
+import io.chronik.server.authorization.TableNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.api.authorization.AdminChange;
@@ -74,6 +75,10 @@ public final class StreamsTopicCreator {
                 .filter(name -> !granted.authorize(StreamsAuthorization.CREATE_TOPIC.on(name)))
                 .toList();
         if (!denied.isEmpty()) return Optional.of("Unauthorized to CREATE on topics " + summary(denied) + ".");
+        for (CreatableTopic topic : missing) {
+            if (!topic.configs().stream().allMatch(config -> TableNames.authorize(topic.name(), config.name(), config.value(), image, granted)))
+                return Optional.of("Unauthorized to configure the topic " + topic.name() + ": " + TableNames.RULE);
+        }
         UUID group = UUID.nameUUIDFromBytes(groupId.getBytes(UTF_8));
         if (begin(group, heartbeat.receivedNs())) {
             var _ = metadata.submit(ControllerRequests.CREATE_TOPICS, request(heartbeat, missing))

@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.server.authorization.TableNames;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.restore.RestoreRequest.DescribeRestore;
@@ -57,6 +58,7 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
                 ExtensionService.require(
                         permissions, Permission.ofCluster(AclOperation.ALTER).onCluster());
                 ExtensionService.require(permissions, CREATE.on(restore.newName()));
+                TableNames.require(restore.newName(), restore.configs(), cluster.metadata().image(), permissions);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.chronik.server.trash;
 
+import io.chronik.server.authorization.TableNames;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.extension.ExtensionService;
@@ -63,6 +64,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     @Override
     public void authorize(TrashRequest request, ClientPermissions permissions) {
         TrashAuthorization.check(request, permissions);
+        if (request instanceof RestoreFromTrash restore) TableNames.require(restore.newName(), restore.configs(), metadata.image(), permissions);
     }
 
     @Override

@@ -69,7 +69,7 @@ public record TableKeys(String storeUrl, String table, String term) {
     /// Also takes Hadoop's spellings of a URL.
     public String keyOf(String url) {
         String normal = url.replaceFirst("^s3[an]:", "s3:").replaceFirst("^(file:)?/+", "file:///");
-        if (!normal.startsWith(location(storeUrl, table)) || normal.contains("/../"))
+        if (!(normal + "/").startsWith(location(storeUrl, table) + "/") || normal.contains("/../"))
             throw TableStopped.diverged(
                     "the table refers to " + url + ", which is not in its directory " + location(storeUrl, table));
         return normal.substring(storeUrl.length() + 1);

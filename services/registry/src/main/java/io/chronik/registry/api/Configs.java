@@ -58,7 +58,7 @@ final class Configs {
             else if (field.getValue().isNull()) changes.putIfAbsent(key.get(), "");
             else changes.put(key.get(), value(key.get(), body, name));
         }
-        checkAlias(scope, changes.getOrDefault(ConfigKey.ALIAS, ""));
+        checkAlias(exchange, scope, changes.getOrDefault(ConfigKey.ALIAS, ""));
         exchange.requireWritable(scope);
 
         Config old = exchange.state().subject(scope).config();
@@ -128,12 +128,15 @@ final class Configs {
         return value;
     }
 
-    private static void checkAlias(SubjectName scope, String alias) {
+    /// Validation follows an alias as the node, and its errors describe the schema.
+    private static void checkAlias(Exchange exchange, SubjectName scope, String alias) {
         if (alias.isEmpty()) return;
         if (scope.isContext()) {
             throw ErrorCode.UNPROCESSABLE.because("Only a subject can have an alias. Set it at /config/{subject}.");
         }
-        RegistryLimits.checkSubject(SubjectName.parse(alias, scope.context()));
+        SubjectName target = SubjectName.parse(alias, scope.context());
+        RegistryLimits.checkSubject(target);
+        exchange.authorize(Access.READ, target);
     }
 
     /// Clients expect a level in every config that they read, so an inherited one is filled in.

@@ -1,5 +1,7 @@
 package io.chronik.server.authorization.core;
 
+import org.apache.kafka.clients.admin.ConfigEntry;
+import io.chronik.server.authorization.TableNames;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
@@ -61,16 +63,24 @@ final class ConfigAuthorization {
         };
     }
 
-    /// The node writes dead letters as itself, so whoever gives a group a dead-letter topic needs WRITE on that topic.
-    private static Errors checkAlter(
-            AuthorizedRequest<?, ?> request, byte type, String name, Stream<String> deadLetterTopics) {
+    /// The node writes dead letters and tables as itself, so a config that names one needs a permission on that name.
+    private static Errors checkAlter(AuthorizedRequest<?, ?> request, byte type, String name, Stream<ConfigEntry> set) {
         ResourcePermission alter = permissionFor(ALTER, type, name);
         Errors error = alter == null ? Errors.NONE : request.check(alter);
-        if (error != Errors.NONE || type != ConfigResource.Type.GROUP.id()) return error;
-        boolean allowed = deadLetterTopics
-                .filter(topic -> !topic.isBlank())
+        if (error != Errors.NONE) return error;
+        boolean allowed = switch (ConfigResource.Type.forId(type)) {
+            case TOPIC -> set.allMatch(config -> TableNames.authorize(name, config.name(), config.value(), request.topics().image().get(), request.permissions()));
+            case GROUP -> set.filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC))
+                .map(ConfigEntry::value)
+                .filter(topic -> topic != null && !topic.isBlank())
                 .allMatch(topic -> request.permissions().authorize(WRITE_TOPIC.on(topic.strip())));
-        return allowed ? Errors.NONE : WRITE_TOPIC.deniedError();
+            case BROKER, BROKER_LOGGER, CLIENT_METRICS, UNKNOWN -> true;
+        };
+        return allowed ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
+    }
+
+    private static String message(Errors error, Stream<String> configs) {
+        return error.message() + (configs.anyMatch(TableNames.SETTING::equals) ? " " + TableNames.RULE : "");
     }
 
     private static ApiAuthorization<DescribeConfigsRequestData, DescribeConfigsResponseData> describe() {
@@ -104,8 +114,8 @@ final class ConfigAuthorization {
                                 part.resourceType(),
                                 part.resourceName(),
                                 part.configs().stream()
-                                        .filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC))
-                                        .flatMap(config -> Stream.ofNullable(config.value()))),
+                                        
+                                        .map(config -> new ConfigEntry(config.name(), config.value()))),
                         false,
                         (response, rejections) -> response.setResponses(concat(
                                 response.responses(),
@@ -113,7 +123,7 @@ final class ConfigAuthorization {
                                         rejections,
                                         (part, error) -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
                                                 .setErrorCode(error.code())
-                                                .setErrorMessage(error.message())
+                                                .setErrorMessage(message(error, part.configs().stream().map(config -> config.name())))
                                                 .setResourceType(part.resourceType())
                                                 .setResourceName(part.resourceName()))))));
     }
@@ -131,9 +141,8 @@ final class ConfigAuthorization {
                                 part.resourceType(),
                                 part.resourceName(),
                                 part.configs().stream()
-                                        .filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC)
-                                                && config.configOperation() != AlterConfigOp.OpType.DELETE.id())
-                                        .flatMap(config -> Stream.ofNullable(config.value()))),
+                                        .filter(config -> config.configOperation() != AlterConfigOp.OpType.DELETE.id())
+                                        .map(config -> new ConfigEntry(config.name(), config.value()))),
                         false,
                         (response, rejections) -> response.setResponses(concat(
                                 response.responses(),
@@ -142,7 +151,7 @@ final class ConfigAuthorization {
                                         (part, error) ->
                                                 new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
                                                         .setErrorCode(error.code())
-                                                        .setErrorMessage(error.message())
+                                                        .setErrorMessage(message(error, part.configs().stream().map(config -> config.name())))
                                                         .setResourceType(part.resourceType())
                                                         .setResourceName(part.resourceName()))))));
     }

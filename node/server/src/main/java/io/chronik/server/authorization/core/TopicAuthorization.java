@@ -1,5 +1,7 @@
 package io.chronik.server.authorization.core;
 
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
+import io.chronik.server.authorization.TableNames;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
@@ -53,10 +55,10 @@ final class TopicAuthorization {
         return ApiAuthorization.administrative(
                 ApiKeys.CREATE_TOPICS,
                 TopicChanges.READER,
-                PermissionCheck.eachPart(
+                PermissionCheck.eachPartChecked(
                         List.of(CREATE),
                         CreateTopicsRequestData::topics,
-                        (topic, request) -> isInvalid(topic.name(), request.data()) ? null : CREATE.on(topic.name()),
+                        TopicAuthorization::checkCreation,
                         false,
                         (response, rejections) -> response.topics()
                                 .addAll(toResponses(
@@ -64,7 +66,7 @@ final class TopicAuthorization {
                                         (topic, error) -> new CreatableTopicResult()
                                                 .setName(topic.name())
                                                 .setErrorCode(error.code())
-                                                .setErrorMessage("Authorization failed.")))),
+                                                .setErrorMessage("Authorization failed." + (topic.configs().find(TableNames.SETTING) == null ? "" : " " + TableNames.RULE))))),
                 new PermissionCheck<>(
                         DESCRIBE_CONFIGS,
                         WhenDenied.OMIT,
@@ -76,6 +78,14 @@ final class TopicAuthorization {
                                                 .setNumPartitions(-1)
                                                 .setReplicationFactor((short) -1)
                                                 .setConfigs(List.of())))));
+    }
+
+    private static Errors checkCreation(CreatableTopic topic, AuthorizedRequest<CreateTopicsRequestData, ?> request) {
+        if (isInvalid(topic.name(), request.data())) return Errors.NONE;
+        Errors error = request.check(CREATE.on(topic.name()));
+        if (error != Errors.NONE) return error;
+        boolean allowed = topic.configs().stream().allMatch(config -> TableNames.authorize(topic.name(), config.name(), config.value(), request.topics().image().get(), request.permissions()));
+        return allowed ? Errors.NONE : CREATE.deniedError();
     }
 
     /// The controller rejects a reserved or duplicate name for every client.
