@@ -70,7 +70,7 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
                 RestoreReports.of(
                         cluster.metadata().image(),
                         name -> topic.map(name::equals).orElse(true) && permissions.isAllowed(DESCRIBE.on(name)));
-            case RestoreFromBackup restore -> restorer.get().restore(restore);
+            case RestoreFromBackup restore -> restorer.get().restore(restore, permissions);
         };
     }
 
@@ -80,7 +80,8 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
         return List.of(AdminChange.of("topic restored from a backup", errorCode)
                 .with("topic", restore.newName())
                 .with("sourceTopic", restore.topic())
-                .with("url", restore.url().orElse(null))
+                .with("forced", restore.force().orElse(null))
+.with("url", restore.url().orElse(null))
                 .with("toTimeMs", restore.toTimeMs().orElse(null)));
     }
 }

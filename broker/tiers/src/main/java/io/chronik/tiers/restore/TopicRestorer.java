@@ -1,5 +1,7 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.api.authorization.ClientPermissions;
+import io.chronik.server.trash.AdditionalReaders;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest.RestoreFromBackup;
 import io.chronik.metadata.ClusterImage;
@@ -54,8 +56,9 @@ import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess access, LongConsumer catchUp) {
     private static final ConfigCatalog CATALOG = new KafkaConfigCatalog();
 
-    RestoreReport restore(RestoreFromBackup request) {
+    RestoreReport restore(RestoreFromBackup request, ClientPermissions permissions) {
         check(request);
+        Optional<String> accepted = AdditionalReaders.check(cluster, request.topic(), request.newName(), request.force().orElse(false), permissions);
         try {
             String url = urlOf(request);
             if (url.equals(ownUrl())) request.toTimeMs().ifPresent(catchUp::accept);
@@ -71,7 +74,9 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
                     .map(point -> new RestoreSource(point, url, ownUrl(), points.recoveryPointMs(point)))
                     .map(source -> OldestSegments.addTo(source, found.topicId()::equals, new CopyReader(stores)))
                     .toList();
-            return create(plan(request, found, sources), sources.getLast(), request.dryRun());
+            Optional<String> readers = accepted.or(() -> AdditionalReaders.sinceBackup(cluster, sources.getFirst().point().image().security().acls(), request.topic(), request.newName()));
+            TopicPlan plan = plan(request, found, sources).with(Map.of(), readers.stream().toList());
+            return create(plan, sources.getLast(), request.dryRun());
         } catch (StoreFailure | BackupFailure e) {
             throw new InvalidRequestException("Cannot read the backup: " + e.getMessage(), e);
         }

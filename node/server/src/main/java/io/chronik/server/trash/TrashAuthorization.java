@@ -25,7 +25,6 @@ final class TrashAuthorization {
     private static final Permission DELETE = Permission.of(ResourceType.TOPIC, AclOperation.DELETE);
     private static final Permission CREATE =
             Permission.of(ResourceType.TOPIC, AclOperation.CREATE).orOnCluster(AclOperation.CREATE);
-    private static final int READERS_IN_MESSAGE = 10;
 
     private TrashAuthorization() {}
 
@@ -46,21 +45,5 @@ final class TrashAuthorization {
 
     static boolean maySee(String topic, ClientPermissions permissions) {
         return permissions.isAllowed(DESCRIBE.on(topic));
-    }
-
-    /// Throws if there are additional `readers`. Only a client that could change the ACLs anyway may insist, or learn
-    /// who they are. Returns the warning for that case.
-    static Optional<String> checkReaders(
-            RestoreFromTrash request, SortedSet<String> readers, ClientPermissions permissions) {
-        if (readers.isEmpty()) return Optional.empty();
-        boolean managesAcls =
-                permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
-        String who = managesAcls
-                ? readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", "))
-                : "other principals";
-        String problem = "The ACLs let " + who + " read " + request.newName() + " but not " + request.topic() + ".";
-        if (managesAcls && request.force()) return Optional.of(problem);
-        throw new TopicAuthorizationException(problem + " Choose another name, or change the ACLs. With ALTER on the"
-                + " cluster, --force accepts the additional readers.");
     }
 }

@@ -133,7 +133,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
         if (named.isEmpty()) throw notInTrash(request.topic(), request.id());
         TrashedTopic topic = named.getLast();
         List<String> warnings = new ArrayList<>();
-        TrashAuthorization.checkReaders(request, additionalReaders(request, image), permissions)
+        AdditionalReaders.check(cluster, request.topic(), request.newName(), request.force(), permissions)
                 .ifPresent(warnings::add);
         TrashCopies copies = TrashCopies.ask(cluster, files, Optional.of(topic.id()));
         var decided = new RestoreDecision.Request(
@@ -161,14 +161,6 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
                 topic.partitions().size(),
                 copies.sizeBytes(topic.id()),
                 warnings);
-    }
-
-    private SortedSet<String> additionalReaders(RestoreFromTrash request, ClusterImage image) {
-        if (!cluster.security().isAuthorizationEnabled()) return Collections.emptySortedSet();
-        boolean allowIfNoAcl = nodeValue(image, "allow.everyone.if.no.acl.found")
-                .map(value -> Boolean.parseBoolean(value.strip()))
-                .orElse(false);
-        return AdditionalReaders.of(image.security().acls(), request.topic(), request.newName(), allowIfNoAcl);
     }
 
     private PurgedTopics purge(PurgeFromTrash request) {

@@ -31,6 +31,12 @@ class AdditionalReadersTest {
         ALLOW * READ *; DENY eve READ old; DENY eve ALL new      | false |
         ALLOW ann READ old                                       | true  | User:*
         ALLOW bob READ new                                       | true  |
+        ALLOW ann READ *; DENY Group:temps READ old              | false | Group:temps
+        ALLOW Group:web READ *; DENY eve READ old                | false | User:eve
+        ALLOW Group:web READ *; DENY Group:temps READ *          | false |
+        ALLOW Group:* READ old; ALLOW Group:web READ new         | false |
+        ALLOW Group:* READ old; ALLOW ann READ new               | false | User:ann
+        ALLOW ann READ *; DENY eve READ old                      | false |
         """)
     void namesWhoCouldReadOnlyTheNewName(String acls, boolean allowIfNoAcl, @Nullable String expected) {
         List<AclBinding> bindings =
@@ -49,7 +55,7 @@ class AdditionalReadersTest {
                         prefixed ? words[3].replace("*", "") : words[3],
                         prefixed ? PatternType.PREFIXED : PatternType.LITERAL),
                 new AccessControlEntry(
-                        "User:" + words[1],
+                        words[1].contains(":") ? words[1] : "User:" + words[1],
                         words.length > 4 ? words[4] : "*",
                         AclOperation.valueOf(words[2]),
                         AclPermissionType.valueOf(words[0])));

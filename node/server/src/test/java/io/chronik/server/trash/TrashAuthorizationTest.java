@@ -70,12 +70,12 @@ class TrashAuthorizationTest {
         SortedSet<String> readers = new TreeSet<>(Set.of("User:bob"));
         Granted manager = new Granted(Set.of("ALTER kafka-cluster"));
 
-        assertThatThrownBy(() -> TrashAuthorization.checkReaders(restore("new", true), readers, new Granted(Set.of())))
+        assertThatThrownBy(() -> AdditionalReaders.check(readers, "old", "new", true, new Granted(Set.of())))
                 .isInstanceOf(AuthorizationException.class)
                 .hasMessageNotContaining("bob");
-        assertThatThrownBy(() -> TrashAuthorization.checkReaders(restore("new", false), readers, manager))
+        assertThatThrownBy(() -> AdditionalReaders.check(readers, "old", "new", false, manager))
                 .hasMessageContaining("User:bob");
-        assertThat(TrashAuthorization.checkReaders(restore("new", true), readers, manager))
+        assertThat(AdditionalReaders.check(readers, "old", "new", true, manager))
                 .isPresent();
     }
 }

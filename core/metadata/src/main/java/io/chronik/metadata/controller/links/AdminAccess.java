@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.links;
 
+import io.chronik.metadata.security.AclPrincipals;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.security.SecurityMode;
@@ -21,7 +22,6 @@ import org.apache.kafka.common.resource.ResourceType;
 /// Tells whether a change of ACLs could take the permission Alter on the cluster from those who have it. With that
 /// permission they can repair everything else.
 final class AdminAccess {
-    private static final String ANY_USER = "User:*";
 
     private final ClusterImage image;
     private final Map<String, String> settings;
@@ -70,7 +70,7 @@ final class AdminAccess {
                 .filter(this::mayBeOwnAdmin)
                 .sorted()
                 .findFirst()
-                .map(principal -> "they deny Alter to " + principal + ", who administers this cluster");
+                .map(principal -> "they deny Alter to " + principal + ", who may be or include an administrator of this cluster");
     }
 
     /// Whether the change removes the last ACL that lets anyone administer the cluster.
@@ -86,7 +86,7 @@ final class AdminAccess {
         return own.stream()
                 .filter(AdminAccess::allowsAlter)
                 .map(acl -> acl.entry().principal())
-                .anyMatch(admin -> admin.equals(principal) || admin.equals(ANY_USER) || principal.equals(ANY_USER));
+                .anyMatch(admin -> AclPrincipals.mayOverlap(admin, principal));
     }
 
     private static boolean allowsAlter(AclBinding acl) {
