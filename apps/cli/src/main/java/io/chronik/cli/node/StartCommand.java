@@ -168,7 +168,7 @@ public final class StartCommand implements Callable<Integer> {
         configureLogging();
         NodeConfig settings = load(System.getenv());
         if (isSet(dryRun))
-            return RestorePreview.print(settings.settings(), spec.commandLine().getOut());
+            return RestorePreview.print(settings, spec.commandLine().getOut());
         return new NodeProcess(settings, spec.commandLine().getOut(), seeding(System.getenv()), isSet(demo)).run();
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.cli.restore;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.StoreMeter;
@@ -15,11 +16,12 @@ import java.io.PrintWriter;
 public final class RestorePreview {
     private RestorePreview() {}
 
-    public static int print(NodeSettings settings, PrintWriter out) {
+    public static int print(NodeConfig config, PrintWriter out) {
+NodeSettings settings = config.settings();
         if (settings.set().getOrDefault(RestoreSettings.URL, "").isBlank())
             throw new Failure("--dry-run needs --restore");
         try (NodeStores stores = NodeTiers.openStores(settings, new StoreMeter())) {
-            ReportText.print(RestoreReports.preview(settings, stores, System.currentTimeMillis()), out);
+            ReportText.print(RestoreReports.preview(config, stores, System.currentTimeMillis()), out);
         } catch (StoreFailure | BackupFailure e) {
             throw new Failure("cannot restore the backup: " + e.getMessage(), e);
         }

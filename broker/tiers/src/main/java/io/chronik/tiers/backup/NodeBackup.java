@@ -69,7 +69,7 @@ public final class NodeBackup implements TierPart {
         this.peers = new BackupPeers(cluster.peers());
         this.cuts = new NodeCuts(cluster, copier);
         this.details =
-                PointDetails.ofNode(nodeId, cluster.node().config().settings().set());
+                PointDetails.ofNode(cluster.node().config());
         this.store = store;
         this.access = access;
         this.copier = copier;

@@ -1,5 +1,9 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.tiers.backup.point.Protection;
+import java.util.stream.Collectors;
+import java.util.Set;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.tiers.backup.point.BackupFailure;
@@ -14,7 +18,7 @@ import java.util.Optional;
 
 /// Reads the backup point that a cluster is restored from, and rejects one that the operator would not want restored in
 /// this way. Blocks, and throws [StoreFailure] or [BackupFailure].
-record BackupSelection(RestoreSettings settings, Stores stores) {
+record BackupSelection(RestoreSettings settings, RestoredSecurity security, Stores stores) {
     /// `recorded` is the restore that an earlier controller has begun.
     RestoreSource read(Optional<ClusterRestore> recorded) {
         BackupKey key = settings.keyFile().map(BackupKey::read).orElse(null);
@@ -35,12 +39,13 @@ record BackupSelection(RestoreSettings settings, Stores stores) {
                     + " to the file with that key. If it is lost, " + RestoreSettings.ALLOW_MISSING_KEY
                     + "=true restores everything but users and delegation tokens.");
         }
-        if (ClusterPlanner.isProtected(point.image()) && !settings.hasAuthorizer() && !settings.allowsUnsecured()) {
-            throw new BackupFailure(
-                    "the backup is of a cluster with ACLs or TLS, and this node would let every client read its records. Configure"
-                            + " authorizer.class.name and a secured listener. Or keep clients away, start with "
-                            + RestoreSettings.ALLOW_UNSECURED
-                            + "=true, and secure the new cluster as docs/operations/restore.md says.");
+        Set<Protection> missing = security.missing(point);
+        if (!missing.isEmpty() && !settings.allowsUnsecured()) {
+            throw new BackupFailure("the backup is of a secured cluster, and this node "
+                    + (missing.contains(Protection.AUTHORIZATION) ? "would let every client read its records" : "is less protected")
+                    + ". It lacks " + missing.stream().map(Protection::description).collect(Collectors.joining("; "))
+                    + ". Give each node the old security settings, or a certificate with `chronik security admit ID --data-dir DIR`;"
+                    + " see docs/operations/restore.md. Only if the records need no protection, set " + RestoreSettings.ALLOW_UNSECURED + "=true.");
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.tiers.restore;
 
+import java.util.concurrent.CountDownLatch;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.host.config.ClusterConfig;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.startup.StartFailure;
@@ -60,7 +62,7 @@ public final class ClusterRestorer {
         if (NodeProperties.read(config.storage().directory(), config.nodeId()).isPresent()) return;
         RestoreSettings settings = RestoreSettings.of(config.settings());
         try {
-            new BackupSelection(settings, stores).read(Optional.empty());
+            new BackupSelection(settings, RestoredSecurity.of(config), stores).read(Optional.empty());
         } catch (StoreFailure | BackupFailure e) {
             throw failure(settings, e);
         }
@@ -78,6 +80,10 @@ public final class ClusterRestorer {
             if (obstacle.isPresent()) Thread.sleep(POLL_MS);
             else attempt(this::restore, waitsFor);
         }
+        // The authorizer is a listener, and sees the restored settings a moment after the image shows them.
+        CountDownLatch published = new CountDownLatch(1);
+        metadata.addListener(_ -> published.countDown());
+        published.await();
     }
 
     private boolean isDone(ClusterImage image) {
@@ -135,10 +141,11 @@ public final class ClusterRestorer {
     }
 
     private void restore() {
-        RestoreSource source = new BackupSelection(settings, stores)
+        RestoredSecurity security = RestoredSecurity.of(cluster.node().config());
+RestoreSource source = new BackupSelection(settings, security, stores)
                 .read(metadata.image().tiers().restores().cluster());
         ClusterPlanner planner = new ClusterPlanner(
-                OldestSegments.addTo(source, _ -> true, new CopyReader(stores)),
+                OldestSegments.addTo(source, _ -> true, new CopyReader(stores)), security,
                 cluster.node().clock().nowMs());
         LOG.atInfo()
                 .addKeyValue("url", source.url())

@@ -1,5 +1,7 @@
 package io.chronik.tiers.restore;
 
+import io.chronik.host.config.NodeConfig;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
@@ -38,10 +40,12 @@ public final class RestoreReports {
     }
 
     /// What `chronik start --restore` would restore with these settings. It only reads the store, and blocks.
-    public static RestoreReport preview(NodeSettings settings, Stores stores, long nowMs) {
-        RestoreSource source = new BackupSelection(RestoreSettings.of(settings), stores).read(Optional.empty());
+    public static RestoreReport preview(NodeConfig config, Stores stores, long nowMs) {
+NodeSettings settings = config.settings();
+RestoredSecurity security = RestoredSecurity.of(config);
+        RestoreSource source = new BackupSelection(RestoreSettings.of(settings), security, stores).read(Optional.empty());
         ClusterPlanner planner =
-                new ClusterPlanner(OldestSegments.addTo(source, _ -> true, new CopyReader(stores)), nowMs);
+                new ClusterPlanner(OldestSegments.addTo(source, _ -> true, new CopyReader(stores)), security, nowMs);
         return new RestoreReport(
                 Optional.of(cluster(planner.record(settings.set()))),
                 planner.preview(settings.set()).stream()

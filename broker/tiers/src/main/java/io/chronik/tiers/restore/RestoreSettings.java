@@ -12,13 +12,11 @@ import java.util.Optional;
 ///
 /// @param url normalized; empty if the node is not asked to restore
 /// @param timeMs the newest backup point at or before this time is restored
-/// @param hasAuthorizer whether the node enforces ACLs whatever `chronik.security` says
 public record RestoreSettings(
         String url,
         long timeMs,
         boolean allowsUnsecured,
         boolean allowsMissingKey,
-        boolean hasAuthorizer,
         Optional<Path> keyFile) {
     public static final String URL = "chronik.restore.url";
     public static final String TIME = "chronik.restore.time";
@@ -44,7 +42,6 @@ public record RestoreSettings(
                 text(settings, TIME).map(RestoreSettings::timeMs).orElse(Long.MAX_VALUE),
                 settings.flag(ALLOW_UNSECURED),
                 settings.flag(ALLOW_MISSING_KEY),
-                text(settings, "authorizer.class.name").isPresent(),
                 text(settings, KEY_FILE).map(Path::of));
     }
 

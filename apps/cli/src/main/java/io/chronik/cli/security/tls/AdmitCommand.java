@@ -1,5 +1,6 @@
 package io.chronik.cli.security.tls;
 
+import org.apache.kafka.common.Uuid;
 import io.chronik.commands.client.BaseCommand;
 import io.chronik.commands.output.Output;
 import io.chronik.metadata.security.SecurityMode;
@@ -33,7 +34,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Issue a certificate for a new node, or for a stopped one whose certificate has expired.",
             "Writes the key and certificate into the node's data directory, so that it can join a cluster that"
-                    + " requires TLS."
+                    + " requires TLS, or restore the backup of one."
         },
         footer = {
             "",
@@ -68,14 +69,18 @@ public final class AdmitCommand extends BaseCommand {
             description = "A host name or IP address that clients use to reach the node. Can be repeated.")
     private List<String> hosts = List.of();
 
+    @Option(names = "--new-ca", description = "Create a CA if the directory has none, for a cluster that is restored without its old CA.")
+    private boolean newAuthority;
+
     @Override
     public Integer call() {
         CertificateHosts.check(hosts, spec.commandLine());
         if (node < 0) throw usage("the node ID must be 0 or greater");
         SecurityDirectory caFiles = directory.open();
+        if (newAuthority && caFiles.authority().isEmpty()) caFiles.save(CertificateAuthority.make(Uuid.randomUuid().toString(), Instant.now()));
         CertificateAuthority authority = caFiles.authority()
                 .orElseThrow(() -> new Failure("no CA found in " + caFiles
-                        + "; pass the directory that `chronik security init` created with --directory"));
+                        + "; pass the directory that `chronik security init` created with --directory, or use --new-ca for a restore"));
         Instant now = Instant.now();
         caFiles.checkNotExpired(authority, now);
         Optional<NodeProperties> started = NodeProperties.readAny(dataDir);
@@ -87,6 +92,7 @@ public final class AdmitCommand extends BaseCommand {
                             ? "start it as usual, and run `chronik security renew` once the nodes are ready"
                             : "start it with --node-id " + node + " --data-dir " + dataDir
                                     + " --join HOST:PORT, then run `chronik security init` again");
+            if (started.isEmpty()) out.println("to restore a backup, start it with --restore URL instead, then run `chronik security renew`");
         });
         return 0;
     }
@@ -94,7 +100,9 @@ public final class AdmitCommand extends BaseCommand {
     /// The node must be stopped, because it would take the new files for damaged ones.
     private Result readmit(NodeProperties started, CertificateAuthority authority, Instant now) {
         NodeIdentity identity = started.identity();
-        if (identity.nodeId() != node || !identity.clusterId().equals(authority.clusterId()))
+        // A restored cluster has a CA that was made for another cluster id.
+        boolean isOurs = identity.clusterId().equals(authority.clusterId()) || formerCertificate().map(CertificateSigner::clusterId).equals(Optional.of(authority.clusterId()));
+        if (identity.nodeId() != node || !isOurs)
             throw new Failure(dataDir + " belongs to node " + identity.nodeId() + " of cluster " + identity.clusterId()
                     + ", not to node " + node + " of cluster " + authority.clusterId());
         Path lock = dataDir.resolve("lock");
@@ -123,7 +131,7 @@ public final class AdmitCommand extends BaseCommand {
         KeyPair keys = files.read(ClusterTls.KEY)
                 .map(text -> Pems.pair(text, files.file(ClusterTls.KEY).toString()))
                 .orElseGet(() -> make(files));
-        Collection<String> names = CertificateHosts.all(hosts, formerHosts(files));
+        Collection<String> names = CertificateHosts.all(hosts, formerCertificate().map(CertificateHosts::of).orElse(Set.of()));
         List<X509Certificate> chain =
                 authority.sign(new NodeCertificateRequest(keys.getPublic(), hosts), node, names, now, directory.life());
         files.write(ClusterTls.AUTHORITIES, Pem.text(authority.trusted()));
@@ -133,12 +141,13 @@ public final class AdmitCommand extends BaseCommand {
                 node, files.toString(), ClusterTlsSetup.day(chain.getFirst()).toString(), names);
     }
 
-    private static Set<String> formerHosts(SecurityDirectory files) {
+    private Optional<X509Certificate> formerCertificate() {
+        Path tls = dataDir.resolve(ClusterTls.DIRECTORY);
+        if (!Files.isDirectory(tls)) return Optional.empty();
+        SecurityDirectory files = SecurityDirectory.in(tls);
         String text = files.read(ClusterTls.CERTIFICATE).orElse("");
         return Pems.certificates(text, files.file(ClusterTls.CERTIFICATE).toString()).stream()
-                .findFirst()
-                .map(CertificateHosts::of)
-                .orElse(Set.of());
+                .findFirst();
     }
 
     private static KeyPair make(SecurityDirectory files) {

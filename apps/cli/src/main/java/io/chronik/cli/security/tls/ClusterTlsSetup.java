@@ -1,5 +1,6 @@
 package io.chronik.cli.security.tls;
 
+import java.util.Collections;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.UpgradeProgress;
@@ -92,11 +93,12 @@ final class ClusterTlsSetup implements AutoCloseable {
                 .toList();
     }
 
-    /// The CA in the directory, if any. Fails if it belongs to another cluster or has expired.
+    /// The CA in the directory, if any. Fails if it belongs to another cluster or has expired. A restored cluster
+    /// has a CA that was made for another cluster id.
     Optional<CertificateAuthority> authority() {
         Optional<CertificateAuthority> known = files.authority();
         known.ifPresent(authority -> {
-            if (!authority.clusterId().equals(members.clusterId()))
+            if (!authority.clusterId().equals(members.clusterId()) && Collections.disjoint(trusted(), authority.trusted()))
                 throw new Failure(files + " belongs to cluster " + authority.clusterId() + ", but this is cluster "
                         + members.clusterId() + "; pass another directory with --directory");
             files.checkNotExpired(authority, now);
@@ -191,7 +193,7 @@ final class ClusterTlsSetup implements AutoCloseable {
                 request.hosts(),
                 List.of(node.host()),
                 terms.moreHosts,
-                before.isEmpty() ? List.of() : CertificateHosts.of(before.own()));
+                before.isEmpty() ? admittedHosts(node, authority) : CertificateHosts.of(before.own()));
         boolean renewsItself = terms.autoRenew.orElseThrow();
         boolean isValid = !terms.renewed
                 && before.fit(authority, request, hosts, now, SOON)
@@ -214,6 +216,12 @@ final class ClusterTlsSetup implements AutoCloseable {
         if (renewsItself)
             steps.report("", "renews it by itself until " + day(given.issuer().orElseThrow()));
         else if (before.issuer().isPresent()) steps.report("", "no longer renews it by itself");
+    }
+
+    /// Those of a certificate from `chronik security admit`, which the cluster's settings lack.
+    private Set<String> admittedHosts(Node node, CertificateAuthority authority) {
+if (!mode().equals(SecurityMode.REQUIRED)) return Set.of();
+        return shown(node).stream().findFirst().filter(authority::hasSigned).map(CertificateHosts::of).orElse(Set.of());
     }
 
     private static PublicKey issuerKey(Node node, NodeCertificateRequest request) {
@@ -278,15 +286,15 @@ final class ClusterTlsSetup implements AutoCloseable {
         }
     }
 
-    private boolean showsOther(Node node, NodeCertificates given) {
+    private static boolean showsOther(Node node, NodeCertificates given) {
         List<X509Certificate> chain = shown(node);
         return !chain.isEmpty() && isOther(chain, given);
     }
 
     /// Whether `chain` is from this cluster's CA, but from before `given` or from `chronik security admit`.
-    private boolean isOther(List<X509Certificate> chain, NodeCertificates given) {
+    private static boolean isOther(List<X509Certificate> chain, NodeCertificates given) {
         return !given.areBehind(chain)
-                && CertificateSigner.clusterId(chain.getFirst()).equals(members.clusterId());
+                && CertificateSigner.clusterId(chain.getFirst()).equals(CertificateSigner.clusterId(given.own()));
     }
 
     private static List<X509Certificate> shown(Node node) {

@@ -1,5 +1,8 @@
 package io.chronik.tiers.backup.point;
 
+import io.chronik.host.config.NodeConfig;
+import java.util.EnumSet;
+import java.util.Optional;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -18,6 +21,7 @@ import org.apache.kafka.common.config.ConfigResource;
 ///
 ///     version int8 | nodeId int32 | count int32 | (name utf | value utf)* | isCut int8
 ///     | count int32 | (topicId 2 x int64 | partition int32 | isTransactional int8 | cleanEndOffset int64)*
+///     | if known: count int8 | (protection utf)*
 ///
 /// A later version may only append fields.
 ///
@@ -25,8 +29,9 @@ import org.apache.kafka.common.config.ConfigResource;
 /// @param nodeSettings its static settings that topics and groups inherit
 /// @param isCut whether the partitions end at a consistent cut
 /// @param traits of the partitions that are not [Traits#PLAIN]
+/// @param protections those of the controller; absent in the points of earlier releases
 public record PointDetails(
-        int nodeId, Map<String, String> nodeSettings, boolean isCut, Map<PartitionKey, Traits> traits) {
+        int nodeId, Map<String, String> nodeSettings, boolean isCut, Map<PartitionKey, Traits> traits, Optional<Set<Protection>> protections) {
     public static final PointDetails NONE = new PointDetails(-1, Map.of(), false, Map.of());
     private static final int VERSION = 1;
 
@@ -40,14 +45,18 @@ public record PointDetails(
         traits = Collections.unmodifiableSortedMap(new TreeMap<>(traits));
     }
 
-    public static PointDetails ofNode(int nodeId, Map<String, String> settings) {
+    public PointDetails(int nodeId, Map<String, String> nodeSettings, boolean isCut, Map<PartitionKey, Traits> traits) {
+        this(nodeId, nodeSettings, isCut, traits, Optional.empty());
+    }
+
+    public static PointDetails ofNode(NodeConfig config) {
         Set<String> inherited = new HashSet<>(Set.of("offsets.retention.minutes"));
         for (ConfigResource.Type type : List.of(ConfigResource.Type.TOPIC, ConfigResource.Type.GROUP)) {
             new KafkaConfigCatalog().keys(type).forEach(key -> inherited.addAll(key.synonyms()));
         }
-        Map<String, String> kept = new HashMap<>(settings);
+        Map<String, String> kept = new HashMap<>(config.settings().set());
         kept.keySet().retainAll(inherited);
-        return new PointDetails(nodeId, kept, false, Map.of());
+        return new PointDetails(config.nodeId(), kept, false, Map.of(), Optional.of(Protection.of(config)));
     }
 
     public Traits traitsOf(PartitionKey partition) {
@@ -71,6 +80,9 @@ public record PointDetails(
             out.writeBoolean(entry.getValue().isTransactional);
             out.writeLong(entry.getValue().cleanEndOffset);
         }
+        if (protections.isEmpty()) return;
+        out.writeByte(protections.get().size());
+        for (Protection protection : protections.get()) out.writeUTF(protection.name());
     }
 
     static PointDetails read(DataInputStream in) throws IOException {
@@ -85,6 +97,16 @@ public record PointDetails(
                     new PartitionKey(new Uuid(in.readLong(), in.readLong()), in.readInt()),
                     new Traits(in.readBoolean(), in.readLong()));
         }
-        return new PointDetails(nodeId, settings, isCut, traits);
+        return new PointDetails(nodeId, settings, isCut, traits, readProtections(in));
+    }
+
+    private static Optional<Set<Protection>> readProtections(DataInputStream in) throws IOException {
+        int count = in.read();
+        if (count < 0) return Optional.empty();
+        Set<String> names = new HashSet<>();
+        for (int i = 0; i < count; i++) names.add(in.readUTF());
+        Set<Protection> known = EnumSet.allOf(Protection.class);
+        known.removeIf(protection -> !names.contains(protection.name()));
+        return Optional.of(known);
     }
 }

@@ -48,14 +48,15 @@ public final class ClusterPlanner {
     /// Keeps one decision short, and its commands within one batch of the metadata log.
     private static final Cap PARTITIONS_PER_STEP = Cap.of("tiers.restore-step", 1_000, 1);
     private static final int NAMES_IN_NOTE = 10;
-    /// The old CA has signed the keys of the old nodes only.
-    private static final List<String> OF_THE_OLD_KEYS = List.of(SecurityMode.NAME, "chronik.tls.authorities");
+
 
     private final RestoreSource source;
     private final ClusterImage backup;
+    private final RestoredSecurity security;
     private final long nowMs;
 
-    public ClusterPlanner(RestoreSource source, long nowMs) {
+    public ClusterPlanner(RestoreSource source, RestoredSecurity security, long nowMs) {
+        this.security = security;
         this.source = source;
         this.backup = source.point().image();
         this.nowMs = nowMs;
@@ -68,11 +69,6 @@ public final class ClusterPlanner {
                         && image.trash().oldestFirst().isEmpty()
                         && image.links().links().isEmpty()
                         && image.security().equals(SecurityImage.EMPTY));
-    }
-
-    public static boolean isProtected(ClusterImage image) {
-        return !image.security().acls().isEmpty()
-                || !SecurityMode.of(image.configOf(ClusterImage.ALL_NODES)).equals(SecurityMode.OFF);
     }
 
     /// @throws org.apache.kafka.common.errors.ApiException if the cluster has other data, or too little memory
@@ -88,6 +84,8 @@ public final class ClusterPlanner {
         long nextProducerId = backup.nextProducerId() + RecoveryPlanner.PRODUCER_ID_SKIP;
         if (nextProducerId > image.nextProducerId())
             commands.add(new Command.AllocateProducerIds(-1, -1, nextProducerId));
+        SortedMap<String, String> ofNodes = security.settings(source.point());
+        if (!ofNodes.isEmpty()) commands.add(new Command.SetConfig(ClusterImage.ALL_NODES, ofNodes, List.of()));
         ImageSnapshot.write(backup, command -> carriedOver(command, image).ifPresent(commands::add));
         admit(commands, image, settings);
         return commands;
@@ -98,11 +96,7 @@ public final class ClusterPlanner {
             case Command.SetFeature feature
             when !feature.name().equals(MetadataVersions.FEATURE) -> Optional.of(feature);
             case Command.SetConfig set
-            when set.resource().type() != ConfigResource.Type.TOPIC && !isOfOneNode(set.resource()) -> {
-                SortedMap<String, String> kept = new TreeMap<>(set.set());
-                kept.keySet().removeAll(OF_THE_OLD_KEYS);
-                yield Optional.of(new Command.SetConfig(set.resource(), kept, List.of()));
-            }
+            when set.resource().type() != ConfigResource.Type.TOPIC && set.resource().type() != ConfigResource.Type.BROKER -> Optional.of(set);
             case SecurityCommand.AddAcls add -> {
                 List<AclBinding> missing = add.acls().stream()
                         .filter(acl -> !image.security().acls().contains(acl))
@@ -192,7 +186,7 @@ public final class ClusterPlanner {
                 point.clusterId(),
                 source.recoveryPointMs(),
                 nowMs,
-                isProtected(backup),
+                RestoredSecurity.hadAuthorization(source.point()),
                 false,
                 Stream.concat(notes().stream(), PointNotes.of(source, defaults(nodeSettings)).stream())
                         .toList());
@@ -212,12 +206,7 @@ public final class ClusterPlanner {
                 notes.add("Users and delegation tokens were not restored, because the backup's key was missing.");
             case NONE, INCLUDED -> {}
         }
-        String mode = SecurityMode.of(backup.configOf(ClusterImage.ALL_NODES));
-        if (!mode.equals(SecurityMode.OFF)) {
-            notes.add(SecurityMode.NAME + " was " + mode
-                    + " and is off, because the new nodes have no certificates. Run `chronik security init --directory NEW-DIR --admin NEW-USER`"
-                    + ", and then `chronik security finish --directory NEW-DIR`.");
-        }
+        notes.addAll(security.notes(source.point()));
         leftOut(
                         "The dynamic settings of single nodes",
                         backup.configs().keySet().stream()

@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.plan;
 
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterPlannerTest {
     private static final String URL = "file:///old";
+    private static final RestoredSecurity OPEN_NODE = new RestoredSecurity(Set.of(), Optional.empty(), "");
     private static final long NOW_MS = 1_000;
     private static final long WEEK_MS = 604_800_000;
     private static final ConfigCatalog CATALOG = new KafkaConfigCatalog();
@@ -156,7 +158,7 @@ class ClusterPlannerTest {
     void theResultIsTheSameWhicheverPrefixesOfItsCommandsAreCommitted(long seed) {
         // Given
         Random random = new Random(seed);
-        ClusterPlanner planner = new ClusterPlanner(source(backup(), ""), NOW_MS);
+        ClusterPlanner planner = new ClusterPlanner(source(backup(), ""), OPEN_NODE, NOW_MS);
         ClusterImage image = cluster(3);
         for (int failover = 0; failover < 4; failover++) {
             List<Command> first = planner.begin(image, SETTINGS);
@@ -187,7 +189,7 @@ class ClusterPlannerTest {
     void topicsThatExceedTheMemoryLimitAreRejected() {
         // Given
         ClusterPlanner planner =
-                new ClusterPlanner(source(SampleImages.withTopic(backup(), "big", new Uuid(9, 9), 9_000), ""), NOW_MS);
+                new ClusterPlanner(source(SampleImages.withTopic(backup(), "big", new Uuid(9, 9), 9_000), ""), OPEN_NODE, NOW_MS);
         ControllerSettings small = SETTINGS.with(new MemoryLimits(1, 32 << 20, Map.of(), (_, _) -> {}));
         ClusterImage begun = apply(cluster(1), planner.begin(cluster(1), small));
 
@@ -270,12 +272,12 @@ class ClusterPlannerTest {
     @Test
     void anUnknownInheritedRetentionDeletesNothingUnlessTheNewNodesHaveOne() {
         RestoreSource old = source(SampleImages.plain(), "").withOldest(Map.of(SampleImages.ORDERS, 0L));
-        ClusterPlanner late = new ClusterPlanner(old, Duration.ofDays(30).toMillis());
+        ClusterPlanner late = new ClusterPlanner(old, OPEN_NODE, Duration.ofDays(30).toMillis());
 
         assertThat(late.preview(Map.of()).getFirst().configs()).containsEntry("retention.ms", "-1");
         assertThat(late.preview(Map.of("log.retention.hours", "1")).getFirst().configs())
                 .isEmpty();
-        assertThat(new ClusterPlanner(old, 1_000).preview(Map.of()).getFirst().configs())
+        assertThat(new ClusterPlanner(old, OPEN_NODE, 1_000).preview(Map.of()).getFirst().configs())
                 .isEmpty();
     }
 
@@ -285,7 +287,7 @@ class ClusterPlannerTest {
                 SampleImages.copied(SampleImages.plain(), 0, 10, RemoteLog.Mode.LOADING, new ObjectAddress("", "m"));
 
         TopicPlan plan =
-                new ClusterPlanner(source(backup, ""), 10).preview(Map.of()).getFirst();
+                new ClusterPlanner(source(backup, ""), OPEN_NODE, 10).preview(Map.of()).getFirst();
 
         assertThat(plan.partitions()).extracting(TopicPlan.Start::isLoading).containsExactly(true, false);
     }
@@ -304,7 +306,7 @@ class ClusterPlannerTest {
     }
 
     private static ClusterImage restored(ClusterImage backup, String ownUrl, long nowMs, ClusterImage cluster) {
-        ClusterPlanner planner = new ClusterPlanner(source(backup, ownUrl), nowMs);
+        ClusterPlanner planner = new ClusterPlanner(source(backup, ownUrl), OPEN_NODE, nowMs);
         ClusterImage image = apply(cluster, planner.begin(cluster, SETTINGS));
         for (List<Command> next; !(next = planner.nextTopics(image, SETTINGS, CATALOG)).isEmpty(); )
             image = apply(image, next);

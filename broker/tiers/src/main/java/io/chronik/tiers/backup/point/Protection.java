@@ -1,0 +1,55 @@
+package io.chronik.tiers.backup.point;
+
+import java.util.stream.Stream;
+import java.util.List;
+import java.util.Set;
+import java.util.EnumSet;
+import io.chronik.host.config.NodeSettings;
+import io.chronik.host.config.Listener;
+import io.chronik.host.config.NodeConfig;
+/// What a node's static settings do to protect its data. Backups store the names.
+public enum Protection {
+    AUTHORIZATION("an authorizer (authorizer.class.name)"),
+    DENY_BY_DEFAULT("denial by default (no allow.everyone.if.no.acl.found, and no User:ANONYMOUS in super.users)"),
+    CLIENT_AUTHENTICATION("authentication on all client listeners"),
+    CLIENT_TLS("TLS on all client listeners"),
+    INTERNAL_TLS("TLS on the internal listener"),
+    HTTP_TLS("https:// in chronik.http.listener");
+
+    private final String description;
+
+    Protection(String description) {
+        this.description = description;
+    }
+
+    public String description() {
+        return description;
+    }
+
+    public static Set<Protection> of(NodeConfig config) {
+        NodeSettings settings = config.settings();
+        List<Listener> clients = config.listeners().clients();
+        Set<Protection> all = EnumSet.noneOf(Protection.class);
+        if (!settings.text("authorizer.class.name").orElse("").isBlank()) all.add(AUTHORIZATION);
+        if (deniesByDefault(settings)) all.add(DENY_BY_DEFAULT);
+        if (clients.stream().allMatch(listener -> authenticates(listener, settings))) all.add(CLIENT_AUTHENTICATION);
+        if (clients.stream().allMatch(Protection::encrypts)) all.add(CLIENT_TLS);
+        if (encrypts(config.listeners().internal())) all.add(INTERNAL_TLS);
+        if (config.httpIsEncrypted()) all.add(HTTP_TLS);
+        return all;
+    }
+
+    private static boolean deniesByDefault(NodeSettings settings) {
+        return !settings.flag("allow.everyone.if.no.acl.found")
+                && Stream.of(settings.text("super.users").orElse("").split(";", -1)).noneMatch(user -> user.strip().equals("User:ANONYMOUS"));
+    }
+
+    private static boolean authenticates(Listener listener, NodeSettings settings) {
+        String clientAuth = settings.ofListener(listener.name()).text("ssl.client.auth").orElse("");
+        return listener.securityProtocol().startsWith("SASL") || (encrypts(listener) && clientAuth.strip().equalsIgnoreCase("required"));
+    }
+
+    private static boolean encrypts(Listener listener) {
+        return listener.securityProtocol().endsWith("SSL");
+    }
+}
