@@ -1,5 +1,6 @@
 package io.chronik.search.protocol;
 
+import java.util.Optional;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.search.message.SearchResponse;
@@ -18,5 +19,6 @@ public sealed interface SearchCall {
     /// @param access as the client, for reading the hits from the log
     record Search(ClusterAccess access, List<String> topics, String body) implements SearchCall {}
 
-    record Mapping(List<String> topics) implements SearchCall {}
+    /// @param access as the client, if ACLs apply
+    record Mapping(Optional<ClusterAccess> access, List<String> topics) implements SearchCall {}
 }

@@ -13,9 +13,10 @@ import java.util.TreeMap;
 final class MappingResponse {
     private MappingResponse() {}
 
-    static Map<String, Object> of(IndexView index) {
+    static Map<String, Object> of(IndexView index, Set<String> shown) {
         Property root = new Property();
         for (String path : index.mapping().fields().keySet()) {
+            if (!shown.contains(path)) continue;
             Property property = root;
             for (String name : path.split("\\.", -1))
                 property = property.children.computeIfAbsent(name, _ -> new Property());

@@ -1,5 +1,8 @@
 package io.chronik.search.query;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Optional;
+import java.util.Set;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
@@ -57,29 +60,33 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
                     "too_many_clauses",
                     "The query has more than " + SearchScope.MAX_CLAUSES + " clauses. A word counts once for each field"
                             + " that has it, so use fewer words or name the fields."));
-        } catch (Failure e) {
-            String reason = String.valueOf(e.getMessage());
-            return error(
-                    e.getCause() instanceof AuthorizationException
-                            ? new SearchRefused(403, "security_exception", reason)
-                            : new SearchRefused(503, "unavailable_shards_exception", reason));
-        } catch (IOException | UncheckedIOException e) {
-            return error(new SearchRefused(503, "unavailable_shards_exception", "Cannot read the index: " + e));
+        } catch (Failure | IOException | UncheckedIOException e) {
+            return error(refusal(e));
         } finally {
             views.forEach(IndexView::close);
         }
     }
 
-    public SearchResponse.Reply mapping(List<String> topics) {
+    /// @param log reads in the caller's name; null if the caller may read all schemas
+    public SearchResponse.Reply mapping(@Nullable TopicSource log, List<String> topics) {
+        Deadline deadline = new Deadline(clock, Optional.empty());
         Map<String, Object> response = new TreeMap<>();
         for (String topic : topics) {
             try (IndexView index = indexes.open(topic)) {
-                response.put(topic, MappingResponse.of(index));
+                Set<String> shown = log == null ? index.mapping().fields().keySet() : new ReadableFields(index, log, deadline).paths(log.find(topic).filter(found -> found.id().equals(index.topicId())).orElseThrow(() -> notFound(topic)));
+                response.put(topic, MappingResponse.of(index, shown));
+            } catch (Failure | IOException | UncheckedIOException e) {
+                return error(refusal(e));
             } catch (SearchRefused e) {
                 return error(e);
             }
         }
         return new SearchResponse.Reply(200, Json.line(response));
+    }
+
+    private static SearchRefused refusal(Exception e) {
+        String reason = e instanceof Failure ? String.valueOf(e.getMessage()) : "Cannot read the index: " + e;
+        return e.getCause() instanceof AuthorizationException ? new SearchRefused(403, "security_exception", reason) : new SearchRefused(503, "unavailable_shards_exception", reason);
     }
 
     private static SearchRefused notFound(String topic) {
