@@ -467,8 +467,7 @@ class LinkOperationsTest {
         target.links.create("private", spec("private"));
 
         eventually(() -> assertThat(
-                        Files.getPosixFilePermissions(directory.resolve("target/node-1/metadata/__cluster_metadata-0")))
-                .isEqualTo(PosixFilePermissions.fromString("rwx------")));
+                        Files.getPosixFilePermissions(directory.resolve("target/node-1"))).isEqualTo(PosixFilePermissions.fromString("rwx------")));
     }
 
     @Test

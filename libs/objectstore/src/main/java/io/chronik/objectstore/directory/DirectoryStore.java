@@ -50,6 +50,7 @@ public final class DirectoryStore implements ObjectStore {
     private static final int MAX_THREADS = 32;
 
     private final Path root;
+    private final StoreModes modes;
     private final Requests requests;
     private final AtomicBoolean swept = new AtomicBoolean();
     private volatile boolean wasPresent;
@@ -64,6 +65,7 @@ public final class DirectoryStore implements ObjectStore {
 
     public DirectoryStore(Path root, Duration timeout) {
         this.root = root.toAbsolutePath().normalize();
+        this.modes = new StoreModes(this.root);
         this.requests = new Requests(MAX_THREADS, timeout, "Check the file system that the directory is on.");
     }
 
@@ -184,7 +186,7 @@ public final class DirectoryStore implements ObjectStore {
 
     private Path write(Path file, Content content, Request request) throws IOException {
         Path incomplete = root.resolve(INCOMPLETE);
-        if (!wasPresent) createDurably(incomplete);
+        if (!wasPresent) create(incomplete);
         wasPresent = true;
         if (!swept.getAndSet(true)) removeAbandoned(incomplete);
         Path temporary = incomplete.resolve(UUID.randomUUID().toString());
@@ -192,6 +194,7 @@ public final class DirectoryStore implements ObjectStore {
             try (InputStream in = new ContentStream(content, request);
                     FileChannel out =
                             FileChannel.open(temporary, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
+                modes.onFileCreated(temporary);
                 copyDurably(in, out);
             }
             request.checkWanted();
@@ -225,16 +228,25 @@ public final class DirectoryStore implements ObjectStore {
     }
 
     /// A concurrent delete may remove the target's directory while it is still empty.
-    private static void rename(Path temporary, Path file) throws IOException {
+    private void rename(Path temporary, Path file) throws IOException {
         for (int attempt = 1; ; attempt++) {
             try {
-                Files.createDirectories(requireNonNull(file.getParent()));
+                modes.createDirectories(requireNonNull(file.getParent()));
                 Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
                 return;
             } catch (NoSuchFileException | FileAlreadyExistsException e) {
                 if (attempt == 100) throw e;
             }
         }
+    }
+
+    private synchronized void create(Path incomplete) throws IOException {
+        if (!Files.exists(root)) {
+            createDurably(root);
+            modes.onRootCreated();
+        }
+        modes.createDirectories(incomplete);
+        sync(root);
     }
 
     private static void createDurably(Path directory) throws IOException {

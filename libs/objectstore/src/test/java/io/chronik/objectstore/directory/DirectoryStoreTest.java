@@ -1,5 +1,6 @@
 package io.chronik.objectstore.directory;
 
+import java.nio.file.attribute.PosixFilePermissions;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -140,5 +141,17 @@ class DirectoryStoreTest extends StoreContract {
 
         assertThat(failureOf(store.list("", ""))).hasMessageContaining("is a directory");
         assertThat(failureOf(store.put("a", Content.of(new byte[1])))).hasMessageContaining("is a directory");
+    }
+
+    @Test
+    void aNewStoreIsPrivateAndObjectsTakeThePermissionsOfItsDirectory() throws IOException {
+        store.put("old/a", Content.of(new byte[1])).join();
+        Files.setPosixFilePermissions(root, PosixFilePermissions.fromString("rwxrwx---"));
+
+        store.put("new/deep/a", Content.of(new byte[1])).join();
+
+        assertThat(List.of("old", "old/a", "new", "new/deep", "new/deep/a"))
+                .map(key -> PosixFilePermissions.toString(Files.getPosixFilePermissions(root.resolve(key))))
+                .containsExactly("rwx------", "rw-------", "rwxrwx---", "rwxrwx---", "rw-rw----");
     }
 }

@@ -7,7 +7,6 @@ import io.chronik.partitions.replica.UncleanElections;
 import io.chronik.quorum.address.NodeAddress;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.quorum.controller.PeerProbe;
-import io.chronik.quorum.directory.MetadataDirectoryPermissions;
 import io.chronik.server.clock.ClockExchange;
 import io.chronik.server.memory.HeapReport;
 import io.chronik.server.memory.NodeMemory;
@@ -79,8 +78,6 @@ public record JoinedNode(
         });
         metadata.addListener(replicas.throttles());
         metadata.addListener(new IgnoredSettingsLog(LOG::warn));
-        metadata.addListener(
-                new MetadataDirectoryPermissions(resources.directory().log()));
         metadata.addListener(new UncleanElections(resources.config().nodeId(), metrics.replication()));
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.server.wiring;
 
+import io.chronik.host.files.PrivateDirectory;
 import io.chronik.api.Lifecycle;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Invariant;
@@ -128,6 +129,7 @@ public record NodeResources(
                         .withProducerIdExpirationMs(storage.producerIdExpirationMs())
                         .withTails(storage.tails()),
                 new SyncListener(node.context().metrics(), node.fatal(), disk));
+        PrivateDirectory.restrict(storage.directory(), storage.directory().resolve("lock"));
         store.commitRoute().fix(storage.commitRoute());
         return store;
     }

@@ -190,8 +190,7 @@ class KafkaSecurityToolsTest {
     }
 
     private boolean othersMayReadTheMetadata() throws IOException {
-        return Files.getPosixFilePermissions(node.dataDir().resolve("metadata/__cluster_metadata-0"))
-                .contains(PosixFilePermission.OTHERS_EXECUTE);
+        return Files.getPosixFilePermissions(node.dataDir()).contains(PosixFilePermission.OTHERS_EXECUTE);
     }
 
     private String tokens(Path login, String... arguments) {
