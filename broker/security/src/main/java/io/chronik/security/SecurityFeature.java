@@ -1,5 +1,7 @@
 package io.chronik.security;
 
+import org.slf4j.Logger;
+import io.chronik.security.audit.AuditFile;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.api.extension.Extensions;
@@ -41,6 +43,7 @@ public final class SecurityFeature implements SecurityProvider {
     private @Nullable SecurityServices services;
     private @Nullable OidcProvider provider;
     private volatile @Nullable ServingContext serving;
+    private @Nullable Logger auditLog;
 
     @Override
     public String name() {
@@ -59,6 +62,7 @@ public final class SecurityFeature implements SecurityProvider {
         if (OidcConfig.isEnabled(node.config().settings()))
             SignOnSetup.checkFiles(node.config().settings());
         node.router().addLazily(List.of("/v1/session"), () -> sessionRoutes(node.router()));
+        auditLog = AuditFile.logger(node);
     }
 
     @Override
@@ -67,7 +71,7 @@ public final class SecurityFeature implements SecurityProvider {
             provider = SignOnSetup.provider(node.config(), requireNonNull(sasl), metadata::image);
         services = node.lifecycle()
                 .onStop(new SecurityServices(
-                        node, requireNonNull(sasl), Optional.ofNullable(provider), tls, metadata, table));
+                        node, requireNonNull(sasl), Optional.ofNullable(provider), tls, metadata, table, requireNonNull(auditLog)));
         return services;
     }
 

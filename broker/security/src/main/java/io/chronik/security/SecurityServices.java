@@ -1,5 +1,7 @@
 package io.chronik.security;
 
+import org.slf4j.Logger;
+import io.chronik.security.audit.AuditLog;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.api.authorization.AdminChange;
@@ -67,7 +69,7 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
             Optional<IdentityProvider> provider,
             NodeTls tls,
             MetadataService metadata,
-            AuthorizationTable table) {
+            AuthorizationTable table, Logger auditLog) {
         NodeConfig config = node.config();
         SecurityMetrics metrics = new SecurityMetrics();
         node.metrics().register(metrics::collect);
@@ -81,7 +83,7 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
                 settings,
                 table,
                 new TopicLookup(metadata::image, config.topics().autoCreate()),
-                node.lanes().lane("audit"));
+                new AuditLog(node.lanes().lane("audit"), auditLog));
         this.loginStore = new Lazy<>(() -> new LoginStore(metadata, node.clock()::nowMs));
         this.credentials = new MetadataCredentialStore(
                 metadata::image, loginStore, metadata.clusterId(), TokenSecret.of(settings.set()), node.clock()::nowMs);

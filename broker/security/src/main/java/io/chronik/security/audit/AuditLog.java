@@ -34,7 +34,6 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// The lines of a large request are one event each on the lane, which hands a long run over to the workers. So they
 /// do not stall the thread that the request came on.
 public final class AuditLog {
-    private static final Logger LOG = LoggerFactory.getLogger(AuditLog.class);
     public static final long PERIOD_MS = 1_000;
     public static final int LINES_IN_PERIOD = 10;
     /// How many addresses get their own allowance. All further addresses share one.
@@ -87,6 +86,7 @@ public final class AuditLog {
     }
 
     private final Lane lane;
+    private final Logger log;
 
     /// The counts of the current second, by address. Guarded by `this`, like the fields below.
     private final Map<String, Count> sources = new HashMap<>();
@@ -97,7 +97,8 @@ public final class AuditLog {
     /// Decisions beyond their address's allowance. The first stays until it is written.
     private final Queue<Runnable> backlog = new ArrayDeque<>();
 
-    public AuditLog(Lane lane) {
+    public AuditLog(Lane lane, Logger log) {
+        this.log = log;
         this.lane = lane;
     }
 
@@ -167,8 +168,8 @@ public final class AuditLog {
         return !backlog.isEmpty();
     }
 
-    private static void write(Entry entry) {
-        withOrigin(entry.allowed() ? LOG.atInfo() : LOG.atWarn(), entry.origin())
+    private void write(Entry entry) {
+        withOrigin(entry.allowed() ? log.atInfo() : log.atWarn(), entry.origin())
                 .addKeyValue("operation", entry.requested().permission().operation())
                 .addKeyValue("on", entry.requested().permission().type())
                 .addKeyValue("name", entry.requested().name())
@@ -176,8 +177,8 @@ public final class AuditLog {
                 .log(entry.allowed() ? "allowed" : "denied");
     }
 
-    private static void writeAuthentication(Origin origin, String user, String mechanism, @Nullable String failure) {
-        LoggingEventBuilder line = withOrigin(failure == null ? LOG.atInfo() : LOG.atWarn(), origin)
+    private void writeAuthentication(Origin origin, String user, String mechanism, @Nullable String failure) {
+        LoggingEventBuilder line = withOrigin(failure == null ? log.atInfo() : log.atWarn(), origin)
                 .addKeyValue("user", user)
                 .addKeyValue("mechanism", mechanism);
         if (failure == null) line.log("authenticated");
@@ -192,7 +193,7 @@ public final class AuditLog {
         }
         ended.forEach((source, count) -> {
             if (count.leftOut > 0)
-                LOG.atWarn()
+                log.atWarn()
                         .addKeyValue("from", source)
                         .addKeyValue("leftOut", count.leftOut)
                         .log("repeated authorization decisions were not logged");
@@ -218,9 +219,9 @@ public final class AuditLog {
         else then.run();
     }
 
-    private static void write(Origin origin, AdminChange change) {
+    private void write(Origin origin, AdminChange change) {
         boolean isCertain = change.error() == Errors.NONE;
-        LoggingEventBuilder line = withOrigin(isCertain ? LOG.atInfo() : LOG.atWarn(), origin);
+        LoggingEventBuilder line = withOrigin(isCertain ? log.atInfo() : log.atWarn(), origin);
         if (!isCertain) line = line.addKeyValue("change", change.what()).addKeyValue("error", change.error());
         for (AdminChange.Detail detail : change.details()) line = line.addKeyValue(detail.key(), detail.value());
         line.log(isCertain ? change.what() : "the outcome of a change is unknown");

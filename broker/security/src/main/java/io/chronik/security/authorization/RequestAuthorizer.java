@@ -1,5 +1,6 @@
 package io.chronik.security.authorization;
 
+import org.slf4j.LoggerFactory;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
@@ -59,10 +60,14 @@ public final class RequestAuthorizer implements RequestInterceptor, ReadAuthoriz
 
     /// `lane` must be used for nothing but the audit log.
     public RequestAuthorizer(NodeSettings settings, AuthorizationTable table, TopicLookup topics, Lane lane) {
+        this(settings, table, topics, new AuditLog(lane, LoggerFactory.getLogger(AuditLog.class)));
+    }
+
+    public RequestAuthorizer(NodeSettings settings, AuthorizationTable table, TopicLookup topics, AuditLog audit) {
         this.settings = settings;
         this.table = table;
         this.topics = topics;
-        this.audit = new AuditLog(lane);
+        this.audit = audit;
         this.state = BEFORE_FIRST_IMAGE;
     }
 
