@@ -48,14 +48,14 @@ class SecuredUnderLoadTest {
                     Path first = Files.copy(commands.files().resolve("authority.pem"), directory.resolve("first.pem"));
                     encrypted.put("ssl.truststore.location", first.toString());
                     try (SteadyClient late = new SteadyClient("late", topic, encrypted)) {
-                        for (String step : new String[] {"finish", "renew", "renew --authority"}) {
+                        for (String step : new String[] {"finish", "renew --no-revoke", "renew --authority --no-revoke"}) {
                             commands.security(step).expectSuccess();
                             moved.awaitProgress();
                             late.awaitProgress();
                         }
                         acknowledged.addAll(late.end());
                     }
-                    commands.security("renew --retire").expectSuccess();
+                    commands.security("renew --retire --no-revoke").expectSuccess();
                     moved.awaitProgress();
                     acknowledged.addAll(moved.end());
                 }

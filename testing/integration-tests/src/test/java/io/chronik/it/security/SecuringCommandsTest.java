@@ -156,7 +156,7 @@ class SecuringCommandsTest {
             assertThat(commands.security("check").out()).doesNotContain("OPEN");
             assertThat(commands.security("init").expectSuccess().out())
                     .contains("node 2          new certificate, valid until");
-            commands.security("renew").expectSuccess();
+            commands.security("renew --no-revoke").expectSuccess();
             assertThat(Clients.get(admin.describeCluster().nodes())).hasSize(2);
 
             // When it starts again

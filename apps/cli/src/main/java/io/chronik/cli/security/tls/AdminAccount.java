@@ -1,5 +1,10 @@
 package io.chronik.cli.security.tls;
 
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.SecurityUtils;
+import io.chronik.protocol.identity.IdentityResponse;
+import io.chronik.protocol.identity.IdentityRequest;
+import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.security.user.PasswordGenerator;
@@ -55,13 +60,39 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
                     "administrator", "has a certificate, valid until " + ClusterTlsSetup.day(before.orElseThrow()));
             return;
         }
-        CertificateAuthority.Identity identity = authority.client(name, now, life);
+        Instant issued = before.map(old -> CertificateSigner.timeOfSuccessor(old, now)).orElse(now);
+        CertificateAuthority.Identity identity = authority.client(name, issued, life);
         files.write(SecurityDirectory.ADMIN, identity.pem());
         steps.report("administrator", "new certificate, valid until " + ClusterTlsSetup.day(identity.certificate()));
     }
 
-    /// Creates the SCRAM user. The password is saved to disk before it is set in the cluster, so that it cannot be
-    /// lost.
+    /// Connects with the saved certificate, so the earlier ones are revoked only if it works.
+    void revokeEarlierCertificates(String bootstrap) {
+        long beforeMs = certificateIn(files).orElseThrow().getNotBefore().toInstant().toEpochMilli();
+        try (ExtensionClient client = connect(bootstrap)) {
+            // The nodes may map the certificate's name to another.
+            var self = (IdentityResponse.Identity) client.send(IdentityRequest.extension(), new IdentityRequest.DescribeIdentity(Optional.empty()));
+            String user = SecurityUtils.parseKafkaPrincipal(self.principal()).getName();
+            var _ = client.send(IdentityRequest.extension(), new IdentityRequest.RevokeCertificates(user, beforeMs));
+        }
+        steps.report("administrator", "earlier certificates are revoked; copy " + SecurityDirectory.ADMIN + " to their other users");
+    }
+
+    void endLogins(String bootstrap) {
+        try (ExtensionClient client = connect(bootstrap)) {
+            var _ = client.send(IdentityRequest.extension(), new IdentityRequest.RevokeLogins(List.of(), Optional.of(name)));
+        }
+    }
+
+    private ExtensionClient connect(String bootstrap) {
+        return new ExtensionClient(Utils.propsToMap(properties(clientSettings(bootstrap))));
+    }
+
+    private ClientSettings clientSettings(String bootstrap) {
+        return ClientSettings.byCertificate(bootstrap, files.file(SecurityDirectory.TRUSTED), files.file(SecurityDirectory.ADMIN));
+    }
+
+    /// Creates the SCRAM user.
     void makeUser(Admin admin) {
         List<ScramMechanism> known = UserAdmin.mechanisms(admin, name);
         Optional<String> kept = files.read(SecurityDirectory.PASSWORD);
@@ -74,8 +105,12 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
                     "user " + name + " exists; its password is in " + files.file(SecurityDirectory.PASSWORD));
             if (known.containsAll(List.of(ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512))) return;
         }
-        String password = kept.map(String::strip).orElseGet(PasswordGenerator::password);
-        if (kept.isEmpty()) files.write(SecurityDirectory.PASSWORD, password + "\n");
+        setPassword(admin, kept.map(String::strip).orElseGet(PasswordGenerator::password));
+    }
+
+    /// The password is saved to disk before it is set in the cluster, so that it cannot be lost.
+    void setPassword(Admin admin, String password) {
+        files.write(SecurityDirectory.PASSWORD, password + "\n");
         AdminResults.await(UserAdmin.set(admin, name, ScramMechanism.SCRAM_SHA_256, password));
         AdminResults.await(UserAdmin.set(admin, name, ScramMechanism.SCRAM_SHA_512, password));
         steps.report(
@@ -111,8 +146,7 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
 
     /// Checks that the administrator can authenticate, and then writes the client properties files.
     ClientSettings open(String bootstrap) {
-        ClientSettings settings = ClientSettings.byCertificate(
-                bootstrap, files.file(SecurityDirectory.TRUSTED), files.file(SecurityDirectory.ADMIN));
+        ClientSettings settings = clientSettings(bootstrap);
         try (Admin own = Admin.create(properties(settings))) {
             var _ = UserAdmin.all(own);
         }

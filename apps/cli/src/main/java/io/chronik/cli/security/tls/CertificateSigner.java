@@ -1,5 +1,6 @@
 package io.chronik.cli.security.tls;
 
+import java.util.Collections;
 import java.math.BigInteger;
 import java.security.GeneralSecurityException;
 import java.security.KeyPair;
@@ -53,6 +54,12 @@ final class CertificateSigner {
     }
 
     private CertificateSigner() {}
+
+    /// When to issue the successor of `old`, so that its validity starts later. Revocation tells the two apart by that.
+    static Instant timeOfSuccessor(X509Certificate old, Instant now) {
+        Instant start = old.getNotBefore().toInstant().plusSeconds(1);
+        return start.isBefore(now) ? Collections.max(List.of(now, start.plus(BACKDATING))) : now;
+    }
 
     static KeyPair newKeys() {
         try {

@@ -154,10 +154,14 @@ final class ClusterTlsSetup implements AutoCloseable {
         return text.isBlank() ? List.of() : Pems.certificates(text, name);
     }
 
+    int metadataVersion() {
+        return UpgradeProgress.of(admin, members).finalized();
+    }
+
     /// Fails unless the cluster can no longer roll back. An earlier release would present the certificate that the
     /// node was first given, which may have expired by then.
     void checkCanRenewItself() {
-        int version = UpgradeProgress.of(admin, members).finalized();
+        int version = metadataVersion();
         if (version < MetadataVersions.LONG_ABSENCES)
             throw new Failure("--auto-renew needs metadata version " + MetadataVersions.LONG_ABSENCES
                     + ", but the cluster is at " + version + "; run `chronik cluster upgrade finalize` first");

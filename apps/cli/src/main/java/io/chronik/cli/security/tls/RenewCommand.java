@@ -1,5 +1,7 @@
 package io.chronik.cli.security.tls;
 
+import io.chronik.cli.security.user.PasswordGenerator;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.commands.client.ConnectedCommand;
 import io.chronik.commands.client.TimeoutDiagnosis;
@@ -23,8 +25,9 @@ import picocli.CommandLine.Option;
         aliases = "rotate",
         description = {
             "Rotate the certificates of the nodes and the administrator.",
-            "Open connections are not interrupted. It also works after they have expired, while the cluster has a"
-                    + " quorum; otherwise see `chronik security admit`."
+            "The administrator's earlier certificates are revoked; other connections are not interrupted."
+ + " It also works after they have expired, while the cluster has a"
+ + " quorum; otherwise see `chronik security admit`."
         },
         footer = {
             "",
@@ -35,8 +38,6 @@ import picocli.CommandLine.Option;
             "  chronik security renew --retire        once all clients have the new authority.pem",
         })
 public final class RenewCommand extends ConnectedCommand {
-    private static final Duration LONGEST_RUN = Duration.ofHours(1);
-
     private record Result(String directory, List<StepLog.Step> steps) {}
 
     @Mixin
@@ -50,6 +51,12 @@ public final class RenewCommand extends ConnectedCommand {
 
     @Option(names = "--retire", description = "Stop trusting all CAs except the current one in this directory.")
     private boolean retire;
+
+    @Option(names = "--no-revoke", description = "Keep the administrator's earlier certificates valid, because running programs use them.")
+    private boolean keepsEarlier;
+
+    @Option(names = "--new-password", description = "Also replace the administrator's password, and end its logins.")
+    private boolean newPassword;
 
     @Mixin
     private final AutoRenewOption autoRenew = new AutoRenewOption();
@@ -88,6 +95,7 @@ public final class RenewCommand extends ConnectedCommand {
                     ClusterTlsSetup setup = new ClusterTlsSetup(admin, connection, files, steps, now)) {
                 if (connection.isEncrypted()) setup.expectExpired(client);
                 renew(setup, account, newAuthority && !isRotated, now);
+                endEarlierAccess(admin, setup, account);
             }
         } catch (RuntimeException failure) {
             throw withRemedy(failure);
@@ -96,8 +104,8 @@ public final class RenewCommand extends ConnectedCommand {
         return 0;
     }
 
-    /// Replaces what the command needs to connect, if it has expired or is lost. Returns whether that included the
-    /// CA.
+    /// Replaces what the command needs to connect, which may be expired, revoked or lost. Returns whether that
+    /// included the CA.
     private boolean restoreAccess(AdminAccount account, Instant now) {
         SecurityDirectory files = account.files();
         CertificateAuthority authority = files.authority()
@@ -107,10 +115,7 @@ public final class RenewCommand extends ConnectedCommand {
         if (rotates) authority = rotate(authority, account, now);
         files.checkNotExpired(authority, now);
         if (files.read(SecurityDirectory.TRUSTED).isEmpty()) files.save(authority);
-        boolean isValid = AdminAccount.certificateIn(files)
-                .filter(own -> own.getNotAfter().toInstant().isAfter(now.plus(LONGEST_RUN)))
-                .isPresent();
-        if (!isValid) account.certify(authority, now, directory.life(), true);
+        account.certify(authority, now, directory.life(), true);
         connection.useWithoutFile(ClientSettings.javaByCertificate(
                 files.file(SecurityDirectory.TRUSTED), files.file(SecurityDirectory.ADMIN)));
         return rotates;
@@ -125,7 +130,7 @@ public final class RenewCommand extends ConnectedCommand {
         setup.trust(authority);
         setup.certify(authority, new ClusterTlsSetup.Terms(List.of(), directory.life(), autoRenew.choice(), true));
         setup.awaitServed();
-        account.certify(authority, now, directory.life(), true);
+        if (rotates || retire) account.certify(authority, now, directory.life(), true);
         if (retire) {
             setup.trustOnly(authority);
             files.save(authority);
@@ -140,6 +145,16 @@ public final class RenewCommand extends ConnectedCommand {
                             "need the new " + files.file(SecurityDirectory.TRUSTED) + " before "
                                     + ClusterTlsSetup.day(authority.former().getFirst())
                                     + "; then run `chronik security renew --retire`");
+    }
+
+    /// Comes last, because it can close the connections of `admin`.
+    private void endEarlierAccess(Admin admin, ClusterTlsSetup setup, AdminAccount account) {
+        boolean canRevoke = setup.metadataVersion() >= MetadataVersions.LONG_ABSENCES;
+        if (newPassword) account.setPassword(admin, PasswordGenerator.password());
+        else account.steps().report("administrator", "keeps its password; --new-password replaces it");
+        if (newPassword && canRevoke) account.endLogins(setup.bootstrap());
+        if (canRevoke && !keepsEarlier) account.revokeEarlierCertificates(setup.bootstrap());
+        else account.steps().report("administrator", "earlier certificates stay valid" + (canRevoke ? "" : "; to revoke them, run `chronik cluster upgrade finalize` and then this command"));
     }
 
     private static CertificateAuthority rotate(CertificateAuthority current, AdminAccount account, Instant now) {

@@ -142,4 +142,16 @@ class CertificateAuthorityTest {
         assertThatThrownBy(() -> NodeCertificateRequest.read(damaged, CLUSTER, 1))
                 .isInstanceOf(Failure.class);
     }
+
+    @Test
+    void aSuccessorStartsLaterAlsoWithinASecondOrOnASlowClock() {
+        Instant time = Instant.parse("2030-01-01T00:00:00Z");
+        CertificateAuthority signer = CertificateAuthority.make("c", time);
+        var old = signer.client("admin", time, Duration.ofDays(1)).certificate();
+
+        for (Instant clock : List.of(time, time.minusSeconds(600))) {
+            var next = signer.client("admin", CertificateSigner.timeOfSuccessor(old, clock), Duration.ofDays(1)).certificate();
+            assertThat(next.getNotBefore()).isAfter(old.getNotBefore()).isBefore(clock);
+        }
+    }
 }

@@ -137,6 +137,33 @@ class ExpiredClusterTest {
         assertThat(NodeIssuer.hasIssued(shown(1).getFirst())).isFalse();
     }
 
+    @Test
+    void aRotationRevokesTheAdministratorsEarlierCertificateUnlessItIsToldNotTo() {
+        // Given
+        secure(1, "");
+        String old = files.read(SecurityDirectory.ADMIN).orElseThrow();
+        files.write("old.pem", old);
+        String withOld = "topic list -X ssl.keystore.location=" + files.file("old.pem");
+        String password = files.read(SecurityDirectory.PASSWORD).orElseThrow();
+        assertThat(security(0, "rotate --no-revoke")).contains("stay valid", "keeps its password");
+        asAdministrator(0, withOld);
+        String listUsers = "security user list --command-config " + files.file("by-password");
+        files.write("by-password", ClientSettings.byPassword(cluster.bootstrapServers(), files.file(SecurityDirectory.TRUSTED), "admin", password.strip()).java());
+        chronik(0, listUsers);
+
+        // When
+        security(0, "rotate --new-password");
+
+        // Then
+        asAdministrator(0, "topic list");
+        TestCluster.eventually(() -> asAdministrator(1, withOld + " --timeout 2"));
+        chronik(1, listUsers);
+
+        // And an old copy of the directory gets back in
+        files.write(SecurityDirectory.ADMIN, old);
+        TestCluster.eventually(() -> security(0, "rotate"));
+    }
+
     private void secure(int nodes, String options) {
         size = nodes;
         cluster = new TestCluster(directory, nodes);
