@@ -15,6 +15,8 @@ public final class SecuredBroker implements Brokers {
     private static final String MASTER = "master";
     /// The one whom rules are for.
     public static final String USER = "user";
+
+    public static final String MEMBER = "member";
     /// Of users who are there as long as the bench and listen to loopback.
     private static final String PASSWORD = "bench-only";
 
@@ -52,7 +54,7 @@ public final class SecuredBroker implements Brokers {
                         SecuredAccess.LOGIN,
                         new Target(login, pids, client(MASTER), Map.of()),
                         SecuredAccess.LOGIN_UNDER_RULES,
-                        new Target(login, pids, client(USER), Map.of())));
+                        new Target(login, pids, client(USER), Map.of()), SecuredAccess.LOGIN_OF_MEMBER, new Target(login, pids, client(MEMBER), Map.of())));
         Topics.await(() -> addUsers(open));
         return new SecuredBroker(process, open);
     }
@@ -106,6 +108,7 @@ public final class SecuredBroker implements Brokers {
         try (UsersAndAcls rules = new UsersAndAcls(open)) {
             rules.addUser(MASTER, PASSWORD);
             rules.addUser(USER, PASSWORD);
+            rules.addUser(MEMBER, PASSWORD);
             return true;
         } catch (IllegalStateException notYet) {
             return false;

@@ -1,5 +1,6 @@
 package io.chronik.bench.cases;
 
+import java.util.stream.IntStream;
 import io.chronik.bench.broker.SecuredBroker;
 import io.chronik.bench.cases.Loads.Produced;
 import io.chronik.bench.load.JavaProducer;
@@ -19,6 +20,7 @@ final class SecuredLoads {
     private static final int PARTITIONS = 12;
     private static final int LINGER_MS = 5;
     private static final int RULES = 1_000;
+    private static final int GROUPS = 50;
 
     private SecuredLoads() {}
 
@@ -31,6 +33,7 @@ final class SecuredLoads {
                 Case.Load.secured("tls-consume-2gib", brokers, Loads.consume(target -> target.by(SecuredAccess.TLS))));
         cases.add(Case.Load.secured("sasl-" + shape, brokers, SecuredLoads::login));
         cases.add(Case.Load.secured("acls-" + shape, brokers, SecuredLoads::manyRules));
+        cases.add(Case.Load.secured("user-groups-" + shape, List.of(Cases.CHRONIK), SecuredLoads::manyGroups));
     }
 
     /// Against the same without a name; both may do everything.
@@ -49,11 +52,30 @@ final class SecuredLoads {
         return Loads.onTopic(target, PARTITIONS, topic -> {
             Collection<AclBinding> others = UsersAndAcls.ofOthers(RULES, topic);
             try (UsersAndAcls rules = new UsersAndAcls(target)) {
-                rules.allowWriting(user, SecuredBroker.USER, topic);
+                rules.allowWriting(user, "User:" + SecuredBroker.USER, topic);
                 return byTurns(producer(user, topic), producer(user, topic), seconds, many -> {
                     if (many) rules.add(others);
                     else rules.remove(others);
                 });
+            }
+        });
+    }
+
+    /// A user who may write through the last of its groups, against one with an ACL of its own and no groups.
+    private static Measured manyGroups(Target target, double seconds) {
+        Target user = target.by(SecuredAccess.LOGIN_UNDER_RULES);
+        Target member = target.by(SecuredAccess.LOGIN_OF_MEMBER);
+        List<String> groups = IntStream.range(0, GROUPS).mapToObj(i -> "team-" + (100 + i)).toList();
+        return Loads.onTopic(target, PARTITIONS, topic -> {
+            List<AclBinding> ofGroups = UsersAndAcls.ofGroups(groups, topic);
+            try (UsersAndAcls rules = new UsersAndAcls(target)) {
+                rules.addMember(SecuredBroker.MEMBER, groups);
+                rules.add(ofGroups);
+                rules.allowWriting(user, "User:" + SecuredBroker.USER, topic);
+                rules.allowWriting(member, "Group:" + groups.getLast(), topic);
+                Produced produced = byTurns(producer(user, topic), producer(member, topic), seconds, _ -> {});
+                rules.remove(ofGroups);
+                return produced;
             }
         });
     }

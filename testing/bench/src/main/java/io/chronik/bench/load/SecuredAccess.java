@@ -7,5 +7,7 @@ public enum SecuredAccess {
     /// With a password and without TLS, as a user who may do everything.
     LOGIN,
     /// The same as a user who may do what rules allow.
-    LOGIN_UNDER_RULES
+    LOGIN_UNDER_RULES,
+    /// The same as another user, who is for groups.
+    LOGIN_OF_MEMBER
 }

@@ -1,5 +1,7 @@
 package io.chronik.bench.load;
 
+import io.chronik.protocol.identity.IdentityRequest;
+import io.chronik.protocol.extension.ExtensionClient;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -27,10 +29,12 @@ public final class UsersAndAcls implements AutoCloseable {
     private static final int TIMEOUT_SECONDS = 60;
     private static final int HASH_ROUNDS = 4096;
 
+    private final Target target;
     private final Admin admin;
 
     /// `target` lets everybody do everything.
     public UsersAndAcls(Target target) {
+        this.target = target;
         this.admin = admin(target);
     }
 
@@ -44,11 +48,30 @@ public final class UsersAndAcls implements AutoCloseable {
                 .all());
     }
 
-    /// Who comes by `user`, named `name`, may write to the topic from now on, and could not before.
-    public void allowWriting(Target user, String name, String topic) {
+    /// Only for Chronik.
+    public void addMember(String name, List<String> groups) {
+        try (var client = new ExtensionClient(target.settings(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrap())))) {
+            for (String group : groups) {
+                var _ = client.send(IdentityRequest.extension(), new IdentityRequest.AlterUserGroup(group, List.of(name), List.of()));
+            }
+        }
+    }
+
+    /// For each group, an ACL on a prefix of its own, and one on the topic that does not allow writing.
+    public static List<AclBinding> ofGroups(List<String> groups, String topic) {
+        List<AclBinding> rules = new ArrayList<>();
+        for (String group : groups) {
+            rules.add(rule("Group:" + group, AclOperation.ALL, group + "-", PatternType.PREFIXED));
+            rules.add(rule("Group:" + group, AclOperation.DESCRIBE_CONFIGS, topic, PatternType.LITERAL));
+        }
+        return rules;
+    }
+
+    /// Lets `user` write to the topic through an ACL of `principal`, and checks that it could not before.
+    public void allowWriting(Target user, String principal, String topic) {
         try (Admin own = admin(user)) {
-            if (sees(own, topic)) throw new IllegalStateException(name + " may see " + topic + " without a rule");
-            add(List.of(rule(name, AclOperation.WRITE, topic, PatternType.LITERAL)));
+            if (sees(own, topic)) throw new IllegalStateException(principal + " may see " + topic + " without a rule");
+            add(List.of(rule(principal, AclOperation.WRITE, topic, PatternType.LITERAL)));
             Topics.await(() -> sees(own, topic));
         }
     }
@@ -69,17 +92,17 @@ public final class UsersAndAcls implements AutoCloseable {
     public static List<AclBinding> ofOthers(int count, String topic) {
         List<AclBinding> rules = new ArrayList<>();
         for (int i = 0; i < count / 2; i++) {
-            rules.add(rule("other-" + i, AclOperation.WRITE, topic + "-" + i, PatternType.LITERAL));
+            rules.add(rule("User:other-" + i, AclOperation.WRITE, topic + "-" + i, PatternType.LITERAL));
             rules.add(rule(
-                    "other-" + i, AclOperation.READ, topic.substring(0, topic.length() - 1), PatternType.PREFIXED));
+                    "User:other-" + i, AclOperation.READ, topic.substring(0, topic.length() - 1), PatternType.PREFIXED));
         }
         return rules;
     }
 
-    private static AclBinding rule(String user, AclOperation operation, String topic, PatternType pattern) {
+    private static AclBinding rule(String principal, AclOperation operation, String topic, PatternType pattern) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, topic, pattern),
-                new AccessControlEntry("User:" + user, "*", operation, AclPermissionType.ALLOW));
+                new AccessControlEntry(principal, "*", operation, AclPermissionType.ALLOW));
     }
 
     /// Returns when they are in force.

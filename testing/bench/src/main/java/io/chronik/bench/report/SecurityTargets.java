@@ -16,8 +16,9 @@ final class SecurityTargets {
     static void addTo(List<TargetRow> bars) {
         tls(bars, "TLS, 1024 B records, batch 64 KiB, 12 partitions: ", "tls-produce-1024b-64kib-12p");
         tls(bars, "TLS, consume 2 GiB, warm: ", "tls-consume-2gib");
-        ofBefore(bars, "SASL without TLS, against no authentication: ", "sasl-produce-1024b-64kib-12p");
-        ofBefore(bars, "1,000 ACLs, against one: ", "acls-produce-1024b-64kib-12p");
+        ofBefore(bars, "SASL without TLS, against no authentication: ", "sasl-produce-1024b-64kib-12p", 0.98);
+        ofBefore(bars, "1,000 ACLs, against one: ", "acls-produce-1024b-64kib-12p", 0.98);
+ofBefore(bars, "A user in 50 groups, against its own ACL: ", "user-groups-produce-1024b-64kib-12p", 0.97);
     }
 
     private static void tls(List<TargetRow> bars, String what, String name) {
@@ -25,8 +26,8 @@ final class SecurityTargets {
         bars.add(TargetRow.kafka(what + "broker CPU s per GiB", name, CPU_PER_GIB, atMost(0.8)));
     }
 
-    private static void ofBefore(List<TargetRow> bars, String what, String name) {
-        bars.add(TargetRow.alone(what + "MiB/s, ratio", name, RATE_RATIO, atLeast(0.98)));
+    private static void ofBefore(List<TargetRow> bars, String what, String name, double ratio) {
+        bars.add(TargetRow.alone(what + "MiB/s, ratio", name, RATE_RATIO, atLeast(ratio)));
         bars.add(TargetRow.alone(what + "broker CPU s per GiB, ratio", name, CPU_RATIO, new Goal.Told()));
     }
 }

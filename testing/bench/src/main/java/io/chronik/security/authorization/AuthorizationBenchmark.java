@@ -1,5 +1,7 @@
 package io.chronik.security.authorization;
 
+import io.chronik.base.Principals;
+import java.util.stream.IntStream;
 import io.chronik.base.Lane;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
@@ -53,7 +55,8 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/// What authorization adds to a Produce request: when it is disabled, and with a thousand ACLs.
+/// What authorization adds to a Produce request: when it is disabled, and with a thousand ACLs of the user or of its
+/// groups.
 @State(Scope.Thread)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.NANOSECONDS)
@@ -66,16 +69,21 @@ public class AuthorizationBenchmark {
     @Param({"-1", "1000"})
     public int aclCount;
 
-    private RequestAuthorizer authorizer = authorizer(-1);
-    private final ClientRequest request = new Produce();
+    @Param({"0", "50"})
+    public int groupCount;
+
+    private RequestAuthorizer authorizer = authorizer(-1, List.of());
+    private ClientRequest request = new Produce(KafkaPrincipal.ANONYMOUS);
     private long handled;
 
     @Setup
     public void setUp() {
-        authorizer = authorizer(aclCount);
+        List<String> groups = IntStream.range(0, groupCount).mapToObj(i -> "team-" + (100 + i)).toList();
+        authorizer = authorizer(aclCount, groups.isEmpty() ? List.of("User:ann") : groups.reversed().stream().map(group -> Principals.GROUP + group).toList());
+        request = new Produce(Principals.user("ann", groups));
     }
 
-    private static RequestAuthorizer authorizer(int count) {
+    private static RequestAuthorizer authorizer(int count, List<String> principals) {
         Map<String, String> settings = count < 0
                 ? Map.of()
                 : Map.of("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
@@ -83,7 +91,7 @@ public class AuthorizationBenchmark {
         for (int i = 0; i < count; i++)
             acls.add(new AclBinding(
                     new ResourcePattern(ResourceType.TOPIC, i == 0 ? "orders" : "topic-" + i, PatternType.LITERAL),
-                    new AccessControlEntry("User:ANONYMOUS", "*", AclOperation.WRITE, AclPermissionType.ALLOW)));
+                    new AccessControlEntry(principals.get(i % principals.size()), "*", AclOperation.WRITE, AclPermissionType.ALLOW)));
         ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
         Command added = new SecurityCommand.AddAcls(acls);
         delta.apply(added);
@@ -123,10 +131,11 @@ public class AuthorizationBenchmark {
 
     private static final class Produce implements ClientRequest {
         private final RequestHeader header = new RequestHeader(ApiKeys.PRODUCE, VERSION, "bench", 1);
-        private final ClientConnection connection = new Connection();
+        private final ClientConnection connection;
         private final ProduceRequest body;
 
-        Produce() {
+        Produce(KafkaPrincipal principal) {
+connection = new Connection(principal);
             ProduceRequestData data = new ProduceRequestData().setAcks((short) -1);
             data.topicData()
                     .add(new TopicProduceData()
@@ -176,6 +185,11 @@ public class AuthorizationBenchmark {
 
     private static final class Connection implements ClientConnection {
         private final InetAddress loopback = InetAddress.getLoopbackAddress();
+private final KafkaPrincipal principal;
+
+Connection(KafkaPrincipal principal) {
+this.principal = principal;
+}
 
         @Override
         public long id() {
@@ -194,7 +208,7 @@ public class AuthorizationBenchmark {
 
         @Override
         public KafkaPrincipal principal() {
-            return KafkaPrincipal.ANONYMOUS;
+            return principal;
         }
 
         @Override
