@@ -1,5 +1,7 @@
 package io.chronik.search;
 
+import io.chronik.schemas.protocol.RegistryRequest;
+import io.chronik.admin.carrier.RegistryConnection;
 import static io.chronik.search.SearchCluster.ENABLED;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -337,6 +339,28 @@ class SearchNodeTest {
                 .all());
         eventually(() -> assertThat(ann.copies("schemas")).hasSize(1));
         assertThat(ann.get("/s*/_search").hits("/_id")).isEmpty();
+    }
+
+    @Test
+    void theMappingOmitsTheFieldsOfAForbiddenSchema() {
+        // Given
+        String schema = "{'type':'record','name':'Pay','fields':[{'name':'salary','type':'int'}]}".replace("'", "\\\"");
+        try (RegistryConnection registry = new RegistryConnection(cluster.nodes.properties())) {
+            var register = RegistryRequest.of("POST", "subjects", "hr-value", "versions").withBody("{\"schema\":\"" + schema + "\"}");
+            eventually(() -> assertThat(registry.send(register).body()).contains("\"id\":1"));
+        }
+        cluster.nodes.createTopic("mixed", 1, ENABLED);
+        cluster.produce("mixed", "\0\0\0\0\1\2", "{'page':1}");
+        Admin admin = cluster.nodes.admin();
+        var password = new UserScramCredentialUpsertion("web", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret");
+        AdminResults.await(admin.alterUserScramCredentials(List.of(password)).all());
+        var read = new AclBinding(new ResourcePattern(ResourceType.TOPIC, "mixed", PatternType.LITERAL), new AccessControlEntry("User:web", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        AdminResults.await(admin.createAcls(List.of(read)).all());
+
+        // Then
+        eventually(() -> assertThat(http.get("/mixed/_mapping").text()).contains("page", "salary"));
+        for (String route : List.of("/mixed/_mapping", "/_mapping", "/mixed/_search"))
+            eventually(() -> assertThat(http.as("web").get(route).text()).contains("page").doesNotContain("salary"));
     }
 
     private static AclBinding allowAnn(AclOperation operation, String topic) {

@@ -132,6 +132,13 @@ class StreamsApisTest {
     }
 
     @Test
+    void anInternalTopicCannotTakeTheTableOfAnotherTeam() {
+        TopicInfo named = CHANGELOG.duplicate().setTopicConfigs(List.of(new KeyValue().setKey("chronik.iceberg.table.name").setValue("hr-bonus")));
+
+        assertThat(statusOf(send(1, join("app", "a", stateful("in", named))))).contains("Unauthorized to configure");
+    }
+
+    @Test
     void aFailedCreationIsReportedAndNotRepeatedAtOnce() {
         // Given
         TopicInfo threeReplicas = CHANGELOG.duplicate().setReplicationFactor((short) 3);
@@ -233,6 +240,7 @@ class StreamsApisTest {
 
         @Override
         public boolean isAllowed(ResourcePermission requested) {
+            if (requested.name().startsWith("hr-")) return false;
             return mayCreate || requested.permission().operation() != AclOperation.CREATE;
         }
 

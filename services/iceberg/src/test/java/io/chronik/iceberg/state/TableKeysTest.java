@@ -1,5 +1,6 @@
 package io.chronik.iceberg.state;
 
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Optional;
@@ -31,5 +32,10 @@ class TableKeysTest {
                 .contains(inTerm(2).term());
         assertThat(TableKeys.termOf("m/0000000001-00000001-0200-4000-9123-456789abcdef.metadata.json"))
                 .isEmpty();
+    }
+
+    @Test
+    void aTableWithALongerNameIsAnotherTable() {
+        assertThatThrownBy(() -> inTerm(1).keyOf("s3://b/iceberg/tables/team/data/a.parquet")).hasMessageContaining("not in its directory");
     }
 }

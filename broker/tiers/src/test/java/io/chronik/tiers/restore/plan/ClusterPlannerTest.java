@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.plan;
 
+import io.chronik.tiers.backup.point.Protection;
 import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -48,6 +49,15 @@ class ClusterPlannerTest {
     private static final ConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final ControllerSettings SETTINGS = ControllerSettings.defaults();
     private static final RemoteLog.OpenTransaction OPEN = new RemoteLog.OpenTransaction(7, (short) 2, 40);
+
+    @Test
+    void anOlderPointIsJudgedByItsMetadata() {
+        var withUsers = new BackupPoint("old", 1, 1, SampleImages.empty(), Map.of(), BackupPoint.Secrets.OMITTED);
+
+        assertThat(OPEN_NODE.missing(source(SampleImages.empty(), "").point())).isEmpty();
+        assertThat(OPEN_NODE.missing(withUsers)).containsExactly(Protection.CLIENT_AUTHENTICATION);
+        assertThat(OPEN_NODE.missing(source(backup(), "").point())).contains(Protection.AUTHORIZATION, Protection.INTERNAL_TLS);
+    }
 
     @Test
     void restoresWhatClientsCreatedAndNothingOfTheOldNodes() {

@@ -73,6 +73,15 @@ class SecuritySyncTest {
     }
 
     @Test
+    void aGroupMayIncludeAnAdministrator() {
+        cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(LOCAL_ADMIN))));
+        assertThat(follow(onCluster("Group:temps", DENY))).singleElement().asString().contains("Group:temps");
+
+        cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(onCluster("Group:ops", ALLOW)))));
+        assertThat(follow(onCluster("eve", DENY))).singleElement().asString().contains("User:eve");
+    }
+
+    @Test
     void clusterAclsDoNotEndTheAccessOfEveryone() {
         cluster = new LinkedCluster(1, Map.of(AUTHORIZER, "standard", "allow.everyone.if.no.acl.found", "true"));
 
@@ -137,6 +146,6 @@ class SecuritySyncTest {
     private static AclBinding acl(ResourceType type, String name, String user, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(type, name, PatternType.LITERAL),
-                new AccessControlEntry("User:" + user, "*", AclOperation.ALL, permission));
+                new AccessControlEntry(user.contains(":") ? user : "User:" + user, "*", AclOperation.ALL, permission));
     }
 }
