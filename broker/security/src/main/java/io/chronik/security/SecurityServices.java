@@ -1,9 +1,5 @@
 package io.chronik.security;
 
-import org.slf4j.Logger;
-import io.chronik.security.audit.AuditLog;
-import static java.util.Objects.requireNonNull;
-
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
@@ -22,6 +18,7 @@ import io.chronik.net.listener.ListenerSecurity;
 import io.chronik.net.tls.Encryption;
 import io.chronik.partitions.fetch.ReadAuthorizer;
 import io.chronik.quorum.controller.MetadataService;
+import io.chronik.security.audit.AuditLog;
 import io.chronik.security.authorization.RequestAuthorizer;
 import io.chronik.security.identity.IdentityService;
 import io.chronik.security.identity.LoginStore;
@@ -39,11 +36,10 @@ import io.chronik.server.security.NodeSecurity;
 import io.chronik.tls.NodeTls;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicReference;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.server.authorizer.Authorizer;
-import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /// Creates a node's authorizer, authenticator and quotas, and keeps them up to date with the metadata. Close it
 /// after the client listeners. Thread-safe.
@@ -69,7 +65,8 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
             Optional<IdentityProvider> provider,
             NodeTls tls,
             MetadataService metadata,
-            AuthorizationTable table, Logger auditLog) {
+            AuthorizationTable table,
+            Logger auditLog) {
         NodeConfig config = node.config();
         SecurityMetrics metrics = new SecurityMetrics();
         node.metrics().register(metrics::collect);
@@ -192,12 +189,15 @@ final class SecurityServices implements NodeSecurity, AutoCloseable {
     /// Once the cluster's settings enable TLS on a PLAINTEXT listener, a client without a certificate can use SASL
     /// there. The mechanisms are not loaded before that.
     private ConnectionAuthenticator optionalSasl(Listener listener) {
-        Lazy<ConnectionAuthenticator> offered = new Lazy<>(() -> authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
+        Lazy<ConnectionAuthenticator> offered =
+                new Lazy<>(() -> authenticator.of(SaslConfigParser.offered(settings, listener.name()), false));
         // HTTP accepts the listener's users and tokens too, and may get the first client.
         if (tls.ofCluster().isOn()) {
             var _ = offered.get();
         }
-        return (connection, requests) -> tls.ofCluster().isOn() ? tlsClients.get().watch(connection, offered.get().wrap(connection, requests)) : requests;
+        return (connection, requests) -> tls.ofCluster().isOn()
+                ? tlsClients.get().watch(connection, offered.get().wrap(connection, requests))
+                : requests;
     }
 
     @Override

@@ -1,8 +1,9 @@
 package io.chronik.tls;
 
+import io.chronik.host.config.NodeConfig;
 import io.chronik.net.tls.Encryption;
 import java.util.Optional;
-import io.chronik.host.config.NodeConfig;
+
 /// What `chronik security admit` has given a node, which therefore requires TLS from its start.
 ///
 /// @param authorities the trusted CAs, as PEM
@@ -17,6 +18,7 @@ public record Admission(String authorities, String organization) {
             return Optional.empty();
         }
         if (nodes.mode() != Encryption.Mode.REQUIRED) return Optional.empty();
-        return NodeUri.of(nodes.keys().certificate()).map(own -> new Admission(Pem.text(nodes.keys().authorities()), own.clusterId()));
+        return NodeUri.of(nodes.keys().certificate())
+                .map(own -> new Admission(Pem.text(nodes.keys().authorities()), own.clusterId()));
     }
 }

@@ -1,7 +1,5 @@
 package io.chronik.search;
 
-import io.chronik.schemas.protocol.RegistryRequest;
-import io.chronik.admin.carrier.RegistryConnection;
 import static io.chronik.search.SearchCluster.ENABLED;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -14,9 +12,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.harness.Deadline;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.search.message.SearchRequest;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -346,21 +346,27 @@ class SearchNodeTest {
         // Given
         String schema = "{'type':'record','name':'Pay','fields':[{'name':'salary','type':'int'}]}".replace("'", "\\\"");
         try (RegistryConnection registry = new RegistryConnection(cluster.nodes.properties())) {
-            var register = RegistryRequest.of("POST", "subjects", "hr-value", "versions").withBody("{\"schema\":\"" + schema + "\"}");
+            var register = RegistryRequest.of("POST", "subjects", "hr-value", "versions")
+                    .withBody("{\"schema\":\"" + schema + "\"}");
             eventually(() -> assertThat(registry.send(register).body()).contains("\"id\":1"));
         }
         cluster.nodes.createTopic("mixed", 1, ENABLED);
         cluster.produce("mixed", "\0\0\0\0\1\2", "{'page':1}");
         Admin admin = cluster.nodes.admin();
-        var password = new UserScramCredentialUpsertion("web", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret");
+        var password = new UserScramCredentialUpsertion(
+                "web", new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096), "secret");
         AdminResults.await(admin.alterUserScramCredentials(List.of(password)).all());
-        var read = new AclBinding(new ResourcePattern(ResourceType.TOPIC, "mixed", PatternType.LITERAL), new AccessControlEntry("User:web", "*", AclOperation.READ, AclPermissionType.ALLOW));
+        var read = new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "mixed", PatternType.LITERAL),
+                new AccessControlEntry("User:web", "*", AclOperation.READ, AclPermissionType.ALLOW));
         AdminResults.await(admin.createAcls(List.of(read)).all());
 
         // Then
         eventually(() -> assertThat(http.get("/mixed/_mapping").text()).contains("page", "salary"));
         for (String route : List.of("/mixed/_mapping", "/_mapping", "/mixed/_search"))
-            eventually(() -> assertThat(http.as("web").get(route).text()).contains("page").doesNotContain("salary"));
+            eventually(() -> assertThat(http.as("web").get(route).text())
+                    .contains("page")
+                    .doesNotContain("salary"));
     }
 
     private static AclBinding allowAnn(AclOperation operation, String topic) {

@@ -17,7 +17,7 @@ public final class RestorePreview {
     private RestorePreview() {}
 
     public static int print(NodeConfig config, PrintWriter out) {
-NodeSettings settings = config.settings();
+        NodeSettings settings = config.settings();
         if (settings.set().getOrDefault(RestoreSettings.URL, "").isBlank())
             throw new Failure("--dry-run needs --restore");
         try (NodeStores stores = NodeTiers.openStores(settings, new StoreMeter())) {

@@ -1,6 +1,5 @@
 package io.chronik.groups.streams;
 
-import io.chronik.server.authorization.TableNames;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.api.authorization.AdminChange;
@@ -11,6 +10,7 @@ import io.chronik.net.ClientRequest;
 import io.chronik.quorum.controller.ControllerRequests;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.quorum.controller.Requester;
+import io.chronik.server.authorization.TableNames;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
@@ -76,7 +76,9 @@ public final class StreamsTopicCreator {
                 .toList();
         if (!denied.isEmpty()) return Optional.of("Unauthorized to CREATE on topics " + summary(denied) + ".");
         for (CreatableTopic topic : missing) {
-            if (!topic.configs().stream().allMatch(config -> TableNames.authorize(topic.name(), config.name(), config.value(), image, granted)))
+            if (!topic.configs().stream()
+                    .allMatch(config ->
+                            TableNames.authorize(topic.name(), config.name(), config.value(), image, granted)))
                 return Optional.of("Unauthorized to configure the topic " + topic.name() + ": " + TableNames.RULE);
         }
         UUID group = UUID.nameUUIDFromBytes(groupId.getBytes(UTF_8));

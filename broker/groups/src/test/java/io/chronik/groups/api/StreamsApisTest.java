@@ -133,7 +133,10 @@ class StreamsApisTest {
 
     @Test
     void anInternalTopicCannotTakeTheTableOfAnotherTeam() {
-        TopicInfo named = CHANGELOG.duplicate().setTopicConfigs(List.of(new KeyValue().setKey("chronik.iceberg.table.name").setValue("hr-bonus")));
+        TopicInfo named = CHANGELOG
+                .duplicate()
+                .setTopicConfigs(List.of(
+                        new KeyValue().setKey("chronik.iceberg.table.name").setValue("hr-bonus")));
 
         assertThat(statusOf(send(1, join("app", "a", stateful("in", named))))).contains("Unauthorized to configure");
     }

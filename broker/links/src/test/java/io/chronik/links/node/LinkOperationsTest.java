@@ -466,8 +466,8 @@ class LinkOperationsTest {
     void onlyItsOwnerCanReadTheMetadataOfALink() {
         target.links.create("private", spec("private"));
 
-        eventually(() -> assertThat(
-                        Files.getPosixFilePermissions(directory.resolve("target/node-1"))).isEqualTo(PosixFilePermissions.fromString("rwx------")));
+        eventually(() -> assertThat(Files.getPosixFilePermissions(directory.resolve("target/node-1")))
+                .isEqualTo(PosixFilePermissions.fromString("rwx------")));
     }
 
     @Test

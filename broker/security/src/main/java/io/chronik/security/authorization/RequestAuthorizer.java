@@ -1,6 +1,5 @@
 package io.chronik.security.authorization;
 
-import org.slf4j.LoggerFactory;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
@@ -37,6 +36,7 @@ import org.apache.kafka.common.resource.ResourceType;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /// Authorizes every request on the client listeners. A request reaches its handler only through its entry in the
 /// [AuthorizationTable]. While authorization is disabled, the permission checks are skipped. Administrative changes

@@ -1,17 +1,20 @@
 package io.chronik.security.audit;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import java.net.InetAddress;
-import org.apache.kafka.common.security.auth.KafkaPrincipal;
+
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.host.logging.LogFile;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
 class AuthenticationAuditTest {
-    private static final AuditLog.Origin ORIGIN = new AuditLog.Origin(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "", "HTTP");
+    private static final AuditLog.Origin ORIGIN =
+            new AuditLog.Origin(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress(), "", "HTTP");
 
     @Test
     void repeatedSuccessesAreWrittenOnceAndRepeatedFailuresAreCounted(@TempDir Path directory) throws IOException {
@@ -25,8 +28,10 @@ class AuthenticationAuditTest {
         time.advance(AuditLog.RECENT_MS);
         audit.addAuthentication(ORIGIN, "ann", "PLAIN", null);
         // Then
-        assertThat(Files.readAllLines(file)).hasSize(AuditLog.LINES_IN_PERIOD + 3)
+        assertThat(Files.readAllLines(file))
+                .hasSize(AuditLog.LINES_IN_PERIOD + 3)
                 .anyMatch(line -> line.contains("\"leftOut\":90"))
-                .filteredOn(line -> line.contains("\"authenticated\"")).hasSize(2);
+                .filteredOn(line -> line.contains("\"authenticated\""))
+                .hasSize(2);
     }
 }

@@ -68,8 +68,7 @@ public final class NodeBackup implements TierPart {
         this.nodeId = cluster.nodeId();
         this.peers = new BackupPeers(cluster.peers());
         this.cuts = new NodeCuts(cluster, copier);
-        this.details =
-                PointDetails.ofNode(cluster.node().config());
+        this.details = PointDetails.ofNode(cluster.node().config());
         this.store = store;
         this.access = access;
         this.copier = copier;

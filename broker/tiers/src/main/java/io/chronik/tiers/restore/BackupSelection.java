@@ -1,9 +1,5 @@
 package io.chronik.tiers.restore;
 
-import io.chronik.tiers.backup.point.Protection;
-import java.util.stream.Collectors;
-import java.util.Set;
-import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.tiers.backup.point.BackupFailure;
@@ -11,10 +7,13 @@ import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PointId;
-import io.chronik.tiers.restore.plan.ClusterPlanner;
+import io.chronik.tiers.backup.point.Protection;
 import io.chronik.tiers.restore.plan.RestoreSource;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.tiers.store.Stores;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// Reads the backup point that a cluster is restored from, and rejects one that the operator would not want restored in
 /// this way. Blocks, and throws [StoreFailure] or [BackupFailure].
@@ -42,10 +41,14 @@ record BackupSelection(RestoreSettings settings, RestoredSecurity security, Stor
         Set<Protection> missing = security.missing(point);
         if (!missing.isEmpty() && !settings.allowsUnsecured()) {
             throw new BackupFailure("the backup is of a secured cluster, and this node "
-                    + (missing.contains(Protection.AUTHORIZATION) ? "would let every client read its records" : "is less protected")
-                    + ". It lacks " + missing.stream().map(Protection::description).collect(Collectors.joining("; "))
+                    + (missing.contains(Protection.AUTHORIZATION)
+                            ? "would let every client read its records"
+                            : "is less protected")
+                    + ". It lacks "
+                    + missing.stream().map(Protection::description).collect(Collectors.joining("; "))
                     + ". Give each node the old security settings, or a certificate with `chronik security admit ID --data-dir DIR`;"
-                    + " see docs/operations/restore.md. Only if the records need no protection, set " + RestoreSettings.ALLOW_UNSECURED + "=true.");
+                    + " see docs/operations/restore.md. Only if the records need no protection, set "
+                    + RestoreSettings.ALLOW_UNSECURED + "=true.");
         }
     }
 }

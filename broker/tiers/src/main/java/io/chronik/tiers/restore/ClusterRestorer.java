@@ -1,7 +1,5 @@
 package io.chronik.tiers.restore;
 
-import java.util.concurrent.CountDownLatch;
-import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.host.config.ClusterConfig;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.startup.StartFailure;
@@ -21,10 +19,12 @@ import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.ClusterPlanner;
 import io.chronik.tiers.restore.plan.RestoreSource;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.tiers.store.Stores;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -142,10 +142,11 @@ public final class ClusterRestorer {
 
     private void restore() {
         RestoredSecurity security = RestoredSecurity.of(cluster.node().config());
-RestoreSource source = new BackupSelection(settings, security, stores)
+        RestoreSource source = new BackupSelection(settings, security, stores)
                 .read(metadata.image().tiers().restores().cluster());
         ClusterPlanner planner = new ClusterPlanner(
-                OldestSegments.addTo(source, _ -> true, new CopyReader(stores)), security,
+                OldestSegments.addTo(source, _ -> true, new CopyReader(stores)),
+                security,
                 cluster.node().clock().nowMs());
         LOG.atInfo()
                 .addKeyValue("url", source.url())

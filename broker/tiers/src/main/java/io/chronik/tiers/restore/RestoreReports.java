@@ -1,8 +1,7 @@
 package io.chronik.tiers.restore;
 
-import io.chronik.host.config.NodeConfig;
-import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.admin.restore.RestoreReport;
+import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.ClusterRestore;
@@ -12,6 +11,7 @@ import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.ClusterPlanner;
 import io.chronik.tiers.restore.plan.RestoreSource;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.tiers.restore.plan.TopicPlan;
 import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
@@ -41,9 +41,10 @@ public final class RestoreReports {
 
     /// What `chronik start --restore` would restore with these settings. It only reads the store, and blocks.
     public static RestoreReport preview(NodeConfig config, Stores stores, long nowMs) {
-NodeSettings settings = config.settings();
-RestoredSecurity security = RestoredSecurity.of(config);
-        RestoreSource source = new BackupSelection(RestoreSettings.of(settings), security, stores).read(Optional.empty());
+        NodeSettings settings = config.settings();
+        RestoredSecurity security = RestoredSecurity.of(config);
+        RestoreSource source =
+                new BackupSelection(RestoreSettings.of(settings), security, stores).read(Optional.empty());
         ClusterPlanner planner =
                 new ClusterPlanner(OldestSegments.addTo(source, _ -> true, new CopyReader(stores)), security, nowMs);
         return new RestoreReport(

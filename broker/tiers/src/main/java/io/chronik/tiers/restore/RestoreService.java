@@ -1,6 +1,5 @@
 package io.chronik.tiers.restore;
 
-import io.chronik.server.authorization.TableNames;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest;
 import io.chronik.admin.restore.RestoreRequest.DescribeRestore;
@@ -13,6 +12,7 @@ import io.chronik.base.Tags;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.protocol.extension.Extension;
+import io.chronik.server.authorization.TableNames;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.tiers.restore.plan.TopicCreation;
@@ -58,7 +58,8 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
                 ExtensionService.require(
                         permissions, Permission.ofCluster(AclOperation.ALTER).onCluster());
                 ExtensionService.require(permissions, CREATE.on(restore.newName()));
-                TableNames.require(restore.newName(), restore.configs(), cluster.metadata().image(), permissions);
+                TableNames.require(
+                        restore.newName(), restore.configs(), cluster.metadata().image(), permissions);
             }
         }
     }
@@ -81,7 +82,7 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
                 .with("topic", restore.newName())
                 .with("sourceTopic", restore.topic())
                 .with("forced", restore.force().orElse(null))
-.with("url", restore.url().orElse(null))
+                .with("url", restore.url().orElse(null))
                 .with("toTimeMs", restore.toTimeMs().orElse(null)));
     }
 }

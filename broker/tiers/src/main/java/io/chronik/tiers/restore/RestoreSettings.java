@@ -13,11 +13,7 @@ import java.util.Optional;
 /// @param url normalized; empty if the node is not asked to restore
 /// @param timeMs the newest backup point at or before this time is restored
 public record RestoreSettings(
-        String url,
-        long timeMs,
-        boolean allowsUnsecured,
-        boolean allowsMissingKey,
-        Optional<Path> keyFile) {
+        String url, long timeMs, boolean allowsUnsecured, boolean allowsMissingKey, Optional<Path> keyFile) {
     public static final String URL = "chronik.restore.url";
     public static final String TIME = "chronik.restore.time";
     static final String ALLOW_UNSECURED = "chronik.restore.allow.unsecured";

@@ -1,9 +1,8 @@
 package io.chronik.tiers.restore;
 
-import io.chronik.api.authorization.ClientPermissions;
-import io.chronik.server.trash.AdditionalReaders;
 import io.chronik.admin.restore.RestoreReport;
 import io.chronik.admin.restore.RestoreRequest.RestoreFromBackup;
+import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
@@ -20,6 +19,7 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.objectstore.open.ObjectStores;
 import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.trash.AdditionalReaders;
 import io.chronik.tiers.backup.point.BackupFailure;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
@@ -58,7 +58,8 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
 
     RestoreReport restore(RestoreFromBackup request, ClientPermissions permissions) {
         check(request);
-        Optional<String> accepted = AdditionalReaders.check(cluster, request.topic(), request.newName(), request.force().orElse(false), permissions);
+        Optional<String> accepted = AdditionalReaders.check(
+                cluster, request.topic(), request.newName(), request.force().orElse(false), permissions);
         try {
             String url = urlOf(request);
             if (url.equals(ownUrl())) request.toTimeMs().ifPresent(catchUp::accept);
@@ -74,8 +75,10 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
                     .map(point -> new RestoreSource(point, url, ownUrl(), points.recoveryPointMs(point)))
                     .map(source -> OldestSegments.addTo(source, found.topicId()::equals, new CopyReader(stores)))
                     .toList();
-            Optional<String> readers = accepted.or(() -> AdditionalReaders.sinceBackup(cluster, sources.getFirst().point().image().security().acls(), request.topic(), request.newName()));
-            TopicPlan plan = plan(request, found, sources).with(Map.of(), readers.stream().toList());
+            Optional<String> readers = accepted.or(() -> AdditionalReaders.sinceBackup(
+                    cluster, sources.getFirst().point().image().security().acls(), request.topic(), request.newName()));
+            TopicPlan plan = plan(request, found, sources)
+                    .with(Map.of(), readers.stream().toList());
             return create(plan, sources.getLast(), request.dryRun());
         } catch (StoreFailure | BackupFailure e) {
             throw new InvalidRequestException("Cannot read the backup: " + e.getMessage(), e);

@@ -1,6 +1,7 @@
 package io.chronik.metadata.security;
 
 import io.chronik.base.Principals;
+
 /// Compares the principals of ACLs without knowing the members of groups, which an identity provider can change.
 public final class AclPrincipals {
     public static final String ANY_USER = "User:*";

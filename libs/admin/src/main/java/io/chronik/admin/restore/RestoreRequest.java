@@ -26,6 +26,7 @@ public sealed interface RestoreRequest {
             Optional<String> url,
             Optional<Long> toTimeMs,
             Map<String, String> configs,
-            boolean dryRun, Optional<Boolean> force)
+            boolean dryRun,
+            Optional<Boolean> force)
             implements RestoreRequest {}
 }

@@ -1,12 +1,12 @@
 package io.chronik.host.files;
 
-import java.nio.file.NoSuchFileException;
-import org.slf4j.LoggerFactory;
-import java.nio.file.LinkOption;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import org.slf4j.LoggerFactory;
+
 /// Keeps other users of the machine out of a data directory. That also covers the files of earlier releases, without
 /// visiting them. The launcher's umask covers new files.
 public final class PrivateDirectory {
@@ -17,8 +17,8 @@ public final class PrivateDirectory {
 
     private PrivateDirectory() {}
 
-    /// If the directory has another owner than `ownFile`, as a Kubernetes volume has, its entries are restricted instead.
-    /// A failure is only logged, since some file systems have fixed modes.
+    /// If the directory has another owner than `ownFile`, as a Kubernetes volume has, its entries are restricted
+    /// instead. A failure is only logged, since some file systems have fixed modes.
     public static void restrict(Path directory, Path ownFile) {
         try {
             int mode = (int) Files.getAttribute(directory, MODE);
@@ -30,7 +30,8 @@ public final class PrivateDirectory {
         } catch (UnsupportedOperationException _) {
             // The file system has no POSIX permissions.
         } catch (IOException e) {
-            LoggerFactory.getLogger(PrivateDirectory.class).atWarn()
+            LoggerFactory.getLogger(PrivateDirectory.class)
+                    .atWarn()
                     .addKeyValue("directory", directory)
                     .addKeyValue("reason", e.toString())
                     .log("other users of this machine may be able to read the data directory; give it mode 700");
@@ -41,7 +42,8 @@ public final class PrivateDirectory {
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
             for (Path entry : entries) {
                 try {
-                    if (!Files.isSymbolicLink(entry) && Files.getAttribute(entry, UID).equals(user)) close(entry);
+                    if (!Files.isSymbolicLink(entry)
+                            && Files.getAttribute(entry, UID).equals(user)) close(entry);
                 } catch (NoSuchFileException _) {
                     // Deleted meanwhile.
                 }

@@ -1,24 +1,24 @@
 package io.chronik.host.logging;
 
-import org.slf4j.spi.LoggingEventBuilder;
-import org.slf4j.LoggerFactory;
-import org.slf4j.Logger;
-import ch.qos.logback.core.AppenderBase;
-import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.LoggerContext;
-import java.nio.file.FileAlreadyExistsException;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import java.io.FileOutputStream;
-import org.jspecify.annotations.Nullable;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.PosixFilePermission;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Set;
-import java.nio.file.attribute.PosixFilePermissions;
-import java.nio.file.attribute.PosixFilePermission;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.RandomAccessFile;
-import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.slf4j.spi.LoggingEventBuilder;
+
 /// A private file of JSON lines, with a logger that no log level affects. Thread-safe; logging blocks on the disk.
 ///
 /// The file is opened for each line, so another program can rename or truncate it at any time. A line that cannot be
@@ -36,7 +36,8 @@ public final class LogFile {
     public LogFile(Path file, long maxBytes, int backupCount) throws IOException {
         if (Files.exists(file) && !Files.isRegularFile(file)) throw new IOException("it is not a regular file");
         append(file, new byte[0]);
-        if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ)) Files.setPosixFilePermissions(file, OWNER_ONLY);
+        if (Files.getPosixFilePermissions(file).contains(PosixFilePermission.OTHERS_READ))
+            Files.setPosixFilePermissions(file, OWNER_ONLY);
         this.path = file.toRealPath();
         this.maxBytes = maxBytes;
         this.backupCount = backupCount;
@@ -72,7 +73,8 @@ public final class LogFile {
             problem = null;
         } catch (IOException e) {
             problem = e.toString();
-            LoggingEventBuilder copy = LoggerFactory.getLogger(event.getLoggerName()).atError();
+            LoggingEventBuilder copy =
+                    LoggerFactory.getLogger(event.getLoggerName()).atError();
             if (event.getKeyValuePairs() != null) {
                 for (var pair : event.getKeyValuePairs()) copy = copy.addKeyValue(pair.key, pair.value);
             }
@@ -84,7 +86,8 @@ public final class LogFile {
     private void rotate() throws IOException {
         int last = 1;
         while (last < backupCount && Files.exists(backup(last))) last++;
-        for (int i = last; i > 0; i--) Files.move(i == 1 ? path : backup(i - 1), backup(i), StandardCopyOption.ATOMIC_MOVE);
+        for (int i = last; i > 0; i--)
+            Files.move(i == 1 ? path : backup(i - 1), backup(i), StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path backup(int number) {

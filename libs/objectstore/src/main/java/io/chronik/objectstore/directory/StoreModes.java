@@ -1,9 +1,11 @@
 package io.chronik.objectstore.directory;
 
 import static java.util.Objects.requireNonNull;
-import java.nio.file.Path;
-import java.nio.file.Files;
+
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+
 /// Gives what is written to a store the permissions of the store's directory, whatever the umask. So the operator
 /// decides there whether other users can read it.
 record StoreModes(Path root) {

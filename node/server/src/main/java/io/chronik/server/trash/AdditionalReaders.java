@@ -1,22 +1,22 @@
 package io.chronik.server.trash;
 
-import io.chronik.metadata.config.KafkaConfigCatalog;
-import io.chronik.metadata.config.EffectiveConfig;
-import java.util.stream.Collectors;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import io.chronik.api.authorization.Permission;
 import io.chronik.api.authorization.ClientPermissions;
-import io.chronik.server.feature.ClusterContext;
-import java.util.Optional;
+import io.chronik.api.authorization.Permission;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.security.AclPrincipals;
+import io.chronik.server.feature.ClusterContext;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePatternFilter;
 import org.apache.kafka.common.resource.ResourceType;
@@ -30,15 +30,19 @@ public final class AdditionalReaders {
 
     /// Throws if there are additional readers. Only a client that could change the ACLs anyway may insist, or learn
     /// who they are. Returns the warning for that case.
-    public static Optional<String> check(ClusterContext cluster, String oldName, String newName, boolean force, ClientPermissions permissions) {
+    public static Optional<String> check(
+            ClusterContext cluster, String oldName, String newName, boolean force, ClientPermissions permissions) {
         if (!cluster.security().isAuthorizationEnabled()) return Optional.empty();
-        SortedSet<String> readers = of(cluster.metadata().image().security().acls(), oldName, newName, allowsIfNoAcl(cluster));
+        SortedSet<String> readers =
+                of(cluster.metadata().image().security().acls(), oldName, newName, allowsIfNoAcl(cluster));
         return check(readers, oldName, newName, force, permissions);
     }
 
-    static Optional<String> check(SortedSet<String> readers, String oldName, String newName, boolean force, ClientPermissions permissions) {
+    static Optional<String> check(
+            SortedSet<String> readers, String oldName, String newName, boolean force, ClientPermissions permissions) {
         if (readers.isEmpty()) return Optional.empty();
-        boolean managesAcls = permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
+        boolean managesAcls =
+                permissions.isAllowed(Permission.ofCluster(AclOperation.ALTER).onCluster());
         String who = managesAcls ? text(readers) : "other principals";
         String problem = "The ACLs let " + who + " read " + newName + " but not " + oldName + ".";
         if (managesAcls && force) return Optional.of(problem);
@@ -47,21 +51,33 @@ public final class AdditionalReaders {
     }
 
     /// A warning if the ACLs of a backup, which may be another cluster's, gave the topic fewer readers.
-    public static Optional<String> sinceBackup(ClusterContext cluster, Collection<AclBinding> backup, String oldName, String newName) {
+    public static Optional<String> sinceBackup(
+            ClusterContext cluster, Collection<AclBinding> backup, String oldName, String newName) {
         if (backup.isEmpty()) return Optional.empty();
         if (!cluster.security().isAuthorizationEnabled())
             return Optional.of("The backup has ACLs, but this cluster lets every client read " + newName + ".");
-        SortedSet<String> readers = of(entriesOf(backup, oldName), entriesOf(cluster.metadata().image().security().acls(), newName), allowsIfNoAcl(cluster));
-        return readers.isEmpty() ? Optional.empty() : Optional.of("The ACLs let " + text(readers) + " read " + newName + ", but those in the backup did not let them read " + oldName + ".");
+        SortedSet<String> readers = of(
+                entriesOf(backup, oldName),
+                entriesOf(cluster.metadata().image().security().acls(), newName),
+                allowsIfNoAcl(cluster));
+        return readers.isEmpty()
+                ? Optional.empty()
+                : Optional.of("The ACLs let " + text(readers) + " read " + newName
+                        + ", but those in the backup did not let them read " + oldName + ".");
     }
 
     private static String text(SortedSet<String> readers) {
         int more = readers.size() - READERS_IN_MESSAGE;
-        return readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", ")) + (more > 0 ? " and " + more + " more" : "");
+        return readers.stream().limit(READERS_IN_MESSAGE).collect(Collectors.joining(", "))
+                + (more > 0 ? " and " + more + " more" : "");
     }
 
     private static boolean allowsIfNoAcl(ClusterContext cluster) {
-        return new EffectiveConfig(new KafkaConfigCatalog(), cluster.metadata().image(), cluster.nodeId(), cluster.node().config().settings().set())
+        return new EffectiveConfig(
+                        new KafkaConfigCatalog(),
+                        cluster.metadata().image(),
+                        cluster.nodeId(),
+                        cluster.node().config().settings().set())
                 .nodeValue("allow.everyone.if.no.acl.found")
                 .map(value -> Boolean.parseBoolean(value.strip()))
                 .orElse(false);
@@ -73,7 +89,8 @@ public final class AdditionalReaders {
         return of(entriesOf(acls, oldName), entriesOf(acls, newName), allowIfNoAcl);
     }
 
-    private static SortedSet<String> of(List<AccessControlEntry> before, List<AccessControlEntry> after, boolean allowIfNoAcl) {
+    private static SortedSet<String> of(
+            List<AccessControlEntry> before, List<AccessControlEntry> after, boolean allowIfNoAcl) {
         SortedSet<String> readers = new TreeSet<>();
         if (allowIfNoAcl && before.isEmpty()) return readers;
         if (allowIfNoAcl && after.isEmpty()) readers.add(AclPrincipals.ANY_USER);
@@ -82,7 +99,8 @@ public final class AdditionalReaders {
             if (!isCovered(allow, reads(before, AclPermissionType.ALLOW))) readers.add(allow.principal());
         }
         for (AccessControlEntry deny : reads(before, AclPermissionType.DENY)) {
-            boolean matters = allowed.stream().anyMatch(allow -> AclPrincipals.mayOverlap(allow.principal(), deny.principal()));
+            boolean matters =
+                    allowed.stream().anyMatch(allow -> AclPrincipals.mayOverlap(allow.principal(), deny.principal()));
             if (matters && !isCovered(deny, reads(after, AclPermissionType.DENY))) readers.add(deny.principal());
         }
         return readers;

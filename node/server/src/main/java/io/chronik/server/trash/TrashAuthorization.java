@@ -8,11 +8,7 @@ import io.chronik.protocol.trash.TrashRequest.DescribeTrash;
 import io.chronik.protocol.trash.TrashRequest.ListTrash;
 import io.chronik.protocol.trash.TrashRequest.PurgeFromTrash;
 import io.chronik.protocol.trash.TrashRequest.RestoreFromTrash;
-import java.util.Optional;
-import java.util.SortedSet;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
 import org.apache.kafka.common.resource.ResourceType;
 
 /// The permissions that requests about the trash need.

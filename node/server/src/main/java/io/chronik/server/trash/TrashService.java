@@ -1,6 +1,5 @@
 package io.chronik.server.trash;
 
-import io.chronik.server.authorization.TableNames;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.extension.ExtensionService;
@@ -27,16 +26,15 @@ import io.chronik.protocol.trash.TrashResponse.TrashEntry;
 import io.chronik.protocol.trash.TrashResponse.TrashStatus;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.replication.WallClock;
+import io.chronik.server.authorization.TableNames;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
@@ -64,7 +62,8 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     @Override
     public void authorize(TrashRequest request, ClientPermissions permissions) {
         TrashAuthorization.check(request, permissions);
-        if (request instanceof RestoreFromTrash restore) TableNames.require(restore.newName(), restore.configs(), metadata.image(), permissions);
+        if (request instanceof RestoreFromTrash restore)
+            TableNames.require(restore.newName(), restore.configs(), metadata.image(), permissions);
     }
 
     @Override

@@ -1,12 +1,12 @@
 package io.chronik.server.wiring;
 
-import io.chronik.host.files.PrivateDirectory;
 import io.chronik.api.Lifecycle;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Invariant;
 import io.chronik.base.Tags;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.host.files.PrivateDirectory;
 import io.chronik.host.lane.Lanes;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.LogStore;

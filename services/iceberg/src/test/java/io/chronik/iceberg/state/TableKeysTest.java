@@ -1,7 +1,7 @@
 package io.chronik.iceberg.state;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Optional;
 import java.util.UUID;
@@ -36,6 +36,7 @@ class TableKeysTest {
 
     @Test
     void aTableWithALongerNameIsAnotherTable() {
-        assertThatThrownBy(() -> inTerm(1).keyOf("s3://b/iceberg/tables/team/data/a.parquet")).hasMessageContaining("not in its directory");
+        assertThatThrownBy(() -> inTerm(1).keyOf("s3://b/iceberg/tables/team/data/a.parquet"))
+                .hasMessageContaining("not in its directory");
     }
 }

@@ -52,7 +52,10 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
     public SearchResponse handle(SearchCall call) {
         return switch (call) {
             case SearchCall.Assign assign -> assign(assign);
-            case SearchCall.Mapping mapping -> mapping.access().map(access -> callers.using(access, source -> searches.mapping(source, mapping.topics()))).orElseGet(() -> searches.mapping(null, mapping.topics()));
+            case SearchCall.Mapping mapping ->
+                mapping.access()
+                        .map(access -> callers.using(access, source -> searches.mapping(source, mapping.topics())))
+                        .orElseGet(() -> searches.mapping(null, mapping.topics()));
             case SearchCall.Search search ->
                 callers.using(search.access(), source -> searches.search(source, search.topics(), search.body()));
         };

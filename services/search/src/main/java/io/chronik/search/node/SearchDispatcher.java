@@ -144,7 +144,9 @@ final class SearchDispatcher {
         ClusterAccess asClient = new ClusterAccess(own.host(), own.port(), request.clientId(), own.keys());
         SearchCall call = request.body()
                 .<SearchCall>map(body -> new SearchCall.Search(asClient, request.topics(), body))
-                .orElseGet(() -> new SearchCall.Mapping(Optional.of(asClient).filter(_ -> cluster.security().isAuthorizationEnabled()), request.topics()));
+                .orElseGet(() -> new SearchCall.Mapping(
+                        Optional.of(asClient).filter(_ -> cluster.security().isAuthorizationEnabled()),
+                        request.topics()));
         try {
             return running.run(request.clientId(), () -> local.process().call(call));
         } catch (SearchRefused e) {

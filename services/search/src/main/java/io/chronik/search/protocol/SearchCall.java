@@ -1,10 +1,10 @@
 package io.chronik.search.protocol;
 
-import java.util.Optional;
 import io.chronik.api.child.ChildProtocol;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;
+import java.util.Optional;
 
 /// What a node asks of its search process. The node has checked the ACLs, and has resolved the topics.
 public sealed interface SearchCall {

@@ -1,8 +1,5 @@
 package io.chronik.search.query;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Optional;
-import java.util.Set;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Failure;
@@ -21,10 +18,13 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.lucene.search.IndexSearcher;
+import org.jspecify.annotations.Nullable;
 
 /// Serves `_search` and `_mapping`. Thread-safe. A request that cannot be served gets an error in Elasticsearch's
 /// shape.
@@ -73,7 +73,12 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
         Map<String, Object> response = new TreeMap<>();
         for (String topic : topics) {
             try (IndexView index = indexes.open(topic)) {
-                Set<String> shown = log == null ? index.mapping().fields().keySet() : new ReadableFields(index, log, deadline).paths(log.find(topic).filter(found -> found.id().equals(index.topicId())).orElseThrow(() -> notFound(topic)));
+                Set<String> shown = log == null
+                        ? index.mapping().fields().keySet()
+                        : new ReadableFields(index, log, deadline)
+                                .paths(log.find(topic)
+                                        .filter(found -> found.id().equals(index.topicId()))
+                                        .orElseThrow(() -> notFound(topic)));
                 response.put(topic, MappingResponse.of(index, shown));
             } catch (Failure | IOException | UncheckedIOException e) {
                 return error(refusal(e));
@@ -86,7 +91,9 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
 
     private static SearchRefused refusal(Exception e) {
         String reason = e instanceof Failure ? String.valueOf(e.getMessage()) : "Cannot read the index: " + e;
-        return e.getCause() instanceof AuthorizationException ? new SearchRefused(403, "security_exception", reason) : new SearchRefused(503, "unavailable_shards_exception", reason);
+        return e.getCause() instanceof AuthorizationException
+                ? new SearchRefused(403, "security_exception", reason)
+                : new SearchRefused(503, "unavailable_shards_exception", reason);
     }
 
     private static SearchRefused notFound(String topic) {

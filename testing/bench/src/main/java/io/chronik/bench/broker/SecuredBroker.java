@@ -54,7 +54,9 @@ public final class SecuredBroker implements Brokers {
                         SecuredAccess.LOGIN,
                         new Target(login, pids, client(MASTER), Map.of()),
                         SecuredAccess.LOGIN_UNDER_RULES,
-                        new Target(login, pids, client(USER), Map.of()), SecuredAccess.LOGIN_OF_MEMBER, new Target(login, pids, client(MEMBER), Map.of())));
+                        new Target(login, pids, client(USER), Map.of()),
+                        SecuredAccess.LOGIN_OF_MEMBER,
+                        new Target(login, pids, client(MEMBER), Map.of())));
         Topics.await(() -> addUsers(open));
         return new SecuredBroker(process, open);
     }

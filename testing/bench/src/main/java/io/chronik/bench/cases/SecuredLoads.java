@@ -1,6 +1,5 @@
 package io.chronik.bench.cases;
 
-import java.util.stream.IntStream;
 import io.chronik.bench.broker.SecuredBroker;
 import io.chronik.bench.cases.Loads.Produced;
 import io.chronik.bench.load.JavaProducer;
@@ -11,6 +10,7 @@ import io.chronik.bench.load.UsersAndAcls;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AclBinding;
 
 /// Measures the cost of TLS, SASL and ACLs.
@@ -65,7 +65,8 @@ final class SecuredLoads {
     private static Measured manyGroups(Target target, double seconds) {
         Target user = target.by(SecuredAccess.LOGIN_UNDER_RULES);
         Target member = target.by(SecuredAccess.LOGIN_OF_MEMBER);
-        List<String> groups = IntStream.range(0, GROUPS).mapToObj(i -> "team-" + (100 + i)).toList();
+        List<String> groups =
+                IntStream.range(0, GROUPS).mapToObj(i -> "team-" + (100 + i)).toList();
         return Loads.onTopic(target, PARTITIONS, topic -> {
             List<AclBinding> ofGroups = UsersAndAcls.ofGroups(groups, topic);
             try (UsersAndAcls rules = new UsersAndAcls(target)) {

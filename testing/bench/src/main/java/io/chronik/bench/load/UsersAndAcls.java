@@ -1,7 +1,7 @@
 package io.chronik.bench.load;
 
-import io.chronik.protocol.identity.IdentityRequest;
 import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.identity.IdentityRequest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -50,9 +50,12 @@ public final class UsersAndAcls implements AutoCloseable {
 
     /// Only for Chronik.
     public void addMember(String name, List<String> groups) {
-        try (var client = new ExtensionClient(target.settings(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrap())))) {
+        try (var client = new ExtensionClient(
+                target.settings(Map.of(AdminClientConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrap())))) {
             for (String group : groups) {
-                var _ = client.send(IdentityRequest.extension(), new IdentityRequest.AlterUserGroup(group, List.of(name), List.of()));
+                var _ = client.send(
+                        IdentityRequest.extension(),
+                        new IdentityRequest.AlterUserGroup(group, List.of(name), List.of()));
             }
         }
     }
@@ -94,7 +97,10 @@ public final class UsersAndAcls implements AutoCloseable {
         for (int i = 0; i < count / 2; i++) {
             rules.add(rule("User:other-" + i, AclOperation.WRITE, topic + "-" + i, PatternType.LITERAL));
             rules.add(rule(
-                    "User:other-" + i, AclOperation.READ, topic.substring(0, topic.length() - 1), PatternType.PREFIXED));
+                    "User:other-" + i,
+                    AclOperation.READ,
+                    topic.substring(0, topic.length() - 1),
+                    PatternType.PREFIXED));
         }
         return rules;
     }

@@ -18,7 +18,7 @@ final class SecurityTargets {
         tls(bars, "TLS, consume 2 GiB, warm: ", "tls-consume-2gib");
         ofBefore(bars, "SASL without TLS, against no authentication: ", "sasl-produce-1024b-64kib-12p", 0.98);
         ofBefore(bars, "1,000 ACLs, against one: ", "acls-produce-1024b-64kib-12p", 0.98);
-ofBefore(bars, "A user in 50 groups, against its own ACL: ", "user-groups-produce-1024b-64kib-12p", 0.97);
+        ofBefore(bars, "A user in 50 groups, against its own ACL: ", "user-groups-produce-1024b-64kib-12p", 0.97);
     }
 
     private static void tls(List<TargetRow> bars, String what, String name) {

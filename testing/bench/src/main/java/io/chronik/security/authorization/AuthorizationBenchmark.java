@@ -1,8 +1,7 @@
 package io.chronik.security.authorization;
 
-import io.chronik.base.Principals;
-import java.util.stream.IntStream;
 import io.chronik.base.Lane;
+import io.chronik.base.Principals;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -22,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -78,8 +78,16 @@ public class AuthorizationBenchmark {
 
     @Setup
     public void setUp() {
-        List<String> groups = IntStream.range(0, groupCount).mapToObj(i -> "team-" + (100 + i)).toList();
-        authorizer = authorizer(aclCount, groups.isEmpty() ? List.of("User:ann") : groups.reversed().stream().map(group -> Principals.GROUP + group).toList());
+        List<String> groups = IntStream.range(0, groupCount)
+                .mapToObj(i -> "team-" + (100 + i))
+                .toList();
+        authorizer = authorizer(
+                aclCount,
+                groups.isEmpty()
+                        ? List.of("User:ann")
+                        : groups.reversed().stream()
+                                .map(group -> Principals.GROUP + group)
+                                .toList());
         request = new Produce(Principals.user("ann", groups));
     }
 
@@ -91,7 +99,8 @@ public class AuthorizationBenchmark {
         for (int i = 0; i < count; i++)
             acls.add(new AclBinding(
                     new ResourcePattern(ResourceType.TOPIC, i == 0 ? "orders" : "topic-" + i, PatternType.LITERAL),
-                    new AccessControlEntry(principals.get(i % principals.size()), "*", AclOperation.WRITE, AclPermissionType.ALLOW)));
+                    new AccessControlEntry(
+                            principals.get(i % principals.size()), "*", AclOperation.WRITE, AclPermissionType.ALLOW)));
         ImageDelta.Builder delta = new ImageDelta.Builder(ClusterImage.EMPTY);
         Command added = new SecurityCommand.AddAcls(acls);
         delta.apply(added);
@@ -135,7 +144,7 @@ public class AuthorizationBenchmark {
         private final ProduceRequest body;
 
         Produce(KafkaPrincipal principal) {
-connection = new Connection(principal);
+            connection = new Connection(principal);
             ProduceRequestData data = new ProduceRequestData().setAcks((short) -1);
             data.topicData()
                     .add(new TopicProduceData()
@@ -185,11 +194,11 @@ connection = new Connection(principal);
 
     private static final class Connection implements ClientConnection {
         private final InetAddress loopback = InetAddress.getLoopbackAddress();
-private final KafkaPrincipal principal;
+        private final KafkaPrincipal principal;
 
-Connection(KafkaPrincipal principal) {
-this.principal = principal;
-}
+        Connection(KafkaPrincipal principal) {
+            this.principal = principal;
+        }
 
         @Override
         public long id() {

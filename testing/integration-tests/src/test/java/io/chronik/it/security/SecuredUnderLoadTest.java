@@ -48,7 +48,8 @@ class SecuredUnderLoadTest {
                     Path first = Files.copy(commands.files().resolve("authority.pem"), directory.resolve("first.pem"));
                     encrypted.put("ssl.truststore.location", first.toString());
                     try (SteadyClient late = new SteadyClient("late", topic, encrypted)) {
-                        for (String step : new String[] {"finish", "renew --no-revoke", "renew --authority --no-revoke"}) {
+                        for (String step :
+                                new String[] {"finish", "renew --no-revoke", "renew --authority --no-revoke"}) {
                             commands.security(step).expectSuccess();
                             moved.awaitProgress();
                             late.awaitProgress();

@@ -1,16 +1,14 @@
 package io.chronik.cli.security.tls;
 
-import org.apache.kafka.common.utils.Utils;
-import org.apache.kafka.common.utils.internals.SecurityUtils;
-import io.chronik.protocol.identity.IdentityResponse;
-import io.chronik.protocol.identity.IdentityRequest;
-import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.cli.security.user.PasswordGenerator;
 import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.extension.ExtensionClient;
+import io.chronik.protocol.identity.IdentityRequest;
+import io.chronik.protocol.identity.IdentityResponse;
 import java.io.IOException;
 import java.io.StringReader;
 import java.security.cert.X509Certificate;
@@ -25,6 +23,8 @@ import java.util.Properties;
 import java.util.Set;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
+import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.SecurityUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.ParameterException;
 
@@ -60,7 +60,8 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
                     "administrator", "has a certificate, valid until " + ClusterTlsSetup.day(before.orElseThrow()));
             return;
         }
-        Instant issued = before.map(old -> CertificateSigner.timeOfSuccessor(old, now)).orElse(now);
+        Instant issued =
+                before.map(old -> CertificateSigner.timeOfSuccessor(old, now)).orElse(now);
         CertificateAuthority.Identity identity = authority.client(name, issued, life);
         files.write(SecurityDirectory.ADMIN, identity.pem());
         steps.report("administrator", "new certificate, valid until " + ClusterTlsSetup.day(identity.certificate()));
@@ -68,19 +69,24 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
 
     /// Connects with the saved certificate, so the earlier ones are revoked only if it works.
     void revokeEarlierCertificates(String bootstrap) {
-        long beforeMs = certificateIn(files).orElseThrow().getNotBefore().toInstant().toEpochMilli();
+        long beforeMs =
+                certificateIn(files).orElseThrow().getNotBefore().toInstant().toEpochMilli();
         try (ExtensionClient client = connect(bootstrap)) {
             // The nodes may map the certificate's name to another.
-            var self = (IdentityResponse.Identity) client.send(IdentityRequest.extension(), new IdentityRequest.DescribeIdentity(Optional.empty()));
+            var self = (IdentityResponse.Identity)
+                    client.send(IdentityRequest.extension(), new IdentityRequest.DescribeIdentity(Optional.empty()));
             String user = SecurityUtils.parseKafkaPrincipal(self.principal()).getName();
             var _ = client.send(IdentityRequest.extension(), new IdentityRequest.RevokeCertificates(user, beforeMs));
         }
-        steps.report("administrator", "earlier certificates are revoked; copy " + SecurityDirectory.ADMIN + " to their other users");
+        steps.report(
+                "administrator",
+                "earlier certificates are revoked; copy " + SecurityDirectory.ADMIN + " to their other users");
     }
 
     void endLogins(String bootstrap) {
         try (ExtensionClient client = connect(bootstrap)) {
-            var _ = client.send(IdentityRequest.extension(), new IdentityRequest.RevokeLogins(List.of(), Optional.of(name)));
+            var _ = client.send(
+                    IdentityRequest.extension(), new IdentityRequest.RevokeLogins(List.of(), Optional.of(name)));
         }
     }
 
@@ -89,7 +95,8 @@ record AdminAccount(String name, SecurityDirectory files, StepLog steps) {
     }
 
     private ClientSettings clientSettings(String bootstrap) {
-        return ClientSettings.byCertificate(bootstrap, files.file(SecurityDirectory.TRUSTED), files.file(SecurityDirectory.ADMIN));
+        return ClientSettings.byCertificate(
+                bootstrap, files.file(SecurityDirectory.TRUSTED), files.file(SecurityDirectory.ADMIN));
     }
 
     /// Creates the SCRAM user.

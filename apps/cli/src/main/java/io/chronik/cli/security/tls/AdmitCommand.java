@@ -1,6 +1,5 @@
 package io.chronik.cli.security.tls;
 
-import org.apache.kafka.common.Uuid;
 import io.chronik.commands.client.BaseCommand;
 import io.chronik.commands.output.Output;
 import io.chronik.metadata.security.SecurityMode;
@@ -22,6 +21,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.common.Uuid;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -69,7 +69,9 @@ public final class AdmitCommand extends BaseCommand {
             description = "A host name or IP address that clients use to reach the node. Can be repeated.")
     private List<String> hosts = List.of();
 
-    @Option(names = "--new-ca", description = "Create a CA if the directory has none, for a cluster that is restored without its old CA.")
+    @Option(
+            names = "--new-ca",
+            description = "Create a CA if the directory has none, for a cluster that is restored without its old CA.")
     private boolean newAuthority;
 
     @Override
@@ -77,10 +79,13 @@ public final class AdmitCommand extends BaseCommand {
         CertificateHosts.check(hosts, spec.commandLine());
         if (node < 0) throw usage("the node ID must be 0 or greater");
         SecurityDirectory caFiles = directory.open();
-        if (newAuthority && caFiles.authority().isEmpty()) caFiles.save(CertificateAuthority.make(Uuid.randomUuid().toString(), Instant.now()));
+        if (newAuthority && caFiles.authority().isEmpty())
+            caFiles.save(CertificateAuthority.make(Uuid.randomUuid().toString(), Instant.now()));
         CertificateAuthority authority = caFiles.authority()
-                .orElseThrow(() -> new Failure("no CA found in " + caFiles
-                        + "; pass the directory that `chronik security init` created with --directory, or use --new-ca for a restore"));
+                .orElseThrow(
+                        () -> new Failure(
+                                "no CA found in " + caFiles
+                                        + "; pass the directory that `chronik security init` created with --directory, or use --new-ca for a restore"));
         Instant now = Instant.now();
         caFiles.checkNotExpired(authority, now);
         Optional<NodeProperties> started = NodeProperties.readAny(dataDir);
@@ -92,7 +97,9 @@ public final class AdmitCommand extends BaseCommand {
                             ? "start it as usual, and run `chronik security renew` once the nodes are ready"
                             : "start it with --node-id " + node + " --data-dir " + dataDir
                                     + " --join HOST:PORT, then run `chronik security init` again");
-            if (started.isEmpty()) out.println("to restore a backup, start it with --restore URL instead, then run `chronik security renew`");
+            if (started.isEmpty())
+                out.println(
+                        "to restore a backup, start it with --restore URL instead, then run `chronik security renew`");
         });
         return 0;
     }
@@ -101,7 +108,8 @@ public final class AdmitCommand extends BaseCommand {
     private Result readmit(NodeProperties started, CertificateAuthority authority, Instant now) {
         NodeIdentity identity = started.identity();
         // A restored cluster has a CA that was made for another cluster id.
-        boolean isOurs = identity.clusterId().equals(authority.clusterId()) || formerCertificate().map(CertificateSigner::clusterId).equals(Optional.of(authority.clusterId()));
+        boolean isOurs = identity.clusterId().equals(authority.clusterId())
+                || formerCertificate().map(CertificateSigner::clusterId).equals(Optional.of(authority.clusterId()));
         if (identity.nodeId() != node || !isOurs)
             throw new Failure(dataDir + " belongs to node " + identity.nodeId() + " of cluster " + identity.clusterId()
                     + ", not to node " + node + " of cluster " + authority.clusterId());
@@ -131,7 +139,8 @@ public final class AdmitCommand extends BaseCommand {
         KeyPair keys = files.read(ClusterTls.KEY)
                 .map(text -> Pems.pair(text, files.file(ClusterTls.KEY).toString()))
                 .orElseGet(() -> make(files));
-        Collection<String> names = CertificateHosts.all(hosts, formerCertificate().map(CertificateHosts::of).orElse(Set.of()));
+        Collection<String> names = CertificateHosts.all(
+                hosts, formerCertificate().map(CertificateHosts::of).orElse(Set.of()));
         List<X509Certificate> chain =
                 authority.sign(new NodeCertificateRequest(keys.getPublic(), hosts), node, names, now, directory.life());
         files.write(ClusterTls.AUTHORITIES, Pem.text(authority.trusted()));

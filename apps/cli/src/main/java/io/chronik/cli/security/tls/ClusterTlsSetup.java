@@ -1,6 +1,5 @@
 package io.chronik.cli.security.tls;
 
-import java.util.Collections;
 import io.chronik.admin.cluster.BrokerSettings;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.UpgradeProgress;
@@ -20,6 +19,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,7 +98,8 @@ final class ClusterTlsSetup implements AutoCloseable {
     Optional<CertificateAuthority> authority() {
         Optional<CertificateAuthority> known = files.authority();
         known.ifPresent(authority -> {
-            if (!authority.clusterId().equals(members.clusterId()) && Collections.disjoint(trusted(), authority.trusted()))
+            if (!authority.clusterId().equals(members.clusterId())
+                    && Collections.disjoint(trusted(), authority.trusted()))
                 throw new Failure(files + " belongs to cluster " + authority.clusterId() + ", but this is cluster "
                         + members.clusterId() + "; pass another directory with --directory");
             files.checkNotExpired(authority, now);
@@ -224,8 +225,12 @@ final class ClusterTlsSetup implements AutoCloseable {
 
     /// Those of a certificate from `chronik security admit`, which the cluster's settings lack.
     private Set<String> admittedHosts(Node node, CertificateAuthority authority) {
-if (!mode().equals(SecurityMode.REQUIRED)) return Set.of();
-        return shown(node).stream().findFirst().filter(authority::hasSigned).map(CertificateHosts::of).orElse(Set.of());
+        if (!mode().equals(SecurityMode.REQUIRED)) return Set.of();
+        return shown(node).stream()
+                .findFirst()
+                .filter(authority::hasSigned)
+                .map(CertificateHosts::of)
+                .orElse(Set.of());
     }
 
     private static PublicKey issuerKey(Node node, NodeCertificateRequest request) {

@@ -1,13 +1,12 @@
 package io.chronik.cli.security.tls;
 
 import io.chronik.cli.security.user.PasswordGenerator;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.commands.client.AdministratorCommand;
 import io.chronik.commands.client.ConnectedCommand;
 import io.chronik.commands.client.TimeoutDiagnosis;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.protocol.Failure;
 import java.net.ConnectException;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +25,8 @@ import picocli.CommandLine.Option;
         description = {
             "Rotate the certificates of the nodes and the administrator.",
             "The administrator's earlier certificates are revoked; other connections are not interrupted."
- + " It also works after they have expired, while the cluster has a"
- + " quorum; otherwise see `chronik security admit`."
+                    + " It also works after they have expired, while the cluster has a"
+                    + " quorum; otherwise see `chronik security admit`."
         },
         footer = {
             "",
@@ -52,7 +51,9 @@ public final class RenewCommand extends ConnectedCommand {
     @Option(names = "--retire", description = "Stop trusting all CAs except the current one in this directory.")
     private boolean retire;
 
-    @Option(names = "--no-revoke", description = "Keep the administrator's earlier certificates valid, because running programs use them.")
+    @Option(
+            names = "--no-revoke",
+            description = "Keep the administrator's earlier certificates valid, because running programs use them.")
     private boolean keepsEarlier;
 
     @Option(names = "--new-password", description = "Also replace the administrator's password, and end its logins.")
@@ -154,7 +155,14 @@ public final class RenewCommand extends ConnectedCommand {
         else account.steps().report("administrator", "keeps its password; --new-password replaces it");
         if (newPassword && canRevoke) account.endLogins(setup.bootstrap());
         if (canRevoke && !keepsEarlier) account.revokeEarlierCertificates(setup.bootstrap());
-        else account.steps().report("administrator", "earlier certificates stay valid" + (canRevoke ? "" : "; to revoke them, run `chronik cluster upgrade finalize` and then this command"));
+        else
+            account.steps()
+                    .report(
+                            "administrator",
+                            "earlier certificates stay valid"
+                                    + (canRevoke
+                                            ? ""
+                                            : "; to revoke them, run `chronik cluster upgrade finalize` and then this command"));
     }
 
     private static CertificateAuthority rotate(CertificateAuthority current, AdminAccount account, Instant now) {

@@ -150,7 +150,8 @@ class CertificateAuthorityTest {
         var old = signer.client("admin", time, Duration.ofDays(1)).certificate();
 
         for (Instant clock : List.of(time, time.minusSeconds(600))) {
-            var next = signer.client("admin", CertificateSigner.timeOfSuccessor(old, clock), Duration.ofDays(1)).certificate();
+            var next = signer.client("admin", CertificateSigner.timeOfSuccessor(old, clock), Duration.ofDays(1))
+                    .certificate();
             assertThat(next.getNotBefore()).isAfter(old.getNotBefore()).isBefore(clock);
         }
     }

@@ -148,7 +148,14 @@ class ExpiredClusterTest {
         assertThat(security(0, "rotate --no-revoke")).contains("stay valid", "keeps its password");
         asAdministrator(0, withOld);
         String listUsers = "security user list --command-config " + files.file("by-password");
-        files.write("by-password", ClientSettings.byPassword(cluster.bootstrapServers(), files.file(SecurityDirectory.TRUSTED), "admin", password.strip()).java());
+        files.write(
+                "by-password",
+                ClientSettings.byPassword(
+                                cluster.bootstrapServers(),
+                                files.file(SecurityDirectory.TRUSTED),
+                                "admin",
+                                password.strip())
+                        .java());
         chronik(0, listUsers);
 
         // When

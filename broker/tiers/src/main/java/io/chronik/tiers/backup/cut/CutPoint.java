@@ -77,7 +77,12 @@ final class CutPoint {
         return draft.with(
                 cut,
                 completeMs,
-                new PointDetails(draft.details().nodeId(), draft.details().nodeSettings(), true, traits, draft.details().protections()));
+                new PointDetails(
+                        draft.details().nodeId(),
+                        draft.details().nodeSettings(),
+                        true,
+                        traits,
+                        draft.details().protections()));
     }
 
     private final class Position {

@@ -1,17 +1,17 @@
 package io.chronik.tiers.backup.point;
 
 import io.chronik.host.config.NodeConfig;
-import java.util.EnumSet;
-import java.util.Optional;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
@@ -31,7 +31,11 @@ import org.apache.kafka.common.config.ConfigResource;
 /// @param traits of the partitions that are not [Traits#PLAIN]
 /// @param protections those of the controller; absent in the points of earlier releases
 public record PointDetails(
-        int nodeId, Map<String, String> nodeSettings, boolean isCut, Map<PartitionKey, Traits> traits, Optional<Set<Protection>> protections) {
+        int nodeId,
+        Map<String, String> nodeSettings,
+        boolean isCut,
+        Map<PartitionKey, Traits> traits,
+        Optional<Set<Protection>> protections) {
     public static final PointDetails NONE = new PointDetails(-1, Map.of(), false, Map.of());
     private static final int VERSION = 1;
 

@@ -1,12 +1,13 @@
 package io.chronik.tiers.backup.point;
 
-import java.util.stream.Stream;
-import java.util.List;
-import java.util.Set;
-import java.util.EnumSet;
-import io.chronik.host.config.NodeSettings;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.host.config.NodeSettings;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+
 /// What a node's static settings do to protect its data. Backups store the names.
 public enum Protection {
     AUTHORIZATION("an authorizer (authorizer.class.name)"),
@@ -41,12 +42,15 @@ public enum Protection {
 
     private static boolean deniesByDefault(NodeSettings settings) {
         return !settings.flag("allow.everyone.if.no.acl.found")
-                && Stream.of(settings.text("super.users").orElse("").split(";", -1)).noneMatch(user -> user.strip().equals("User:ANONYMOUS"));
+                && Stream.of(settings.text("super.users").orElse("").split(";", -1))
+                        .noneMatch(user -> user.strip().equals("User:ANONYMOUS"));
     }
 
     private static boolean authenticates(Listener listener, NodeSettings settings) {
-        String clientAuth = settings.ofListener(listener.name()).text("ssl.client.auth").orElse("");
-        return listener.securityProtocol().startsWith("SASL") || (encrypts(listener) && clientAuth.strip().equalsIgnoreCase("required"));
+        String clientAuth =
+                settings.ofListener(listener.name()).text("ssl.client.auth").orElse("");
+        return listener.securityProtocol().startsWith("SASL")
+                || (encrypts(listener) && clientAuth.strip().equalsIgnoreCase("required"));
     }
 
     private static boolean encrypts(Listener listener) {

@@ -19,7 +19,6 @@ import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.SecurityImage;
-import io.chronik.metadata.security.SecurityMode;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.tiers.backup.point.BackupPoint;
 import java.util.ArrayList;
@@ -28,7 +27,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
@@ -48,7 +46,6 @@ public final class ClusterPlanner {
     /// Keeps one decision short, and its commands within one batch of the metadata log.
     private static final Cap PARTITIONS_PER_STEP = Cap.of("tiers.restore-step", 1_000, 1);
     private static final int NAMES_IN_NOTE = 10;
-
 
     private final RestoreSource source;
     private final ClusterImage backup;
@@ -96,7 +93,8 @@ public final class ClusterPlanner {
             case Command.SetFeature feature
             when !feature.name().equals(MetadataVersions.FEATURE) -> Optional.of(feature);
             case Command.SetConfig set
-            when set.resource().type() != ConfigResource.Type.TOPIC && set.resource().type() != ConfigResource.Type.BROKER -> Optional.of(set);
+            when set.resource().type() != ConfigResource.Type.TOPIC
+                    && set.resource().type() != ConfigResource.Type.BROKER -> Optional.of(set);
             case SecurityCommand.AddAcls add -> {
                 List<AclBinding> missing = add.acls().stream()
                         .filter(acl -> !image.security().acls().contains(acl))

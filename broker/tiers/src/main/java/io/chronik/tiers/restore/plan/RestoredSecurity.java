@@ -1,21 +1,20 @@
 package io.chronik.tiers.restore.plan;
 
-import java.util.TreeMap;
-import java.util.SortedMap;
-import java.util.stream.Stream;
-import java.util.Optional;
-import java.util.Map;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Set;
-import java.util.EnumSet;
+import io.chronik.host.config.NodeConfig;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.security.SecurityImage;
 import io.chronik.metadata.security.SecurityMode;
-import io.chronik.metadata.ClusterImage;
 import io.chronik.tiers.backup.point.BackupPoint;
-import io.chronik.host.config.NodeConfig;
 import io.chronik.tiers.backup.point.Protection;
 import io.chronik.tls.Admission;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
 /// Compares how a backup's cluster was secured with how the restored one will be.
 ///
 /// @param protections those that the restoring node has
@@ -24,7 +23,8 @@ import io.chronik.tls.Admission;
 public record RestoredSecurity(Set<Protection> protections, Optional<Admission> admission, String superUsers) {
     private static final String AUTHORITIES = "chronik.tls.authorities";
     private static final String SUPER_USERS = "super.users";
-    private static final List<Protection> TLS = List.of(Protection.CLIENT_TLS, Protection.INTERNAL_TLS, Protection.HTTP_TLS);
+    private static final List<Protection> TLS =
+            List.of(Protection.CLIENT_TLS, Protection.INTERNAL_TLS, Protection.HTTP_TLS);
 
     /// Blocks on the disk.
     public static RestoredSecurity of(NodeConfig config) {
@@ -32,7 +32,8 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
         Optional<Admission> admission = Admission.of(config);
         if (admission.isPresent()) protections.addAll(EnumSet.complementOf(EnumSet.of(Protection.DENY_BY_DEFAULT)));
         if (config.listeners().httpAddress().isEmpty()) protections.add(Protection.HTTP_TLS);
-        return new RestoredSecurity(protections, admission, config.settings().text(SUPER_USERS).orElse(""));
+        return new RestoredSecurity(
+                protections, admission, config.settings().text(SUPER_USERS).orElse(""));
     }
 
     static boolean hadAuthorization(BackupPoint point) {
@@ -49,15 +50,17 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
         else had.remove(Protection.DENY_BY_DEFAULT);
         if (mode(point).equals(SecurityMode.REQUIRED)) had.addAll(TLS);
         // Users are the only sign of a SASL listener in an older point.
-        if (point.details().protections().isEmpty() && hadUsers(point) && !protections.contains(Protection.AUTHORIZATION))
-            had.add(Protection.CLIENT_AUTHENTICATION);
+        if (point.details().protections().isEmpty()
+                && hadUsers(point)
+                && !protections.contains(Protection.AUTHORIZATION)) had.add(Protection.CLIENT_AUTHENTICATION);
         had.removeAll(protections);
         return had;
     }
 
     private static boolean hadUsers(BackupPoint point) {
         return !point.image().security().credentials().isEmpty()
-                || (point.secrets() == BackupPoint.Secrets.OMITTED && point.image().links().links().isEmpty());
+                || (point.secrets() == BackupPoint.Secrets.OMITTED
+                        && point.image().links().links().isEmpty());
     }
 
     /// The restored cluster-wide settings. The backup's CAs are never trusted, since one may have been retired.
@@ -69,13 +72,15 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
             settings.put(AUTHORITIES, admitted.authorities());
         });
         String others = superUsersOf(point);
-        newAdministrator(point).ifPresent(admin -> settings.put(SUPER_USERS, others.isBlank() ? admin : others + ";" + admin));
+        newAdministrator(point)
+                .ifPresent(admin -> settings.put(SUPER_USERS, others.isBlank() ? admin : others + ";" + admin));
         return settings;
     }
 
     /// Present if the node's CA can certify none of the super users.
     private Optional<String> newAdministrator(BackupPoint point) {
-        return admission.map(admitted -> ",O=" + admitted.organization())
+        return admission
+                .map(admitted -> ",O=" + admitted.organization())
                 .filter(suffix -> !superUsersOf(point).contains(suffix))
                 .map(suffix -> "User:CN=admin" + suffix);
     }
@@ -87,7 +92,9 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
     List<String> notes(BackupPoint point) {
         List<String> notes = new ArrayList<>();
         if (admission.isPresent()) {
-            notes.add(SecurityMode.NAME + " is required, and only the CAs of `chronik security admit` are trusted. Complete the setup with `chronik security rotate`.");
+            notes.add(
+                    SecurityMode.NAME
+                            + " is required, and only the CAs of `chronik security admit` are trusted. Complete the setup with `chronik security rotate`.");
         } else if (!mode(point).equals(SecurityMode.OFF)) {
             notes.add(SecurityMode.NAME + " was " + mode(point)
                     + " and is off, because the new nodes have no certificates. Run `chronik security init --directory NEW-DIR --admin NEW-USER`"
@@ -95,7 +102,8 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
         }
         newAdministrator(point).ifPresent(admin -> notes.add(admin + " was added to " + SUPER_USERS + "."));
         if (hadAuthorization(point) || !point.image().security().equals(SecurityImage.EMPTY)) {
-            notes.add("Users, passwords, certificates, group members and ACLs that were revoked after the backup point are back. Revoke them again. Logins were not restored.");
+            notes.add(
+                    "Users, passwords, certificates, group members and ACLs that were revoked after the backup point are back. Revoke them again. Logins were not restored.");
         }
         return notes;
     }

@@ -1,7 +1,5 @@
 package io.chronik.tiers.restore.plan;
 
-import io.chronik.tiers.backup.point.Protection;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -24,6 +22,7 @@ import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.Protection;
 import io.chronik.tiers.backup.point.SampleImages;
 import java.net.URL;
 import java.time.Duration;
@@ -32,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -56,7 +56,8 @@ class ClusterPlannerTest {
 
         assertThat(OPEN_NODE.missing(source(SampleImages.empty(), "").point())).isEmpty();
         assertThat(OPEN_NODE.missing(withUsers)).containsExactly(Protection.CLIENT_AUTHENTICATION);
-        assertThat(OPEN_NODE.missing(source(backup(), "").point())).contains(Protection.AUTHORIZATION, Protection.INTERNAL_TLS);
+        assertThat(OPEN_NODE.missing(source(backup(), "").point()))
+                .contains(Protection.AUTHORIZATION, Protection.INTERNAL_TLS);
     }
 
     @Test
@@ -198,8 +199,8 @@ class ClusterPlannerTest {
     @Test
     void topicsThatExceedTheMemoryLimitAreRejected() {
         // Given
-        ClusterPlanner planner =
-                new ClusterPlanner(source(SampleImages.withTopic(backup(), "big", new Uuid(9, 9), 9_000), ""), OPEN_NODE, NOW_MS);
+        ClusterPlanner planner = new ClusterPlanner(
+                source(SampleImages.withTopic(backup(), "big", new Uuid(9, 9), 9_000), ""), OPEN_NODE, NOW_MS);
         ControllerSettings small = SETTINGS.with(new MemoryLimits(1, 32 << 20, Map.of(), (_, _) -> {}));
         ClusterImage begun = apply(cluster(1), planner.begin(cluster(1), small));
 
@@ -282,12 +283,16 @@ class ClusterPlannerTest {
     @Test
     void anUnknownInheritedRetentionDeletesNothingUnlessTheNewNodesHaveOne() {
         RestoreSource old = source(SampleImages.plain(), "").withOldest(Map.of(SampleImages.ORDERS, 0L));
-        ClusterPlanner late = new ClusterPlanner(old, OPEN_NODE, Duration.ofDays(30).toMillis());
+        ClusterPlanner late =
+                new ClusterPlanner(old, OPEN_NODE, Duration.ofDays(30).toMillis());
 
         assertThat(late.preview(Map.of()).getFirst().configs()).containsEntry("retention.ms", "-1");
         assertThat(late.preview(Map.of("log.retention.hours", "1")).getFirst().configs())
                 .isEmpty();
-        assertThat(new ClusterPlanner(old, OPEN_NODE, 1_000).preview(Map.of()).getFirst().configs())
+        assertThat(new ClusterPlanner(old, OPEN_NODE, 1_000)
+                        .preview(Map.of())
+                        .getFirst()
+                        .configs())
                 .isEmpty();
     }
 
@@ -296,8 +301,9 @@ class ClusterPlannerTest {
         ClusterImage backup =
                 SampleImages.copied(SampleImages.plain(), 0, 10, RemoteLog.Mode.LOADING, new ObjectAddress("", "m"));
 
-        TopicPlan plan =
-                new ClusterPlanner(source(backup, ""), OPEN_NODE, 10).preview(Map.of()).getFirst();
+        TopicPlan plan = new ClusterPlanner(source(backup, ""), OPEN_NODE, 10)
+                .preview(Map.of())
+                .getFirst();
 
         assertThat(plan.partitions()).extracting(TopicPlan.Start::isLoading).containsExactly(true, false);
     }

@@ -1,8 +1,8 @@
 package io.chronik.metadata.controller.links;
 
-import io.chronik.metadata.security.AclPrincipals;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.security.AclPrincipals;
 import io.chronik.metadata.security.SecurityMode;
 import java.util.Collection;
 import java.util.HashMap;
@@ -70,7 +70,8 @@ final class AdminAccess {
                 .filter(this::mayBeOwnAdmin)
                 .sorted()
                 .findFirst()
-                .map(principal -> "they deny Alter to " + principal + ", who may be or include an administrator of this cluster");
+                .map(principal ->
+                        "they deny Alter to " + principal + ", who may be or include an administrator of this cluster");
     }
 
     /// Whether the change removes the last ACL that lets anyone administer the cluster.

@@ -75,7 +75,10 @@ class SecuritySyncTest {
     @Test
     void aGroupMayIncludeAnAdministrator() {
         cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(LOCAL_ADMIN))));
-        assertThat(follow(onCluster("Group:temps", DENY))).singleElement().asString().contains("Group:temps");
+        assertThat(follow(onCluster("Group:temps", DENY)))
+                .singleElement()
+                .asString()
+                .contains("Group:temps");
 
         cluster.apply(List.of(new SecurityCommand.AddAcls(List.of(onCluster("Group:ops", ALLOW)))));
         assertThat(follow(onCluster("eve", DENY))).singleElement().asString().contains("User:eve");

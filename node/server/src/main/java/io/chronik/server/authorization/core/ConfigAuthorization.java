@@ -1,7 +1,5 @@
 package io.chronik.server.authorization.core;
 
-import org.apache.kafka.clients.admin.ConfigEntry;
-import io.chronik.server.authorization.TableNames;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
@@ -11,9 +9,11 @@ import io.chronik.metadata.controller.configs.ShareGroupCheck;
 import io.chronik.server.authorization.ApiAuthorization;
 import io.chronik.server.authorization.AuthorizedRequest;
 import io.chronik.server.authorization.PermissionCheck;
+import io.chronik.server.authorization.TableNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -69,11 +69,18 @@ final class ConfigAuthorization {
         Errors error = alter == null ? Errors.NONE : request.check(alter);
         if (error != Errors.NONE) return error;
         boolean allowed = switch (ConfigResource.Type.forId(type)) {
-            case TOPIC -> set.allMatch(config -> TableNames.authorize(name, config.name(), config.value(), request.topics().image().get(), request.permissions()));
-            case GROUP -> set.filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC))
-                .map(ConfigEntry::value)
-                .filter(topic -> topic != null && !topic.isBlank())
-                .allMatch(topic -> request.permissions().authorize(WRITE_TOPIC.on(topic.strip())));
+            case TOPIC ->
+                set.allMatch(config -> TableNames.authorize(
+                        name,
+                        config.name(),
+                        config.value(),
+                        request.topics().image().get(),
+                        request.permissions()));
+            case GROUP ->
+                set.filter(config -> config.name().equals(ShareGroupCheck.DEAD_LETTER_TOPIC))
+                        .map(ConfigEntry::value)
+                        .filter(topic -> topic != null && !topic.isBlank())
+                        .allMatch(topic -> request.permissions().authorize(WRITE_TOPIC.on(topic.strip())));
             case BROKER, BROKER_LOGGER, CLIENT_METRICS, UNKNOWN -> true;
         };
         return allowed ? Errors.NONE : Errors.TOPIC_AUTHORIZATION_FAILED;
@@ -113,9 +120,7 @@ final class ConfigAuthorization {
                                 request,
                                 part.resourceType(),
                                 part.resourceName(),
-                                part.configs().stream()
-                                        
-                                        .map(config -> new ConfigEntry(config.name(), config.value()))),
+                                part.configs().stream().map(config -> new ConfigEntry(config.name(), config.value()))),
                         false,
                         (response, rejections) -> response.setResponses(concat(
                                 response.responses(),
@@ -123,7 +128,9 @@ final class ConfigAuthorization {
                                         rejections,
                                         (part, error) -> new AlterConfigsResponseData.AlterConfigsResourceResponse()
                                                 .setErrorCode(error.code())
-                                                .setErrorMessage(message(error, part.configs().stream().map(config -> config.name())))
+                                                .setErrorMessage(message(
+                                                        error,
+                                                        part.configs().stream().map(config -> config.name())))
                                                 .setResourceType(part.resourceType())
                                                 .setResourceName(part.resourceName()))))));
     }
@@ -151,7 +158,10 @@ final class ConfigAuthorization {
                                         (part, error) ->
                                                 new IncrementalAlterConfigsResponseData.AlterConfigsResourceResponse()
                                                         .setErrorCode(error.code())
-                                                        .setErrorMessage(message(error, part.configs().stream().map(config -> config.name())))
+                                                        .setErrorMessage(message(
+                                                                error,
+                                                                part.configs().stream()
+                                                                        .map(config -> config.name())))
                                                         .setResourceType(part.resourceType())
                                                         .setResourceName(part.resourceName()))))));
     }

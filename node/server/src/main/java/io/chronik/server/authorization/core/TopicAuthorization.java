@@ -1,7 +1,5 @@
 package io.chronik.server.authorization.core;
 
-import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
-import io.chronik.server.authorization.TableNames;
 import static io.chronik.server.authorization.PermissionCheck.concat;
 import static io.chronik.server.authorization.PermissionCheck.toResponses;
 
@@ -12,6 +10,7 @@ import io.chronik.server.authorization.PermissionCheck;
 import io.chronik.server.authorization.PermissionCheck.Rejected;
 import io.chronik.server.authorization.Requirement;
 import io.chronik.server.authorization.Requirement.WhenDenied;
+import io.chronik.server.authorization.TableNames;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -22,6 +21,7 @@ import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartiti
 import org.apache.kafka.common.message.CreatePartitionsResponseData;
 import org.apache.kafka.common.message.CreatePartitionsResponseData.CreatePartitionsTopicResult;
 import org.apache.kafka.common.message.CreateTopicsRequestData;
+import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsResponseData;
 import org.apache.kafka.common.message.CreateTopicsResponseData.CreatableTopicResult;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
@@ -66,7 +66,10 @@ final class TopicAuthorization {
                                         (topic, error) -> new CreatableTopicResult()
                                                 .setName(topic.name())
                                                 .setErrorCode(error.code())
-                                                .setErrorMessage("Authorization failed." + (topic.configs().find(TableNames.SETTING) == null ? "" : " " + TableNames.RULE))))),
+                                                .setErrorMessage("Authorization failed."
+                                                        + (topic.configs().find(TableNames.SETTING) == null
+                                                                ? ""
+                                                                : " " + TableNames.RULE))))),
                 new PermissionCheck<>(
                         DESCRIBE_CONFIGS,
                         WhenDenied.OMIT,
@@ -84,7 +87,13 @@ final class TopicAuthorization {
         if (isInvalid(topic.name(), request.data())) return Errors.NONE;
         Errors error = request.check(CREATE.on(topic.name()));
         if (error != Errors.NONE) return error;
-        boolean allowed = topic.configs().stream().allMatch(config -> TableNames.authorize(topic.name(), config.name(), config.value(), request.topics().image().get(), request.permissions()));
+        boolean allowed = topic.configs().stream()
+                .allMatch(config -> TableNames.authorize(
+                        topic.name(),
+                        config.name(),
+                        config.value(),
+                        request.topics().image().get(),
+                        request.permissions()));
         return allowed ? Errors.NONE : CREATE.deniedError();
     }
 
