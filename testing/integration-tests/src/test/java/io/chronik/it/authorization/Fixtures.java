@@ -43,7 +43,11 @@ final class Fixtures {
     }
 
     static Fixtures create(int port) {
-        Fixtures world = new Fixtures(WireClient.connect(port));
+        return create(WireClient.connect(port));
+}
+
+static Fixtures create(WireClient administrator) {
+Fixtures world = new Fixtures(administrator);
         TOPICS.forEach(world::createTopic);
         world.ids.put("unknown", Uuid.randomUuid());
         world.names.put(world.id("unknown").toString(), "unknown");
