@@ -95,7 +95,8 @@ final class TopicRestore extends ClientCommand {
 
     @Override
     protected void checkUsage() {
-        if (isFromBackup() && id != null) throw usage("--id applies only to the trash, not to a backup");
+        if (isFromBackup() && (id != null || force))
+            throw usage("--id and --force apply only to the trash, not to a backup");
         if (!isFromBackup() && dryRun) throw usage("--dry-run needs --backup, --from or --to-time");
         try {
             toTimeMs = Optional.ofNullable(toTime).map(text -> RedriveFilter.timeMs(text, Instant.now()));
@@ -106,13 +107,7 @@ final class TopicRestore extends ClientCommand {
 
     private int restoreFromBackup() {
         var request = new RestoreRequest.RestoreFromBackup(
-                name,
-                newName == null ? name : newName,
-                Optional.ofNullable(url),
-                toTimeMs,
-                configs,
-                dryRun,
-                force ? Optional.of(true) : Optional.empty());
+                name, newName == null ? name : newName, Optional.ofNullable(url), toTimeMs, configs, dryRun);
         try (ExtensionClient client = new ExtensionClient(connection.clientProperties(), BACKUP_TIMEOUT_MS)) {
             RestoreReport report = client.send(RestoreRequest.extension(), request);
             output.show(report, out -> {

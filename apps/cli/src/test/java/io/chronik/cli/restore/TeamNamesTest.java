@@ -90,15 +90,15 @@ class TeamNamesTest {
     }
 
     @Test
-    void aRestoreUnderANameWithMoreReadersNeedsForce() {
+    void aRestoreUnderANameWithMoreReadersNamesThem() {
         // Given
         allow("Group:all", AclOperation.READ, ResourceType.TOPIC, "web-public");
         node.output("backup now");
         String restore = "topic restore web-a --to-time " + LocalNode.between() + " --as ";
         String problem = "let Group:all read web-public but not web-a";
         // When, Then
-        assertThat(node.run((restore + "web-public").split(" ")).err()).contains(problem, "--force");
-        assertThat(node.output(restore + "web-public --force")).contains(problem);
+        assertThat(node.output(restore + "web-public --dry-run")).contains(problem);
+        assertThat(node.output(restore + "web-public")).contains(problem);
         assertThat(node.output(restore + "web-b")).doesNotContain("ACLs");
         allow("User:late", AclOperation.READ, ResourceType.TOPIC, "web-");
         assertThat(node.output(restore + "web-c")).contains("let User:late read web-c, but those in the backup");

@@ -67,4 +67,13 @@ class TravellingGroupsTest {
 
         assertThat(Principals.groups(Principals.decode(Principals.encode(posing)))).isEmpty();
     }
+
+    @Test
+    void nobodyElseGetsADelegationTokenForAProvidersUser() {
+        var tokens = new DelegationTokens(ClusterImage.EMPTY, Map.of("delegation.token.secret.key", "k", "chronik.oidc.issuer", "https://i"), Principals.user("admin"), 1);
+        var request = new CreateDelegationTokenRequestData().setOwnerPrincipalType("User");
+
+        assertThat(tokens.create(request.setOwnerPrincipalName("sso:ann"), Uuid.ONE_UUID).commands()).isEmpty();
+        assertThat(tokens.create(request.setOwnerPrincipalName("ann"), Uuid.ONE_UUID).commands()).hasSize(1);
+    }
 }

@@ -81,7 +81,7 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
         return List.of(AdminChange.of("topic restored from a backup", errorCode)
                 .with("topic", restore.newName())
                 .with("sourceTopic", restore.topic())
-                .with("forced", restore.force().orElse(null))
+                
                 .with("url", restore.url().orElse(null))
                 .with("toTimeMs", restore.toTimeMs().orElse(null)));
     }

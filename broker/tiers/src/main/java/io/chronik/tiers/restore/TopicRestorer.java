@@ -58,8 +58,9 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
 
     RestoreReport restore(RestoreFromBackup request, ClientPermissions permissions) {
         check(request);
-        Optional<String> accepted = AdditionalReaders.check(
-                cluster, request.topic(), request.newName(), request.force().orElse(false), permissions);
+        // Only a warning, since this request needs the permission to change the ACLs.
+Optional<String> accepted = AdditionalReaders.check(
+                cluster, request.topic(), request.newName(), true, permissions);
         try {
             String url = urlOf(request);
             if (url.equals(ownUrl())) request.toTimeMs().ifPresent(catchUp::accept);

@@ -19,14 +19,12 @@ public sealed interface RestoreRequest {
     /// @param url of the backup's store; empty for the cluster's own
     /// @param toTimeMs each partition ends before its first batch with a later timestamp
     /// @param configs replace the topic's own
-    /// @param force whether the new name may have additional readers; older nodes reject the field
     record RestoreFromBackup(
             String topic,
             String newName,
             Optional<String> url,
             Optional<Long> toTimeMs,
             Map<String, String> configs,
-            boolean dryRun,
-            Optional<Boolean> force)
+            boolean dryRun)
             implements RestoreRequest {}
 }

@@ -34,7 +34,8 @@ public final class DelegationTokens {
     private final Times times;
     private final KafkaPrincipal requester;
     private final Set<String> requesterGroups;
-    private final long now;
+    private final Optional<String> providerPrefix;
+private final long now;
 
     /// `maxLifeMs` is a token's maximum lifetime. `renewMs` is how long it stays valid without being renewed.
     public record Times(long maxLifeMs, long renewMs) {
@@ -60,6 +61,8 @@ public final class DelegationTokens {
         this.requester = Principals.withoutGroups(requester);
         this.requesterGroups = Principals.groups(requester);
         this.now = now;
+        this.providerPrefix = Optional.of(settings.getOrDefault("chronik.oidc.user.prefix", "sso:").strip())
+                .filter(_ -> !settings.getOrDefault("chronik.oidc.issuer", "").isBlank());
     }
 
     /// `id` must be random.
@@ -79,7 +82,7 @@ public final class DelegationTokens {
         if (!renewers.stream().allMatch(renewer -> renewer.getPrincipalType().equals(KafkaPrincipal.USER_TYPE))) {
             return rejected(response.setErrorCode(Errors.INVALID_PRINCIPAL_TYPE.code()));
         }
-        if (image.security().accounts().isBlocked(ownedBy))
+        if (image.security().accounts().isBlocked(ownedBy) || hasUnknownGroups(ownedBy))
             return rejected(response.setErrorCode(Errors.DELEGATION_TOKEN_AUTHORIZATION_FAILED.code()));
         List<String> groups = ownedBy.equals(requester) ? List.copyOf(requesterGroups) : List.of();
         long ends = after(atMost(times.maxLifeMs(), request.maxLifetimeMs()));
@@ -93,6 +96,11 @@ public final class DelegationTokens {
                         .setMaxTimestampMs(ends)
                         .setTokenId(token.id())
                         .setHmac(key.get().passwordOf(token.id())));
+    }
+
+    /// Such a token would escape the DENY rules of the groups that the identity provider gives its owner.
+    private boolean hasUnknownGroups(KafkaPrincipal owner) {
+        return !owner.equals(requester) && providerPrefix.filter(owner.getName()::startsWith).isPresent() && image.security().credentialsOf(owner.getName()).isEmpty();
     }
 
     /// Older versions of the response have no requester.
