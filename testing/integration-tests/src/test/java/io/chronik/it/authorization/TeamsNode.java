@@ -119,7 +119,7 @@ final class TeamsNode implements AutoCloseable {
         Files.writeString(directory.resolve("cluster.json"), "[{\"topic\":\"applied\"}]");
         for (String line : List.of(
                 "topic create payroll zebra -c chronik.search.enable=true -c chronik.iceberg.enable=true -c chronik.iceberg.commit.interval.ms=1000",
-                "produce payroll --jsonl DIR/rows.jsonl",
+                "produce payroll --jsonl -f DIR/rows.jsonl",
                 "topic create trashed zebra-trashed",
                 "topic delete trashed zebra-trashed",
                 "group reset clerks --topic payroll --to start",
