@@ -34,11 +34,11 @@ record TrainingCommands(Path directory) {
         command("search", "t", "v", "-b", bootstrap);
     }
 
-/// Also only for the cache of commands.
-void runApply(String bootstrap) throws IOException {
-Path file = Files.writeString(input(), "- topic: t\n  configs: {retention.ms: 1}\n- topic: new\n");
-command("apply", file.toString(), "--dry-run", "-b", bootstrap);
-}
+    /// Also only for the cache of commands.
+    void runApply(String bootstrap) throws IOException {
+        Path file = Files.writeString(input(), "- topic: t\n  configs: {retention.ms: 1}\n- topic: new\n");
+        command("apply", file.toString(), "--dry-run", "-b", bootstrap);
+    }
 
     /// Runs commands against a cluster that has lost a node.
     void runWithoutOne(String bootstrap) {

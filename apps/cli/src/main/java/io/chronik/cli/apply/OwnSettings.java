@@ -28,8 +28,6 @@ final class OwnSettings {
 
     private OwnSettings() {}
 
-    
-
     static boolean isOfOthers(String name) {
         return OF_OTHERS.contains(name);
     }

@@ -73,8 +73,7 @@ final class StateReader {
         Map<TopicPartition, PartitionReassignment> moves =
                 ifAvailable(() -> AdminResults.await(moving)).orElse(Map.of());
         Map<String, TopicDescription> existing = new HashMap<>();
-        described.forEach(
-                (name, response) -> ifExists( name, response).ifPresent(topic -> existing.put(name, topic)));
+        described.forEach((name, response) -> ifExists(name, response).ifPresent(topic -> existing.put(name, topic)));
         Map<String, TopicState> topics = new TreeMap<>();
         configs(ConfigResource.Type.TOPIC, existing.keySet()).forEach((name, own) -> {
             TopicDescription topic = requireNonNull(existing.get(name));
@@ -100,11 +99,12 @@ final class StateReader {
     /// The own settings of those topics or groups that exist.
     Map<String, Map<String, String>> configs(ConfigResource.Type type, Collection<String> names) {
         if (names.isEmpty()) return Map.of();
-try (NodeClient client = new NodeClient(clients.properties())) {
-var configs = ConfigPages.own(client, AdminResults.await(admin.describeCluster().nodes()), type, names);
-configs.values().forEach(own -> own.keySet().removeIf(OwnSettings::isOfOthers));
-return configs;
-}
+        try (NodeClient client = new NodeClient(clients.properties())) {
+            var configs = ConfigPages.own(
+                    client, AdminResults.await(admin.describeCluster().nodes()), type, names);
+            configs.values().forEach(own -> own.keySet().removeIf(OwnSettings::isOfOthers));
+            return configs;
+        }
     }
 
     List<String> configuredGroups() {

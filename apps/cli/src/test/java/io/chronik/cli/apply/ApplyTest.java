@@ -250,8 +250,7 @@ class ApplyTest {
                     .contains("pay.", "CLUSTER")
                     .doesNotContain("payments-");
 
-            node.runAs(
-                            "billing",
+            node.run(
                             "apply -y --rotate billing",
                             file("{user: billing, passwordFile: " + file("new").getFileName() + "}"))
                     .ok();

@@ -49,13 +49,16 @@ public final class EffectiveConfig {
     }
 
     /// The settings that are set on the topic itself.
-public List<EffectiveSetting> ownOfTopic(String name) {
-ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
-Map<String, String> own = image.configOf(resource);
-return own.keySet().stream().flatMap(setting -> catalog.find(resource.type(), setting).stream()).map(key -> inherited(key, own, resource)).toList();
-}
+    public List<EffectiveSetting> ownOfTopic(String name) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.TOPIC, name);
+        Map<String, String> own = image.configOf(resource);
+        return own.keySet().stream()
+                .flatMap(setting -> catalog.find(resource.type(), setting).stream())
+                .map(key -> inherited(key, own, resource))
+                .toList();
+    }
 
-/// All settings of a group, sorted by name.
+    /// All settings of a group, sorted by name.
     public List<EffectiveSetting> group(String id) {
         return inherited(new ConfigResource(ConfigResource.Type.GROUP, id));
     }

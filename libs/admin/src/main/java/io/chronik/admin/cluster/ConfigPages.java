@@ -49,44 +49,54 @@ public final class ConfigPages {
                     .forEach((resource, response) -> reader.accept(resource.name(), response));
     }
 
-/// The settings that are set on the topics or groups themselves. Chronik sends only those for a topic; other
-/// brokers ignore the tag that asks for it. A topic that does not exist is left out.
-///
-/// @param nodes tried in turn until one responds
-public static Map<String, Map<String, String>> own(NodeClient client, Collection<Node> nodes, ConfigResource.Type type, Collection<String> names) {
-Map<String, Map<String, String>> configs = new TreeMap<>();
-Deque<Node> untried = new ArrayDeque<>(nodes);
-for (List<String> page : RESOURCES_PER_REQUEST.split(List.copyOf(names))) {
-DescribeConfigsRequestData request = new DescribeConfigsRequestData();
-request.unknownTaggedFields().add(new RawTaggedField(Tags.OWN_CONFIGS, new byte[0]));
-for (String name : page) request.resources().add(new DescribeConfigsResource().setResourceType(type.id()).setResourceName(name).setConfigurationKeys(null));
-for (DescribeConfigsResult result : send(client, untried, request).data().results()) {
-if (result.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) continue;
-NodeClient.check(result.errorCode(), result.errorMessage(), "the settings of " + result.resourceName());
-configs.put(result.resourceName(), own(result));
-}
-}
-return configs;
-}
+    /// The settings that are set on the topics or groups themselves. Chronik sends only those for a topic; other
+    /// brokers ignore the tag that asks for it. A topic that does not exist is left out.
+    ///
+    /// @param nodes tried in turn until one responds
+    public static Map<String, Map<String, String>> own(
+            NodeClient client, Collection<Node> nodes, ConfigResource.Type type, Collection<String> names) {
+        Map<String, Map<String, String>> configs = new TreeMap<>();
+        Deque<Node> untried = new ArrayDeque<>(nodes);
+        for (List<String> page : RESOURCES_PER_REQUEST.split(List.copyOf(names))) {
+            DescribeConfigsRequestData request = new DescribeConfigsRequestData();
+            request.unknownTaggedFields().add(new RawTaggedField(Tags.OWN_CONFIGS, new byte[0]));
+            for (String name : page)
+                request.resources()
+                        .add(new DescribeConfigsResource()
+                                .setResourceType(type.id())
+                                .setResourceName(name)
+                                .setConfigurationKeys(null));
+            for (DescribeConfigsResult result :
+                    send(client, untried, request).data().results()) {
+                if (result.errorCode() == Errors.UNKNOWN_TOPIC_OR_PARTITION.code()) continue;
+                NodeClient.check(result.errorCode(), result.errorMessage(), "the settings of " + result.resourceName());
+                configs.put(result.resourceName(), own(result));
+            }
+        }
+        return configs;
+    }
 
-private static Map<String, String> own(DescribeConfigsResult result) {
-Map<String, String> own = new TreeMap<>();
-for (var entry : result.configs()) {
-boolean isOwn = entry.configSource() == ConfigSource.TOPIC_CONFIG.id() || entry.configSource() == ConfigSource.GROUP_CONFIG.id();
-if (isOwn && entry.value() != null) own.put(entry.name(), entry.value());
-}
-return own;
-}
+    private static Map<String, String> own(DescribeConfigsResult result) {
+        Map<String, String> own = new TreeMap<>();
+        for (var entry : result.configs()) {
+            boolean isOwn = entry.configSource() == ConfigSource.TOPIC_CONFIG.id()
+                    || entry.configSource() == ConfigSource.GROUP_CONFIG.id();
+            if (isOwn && entry.value() != null) own.put(entry.name(), entry.value());
+        }
+        return own;
+    }
 
-private static DescribeConfigsResponse send(NodeClient client, Deque<Node> nodes, DescribeConfigsRequestData request) {
-while (!nodes.isEmpty()) {
-try { return client.send(nodes.getFirst(), new DescribeConfigsRequest.Builder(request), DescribeConfigsResponse.class); }
-catch (Failure e) {
-if (!(e.getCause() instanceof NetworkException)) throw e;
-nodes.removeFirst();
-}
-}
-throw new Failure("cannot read the settings, because no node responds");
-}
-
+    private static DescribeConfigsResponse send(
+            NodeClient client, Deque<Node> nodes, DescribeConfigsRequestData request) {
+        while (!nodes.isEmpty()) {
+            try {
+                return client.send(
+                        nodes.getFirst(), new DescribeConfigsRequest.Builder(request), DescribeConfigsResponse.class);
+            } catch (Failure e) {
+                if (!(e.getCause() instanceof NetworkException)) throw e;
+                nodes.removeFirst();
+            }
+        }
+        throw new Failure("cannot read the settings, because no node responds");
+    }
 }

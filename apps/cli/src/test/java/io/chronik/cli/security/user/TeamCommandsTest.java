@@ -11,6 +11,7 @@ import io.chronik.protocol.AdminResults;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ScramMechanism;
@@ -49,10 +50,9 @@ class TeamCommandsTest {
         assertThat(node.runAs("ann", "group describe pay-g").ok()).contains("pay-a");
         node.runAs("ann", "schema register pay-b-value", schema).ok();
         Path rows = directory.resolve("rows.csv");
-node.runAs("ann", "sql -O", rows, "SELECT * FROM \"pay-a\"").ok();
-assertThat(rows).content().contains("hello");
-        eventually(
-                () -> node.runAs("ann", "search pay-a hello").ok());
+        node.runAs("ann", "sql -O", rows, "SELECT * FROM \"pay-a\"").ok();
+        assertThat(rows).content().contains("hello");
+        eventually(() -> node.runAs("ann", "search pay-a hello").ok());
 
         assertThat(node.runAs("ann", "topic list").ok()).doesNotContain("hr-a");
         assertThatThrownBy(() -> transact("hr-id", "pay-a")).hasStackTraceContaining("TransactionalIdAuthorization");
@@ -74,11 +74,14 @@ assertThat(rows).content().contains("hello");
     private void transact(String id, String topic) {
         Map<String, Object> properties = node.propertiesOf("ann", "ann");
         properties.put("transactional.id", id);
-        try (var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer())) {
+        var producer = new KafkaProducer<>(properties, new StringSerializer(), new StringSerializer());
+        try {
             producer.initTransactions();
             producer.beginTransaction();
             AdminResults.await(producer.send(new ProducerRecord<>(topic, "{\"text\":\"hello\"}")));
             producer.commitTransaction();
+        } finally {
+            producer.close(Duration.ZERO);
         }
     }
 

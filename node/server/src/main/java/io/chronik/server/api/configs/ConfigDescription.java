@@ -31,7 +31,8 @@ record ConfigDescription(
         Supplier<Map<String, String>> computedDefaults,
         int nodeId,
         boolean withSynonyms,
-        boolean withDocumentation, boolean onlyOwn) {
+        boolean withDocumentation,
+        boolean onlyOwn) {
 
     /// `names` null or empty means all.
     List<DescribeConfigsResourceResult> of(ConfigResource.Type type, String name, @Nullable List<String> names) {
@@ -50,7 +51,8 @@ record ConfigDescription(
         Topic.validate(name);
         if (image.topic(name).isEmpty())
             throw new UnknownTopicOrPartitionException("The topic '" + name + "' does not exist.");
-        return (onlyOwn ? effective.ownOfTopic(name) : effective.topic(name)).stream().map(KafkaConfigView::ofTopic).toList();
+        return (onlyOwn ? effective.ownOfTopic(name) : effective.topic(name))
+                .stream().map(KafkaConfigView::ofTopic).toList();
     }
 
     private List<EffectiveSetting> group(String id) {

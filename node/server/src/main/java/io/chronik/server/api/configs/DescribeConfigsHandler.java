@@ -59,7 +59,8 @@ record DescribeConfigsHandler(
                 () -> computedDefaults(effective),
                 node.nodeId(),
                 requested.includeSynonyms(),
-                requested.includeDocumentation(), TaggedFields.find(requested, Tags.OWN_CONFIGS).isPresent());
+                requested.includeDocumentation(),
+                TaggedFields.find(requested, Tags.OWN_CONFIGS).isPresent());
         DescribeConfigsResponseData data = new DescribeConfigsResponseData();
         Set<ConfigResource> seen = new HashSet<>();
         long settings = 0;
