@@ -58,7 +58,7 @@ const env = {
 const asAnn = (line) => promisify(execFile)("bash", ["--norc", "-ec", line], { cwd: home, env, timeout: 300000 });
 
 const SCAN =
-  "import pyiceberg.catalog as c; print(c.load_catalog('kafka').load_table('chronik.invoices').scan().to_arrow())";
+  "import pyiceberg.catalog as c; print(c.load_catalog('kafka').load_table('chronik.invoices').scan().to_arrow().to_pylist())";
 /** Each client's command, and its error after a revocation. */
 const CLIENTS = [
   [". ./psql.env; psql -c 'SELECT amount FROM invoices'", /FATAL/],
