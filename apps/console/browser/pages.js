@@ -414,7 +414,7 @@ test("in a secured cluster a user may do what the ACLs allow, and no more", asyn
     subjects.map(({ subject }) => subject),
     ["visits-value"],
   );
-  assert.equal((await ask("GET", "topics/demo-orders/records")).status, 403);
+  assert.equal((await ask("GET", "topics/demo-orders/records")).status, 401);
   assert.equal((await ask("GET", "overview", undefined, basic("ann:secret"))).history, null);
 
   await ask("PUT", "security/users/ann", { password: "another" }, basic(`${admin}:${password}`));
