@@ -8,7 +8,7 @@ import io.chronik.protocol.Json;
 import io.chronik.protocol.JsonObject;
 import io.chronik.server.StubProvider;
 import io.chronik.server.TestCluster;
-import io.chronik.tls.HttpCall;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -3,7 +3,7 @@ package io.chronik.security.oidc;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.host.config.sasl.OidcConfig;
-import io.chronik.tls.HttpCall;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;

@@ -5,7 +5,7 @@ import io.chronik.host.names.WebUrl;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.Json;
 import io.chronik.protocol.JsonObject;
-import io.chronik.tls.HttpCall;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;

@@ -25,7 +25,7 @@ record RouteSample(String name, String method, String path, String body) {
     private static final String VALUES = """
             {"topic":"payroll", "topics":"payroll", "table":"payroll", "namespace":"chronik", "group":"clerks",
              "subject":"salary", "user":"leaver", "password":"a-long-secret", "link":"old", "context":".old",
-             "at":"0@0", "query":"FROM payroll", "vector":[1], "principal":"User:leaver", "operation":"READ",
+             "at":"0:0", "query":"FROM payroll", "vector":[1], "principal":"User:leaver", "operation":"READ",
              "resource":"TOPIC", "name":"payroll", "configs":{"retention.ms":"-1"},
              "guid":"00000000-0000-0000-0000-000000000001"}""";
 

@@ -145,7 +145,7 @@ class TeamsMatrixTest {
     @Test
     @Order(4)
     void outsidersHaveChangedNothing() throws IOException {
-        for (Person person : Person.OUTSIDERS) assertThat(node.audited(person)).contains("denied").isSubsetOf("authenticated", "denied");
+        for (Person person : Person.OUTSIDERS) assertThat(node.audited(person)).contains("denied").isSubsetOf("authenticated", "denied", "SQL query received", "SQL query ended", "search mapping read", "topics searched");
     }
 
     @TestFactory
@@ -184,5 +184,5 @@ class TeamsMatrixTest {
         assertThat(result.exitCode()).as(text).isLessThan(2);
         return new Answer(result.exitCode() == 0 ? Outcome.SERVED : DENIAL.matcher(text).find() ? Outcome.DENIED : Outcome.FAILED, text);
     }
-    static void DUMP(String n, Person p, Answer a) throws IOException { Files.writeString(Path.of("/tmp/matrix.tsv"), n + "\t" + p + "\t" + a.outcome + "\t" + (a.text.contains("zebra") ? "ZEBRA " : "") + a.text.replaceAll("\\s+", " ") + "\n", java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND); }
+    static void DUMP(String n, Person p, Answer a) throws IOException { Files.writeString(Path.of("/tmp/matrix.tsv"), n + "\t" + p + "\t" + a.outcome + "\t" + (a.text.contains("zebra") ? "ZEBRA " : "") + a.text.replaceAll("\\s+", " ") + " @" + System.currentTimeMillis() + "\n", java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND); }
 }

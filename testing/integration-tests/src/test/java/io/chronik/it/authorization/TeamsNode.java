@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
@@ -92,7 +93,8 @@ final class TeamsNode implements AutoCloseable {
             Files.writeString(directory.resolve(person.name()), "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
                     + "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"any\" password=\"" + tokens.get(person) + "\";");
         }
-        createAcls();
+        provider.errors.addAll(Collections.nCopies(Person.values().length, "authorization_pending"));
+createAcls();
         createData();
     }
 

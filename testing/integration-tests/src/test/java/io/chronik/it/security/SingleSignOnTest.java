@@ -14,7 +14,7 @@ import io.chronik.it.node.Ports;
 import io.chronik.it.node.Prerequisites;
 import io.chronik.protocol.JsonObject;
 import io.chronik.server.StubProvider;
-import io.chronik.tls.HttpCall;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
 import java.io.StringReader;
 import java.net.URI;

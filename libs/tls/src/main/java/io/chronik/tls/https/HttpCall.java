@@ -1,9 +1,12 @@
-package io.chronik.tls;
+package io.chronik.tls.https;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNullElse;
 
 import io.chronik.host.text.TextFile;
+import io.chronik.tls.InvalidKeysException;
+import io.chronik.tls.JdkTls;
+import io.chronik.tls.Pem;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;
