@@ -1,7 +1,5 @@
 package io.chronik.security;
 
-import org.slf4j.Logger;
-import io.chronik.security.audit.AuditFile;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.api.extension.Extensions;
@@ -16,6 +14,7 @@ import io.chronik.http.protocol.HttpError;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.security.api.SecurityApis;
 import io.chronik.security.api.SecurityAuthorization;
+import io.chronik.security.audit.AuditFile;
 import io.chronik.security.identity.IdentityChange;
 import io.chronik.security.oidc.OidcProvider;
 import io.chronik.security.sasl.NodeAuthenticator;
@@ -35,6 +34,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
 
 /// Authenticates and authorizes clients, enforces their quotas, and serves the APIs that manage users, ACLs, quotas
 /// and delegation tokens.
@@ -71,7 +71,13 @@ public final class SecurityFeature implements SecurityProvider {
             provider = SignOnSetup.provider(node.config(), requireNonNull(sasl), metadata::image);
         services = node.lifecycle()
                 .onStop(new SecurityServices(
-                        node, requireNonNull(sasl), Optional.ofNullable(provider), tls, metadata, table, requireNonNull(auditLog)));
+                        node,
+                        requireNonNull(sasl),
+                        Optional.ofNullable(provider),
+                        tls,
+                        metadata,
+                        table,
+                        requireNonNull(auditLog)));
         return services;
     }
 

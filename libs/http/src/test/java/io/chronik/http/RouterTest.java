@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.http.auth.AnonymousAccess;
+import io.chronik.http.auth.Authenticator;
 import io.chronik.http.auth.HttpCredentials;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
@@ -17,7 +18,6 @@ import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import io.chronik.http.auth.Authenticator;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -209,13 +209,17 @@ class RouterTest {
     void aStreamBreaksOffWhenItsLoginEnds() {
         OneUser users = new OneUser();
         router.authenticateWith(users, AnonymousAccess.NOBODY);
-        router.add(List.of(Route.get("/v1/stream", READ, "").raw(List.of(), _ -> Response.compressible("text/plain", out -> {
-            out.write(new byte[1]);
-            users.logOut("ann's", InetAddress.getLoopbackAddress());
-            out.write(new byte[1]);
-        }))));
+        router.add(List.of(Route.get("/v1/stream", READ, "")
+                .raw(
+                        List.of(),
+                        _ -> Response.compressible("text/plain", out -> {
+                            out.write(new byte[1]);
+                            users.logOut("ann's", InetAddress.getLoopbackAddress());
+                            out.write(new byte[1]);
+                        }))));
 
-        assertThatThrownBy(() -> send("GET /v1/stream", "Authorization", "Bearer ann's")).hasMessageContaining("revoked");
+        assertThatThrownBy(() -> send("GET /v1/stream", "Authorization", "Bearer ann's"))
+                .hasMessageContaining("revoked");
     }
 
     @Test
@@ -223,7 +227,13 @@ class RouterTest {
         Authenticator authenticator = new Authenticator(new OneUser(), AnonymousAccess.EVERYBODY);
         for (String header : List.of("Bearer ann's", "Basic YW5uOnM6Mw==")) {
             var remote = new Request.Client(InetAddress.ofLiteral("10.0.0.1"), false, "node", false);
-            var request = new Request("GET", "/metrics", "", new DefaultHttpHeaders().set("Authorization", header), ByteBuffer.allocate(0), remote);
+            var request = new Request(
+                    "GET",
+                    "/metrics",
+                    "",
+                    new DefaultHttpHeaders().set("Authorization", header),
+                    ByteBuffer.allocate(0),
+                    remote);
 
             assertThatThrownBy(() -> authenticator.user(request)).hasMessageContaining("over https only");
         }

@@ -13,6 +13,7 @@ public interface IdentityProvider {
 
     /// Verifies an access token. May block. Empty if the token is left to `sasl.oauthbearer.*`, which gives no groups.
     ///
-    /// @param hasFallback whether those settings are in use; if not, a foreign token gets an exception with the reason
+    /// @param hasFallback whether those settings are in use; if not, a foreign token gets an exception with the
+    ///     reason
     Optional<Access> verify(String token, boolean hasFallback, long nowMs) throws InvalidTokenException;
 }

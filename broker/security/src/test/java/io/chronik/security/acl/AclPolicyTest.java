@@ -78,15 +78,16 @@ class AclPolicyTest {
     }
 
     private static RequestContext from(String user, String host) throws Exception {
- return from(Principals.user(user), host);
-}
+        return from(Principals.user(user), host);
+    }
 
-private static RequestContext from(KafkaPrincipal user, String host) throws Exception {
+    private static RequestContext from(KafkaPrincipal user, String host) throws Exception {
         return new RequestContext(
                 new RequestHeader(ApiKeys.METADATA, (short) 12, "test", 1),
                 "1",
                 InetAddress.getByName(host),
-                user, new ListenerName("PLAINTEXT"),
+                user,
+                new ListenerName("PLAINTEXT"),
                 SecurityProtocol.PLAINTEXT,
                 ClientInformation.EMPTY,
                 false);
@@ -191,7 +192,9 @@ private static RequestContext from(KafkaPrincipal user, String host) throws Exce
     @Test
     @Tag("slow")
     void aMemberIsTreatedAsKafkaTreatsAUserWhoHasTheAclsOfAllItsGroups() throws Exception {
-        Accounts accounts = Accounts.EMPTY.withMembers("listed", HashTreePSet.singleton("ann")).withMembers("other", HashTreePSet.singleton("bob"));
+        Accounts accounts = Accounts.EMPTY
+                .withMembers("listed", HashTreePSet.singleton("ann"))
+                .withMembers("other", HashTreePSet.singleton("bob"));
         AclAuthorizer withGroups = new AclAuthorizer();
         AclAuthorizer kafkas = new AclAuthorizer();
         for (int seed = 0; seed < 300; seed++) {
@@ -207,18 +210,29 @@ private static RequestContext from(KafkaPrincipal user, String host) throws Exce
                 AclBinding acl = rule(random);
                 AccessControlEntry entry = acl.entry();
                 own.add(acl);
-                spread.add(new AclBinding(acl.pattern(), new AccessControlEntry(one(names.getOrDefault(entry.principal(), List.of()), random), entry.host(), entry.operation(), entry.permissionType())));
+                spread.add(new AclBinding(
+                        acl.pattern(),
+                        new AccessControlEntry(
+                                one(names.getOrDefault(entry.principal(), List.of()), random),
+                                entry.host(),
+                                entry.operation(),
+                                entry.permissionType())));
             }
             boolean isSuper = seed % 13 == 0;
             kafkas.update(new AclPolicy(own, Set.of(isSuper ? "User:ann" : "User:*"), seed % 3 == 0));
-            withGroups.update(new AclPolicy(spread, Set.of(isSuper ? "Group:listed" : "Group:*"), seed % 3 == 0, accounts));
+            withGroups.update(
+                    new AclPolicy(spread, Set.of(isSuper ? "Group:listed" : "Group:*"), seed % 3 == 0, accounts));
             for (int question = 0; question < 20; question++) {
                 String host = one(CLIENTS, random);
                 AclOperation operation = one(OPERATIONS.subList(0, 4), random);
                 ResourceType type = one(TYPES, random);
                 String name = one(NAMES, random);
-                assertThat(withGroups.allows(from(ann, host), operation, type, name)).as("seed %d", seed).isEqualTo(kafkas.allows(from("ann", host), operation, type, name));
-                assertThat(withGroups.allowsAny(from(ann, host), AclOperation.READ, type)).as("seed %d", seed).isEqualTo(kafkas.allowsAny(from("ann", host), AclOperation.READ, type));
+                assertThat(withGroups.allows(from(ann, host), operation, type, name))
+                        .as("seed %d", seed)
+                        .isEqualTo(kafkas.allows(from("ann", host), operation, type, name));
+                assertThat(withGroups.allowsAny(from(ann, host), AclOperation.READ, type))
+                        .as("seed %d", seed)
+                        .isEqualTo(kafkas.allowsAny(from("ann", host), AclOperation.READ, type));
             }
         }
     }
@@ -226,10 +240,14 @@ private static RequestContext from(KafkaPrincipal user, String host) throws Exce
     @Test
     void aRevokedSuperUserMayDoNothing() throws Exception {
         AclAuthorizer authorizer = new AclAuthorizer();
-        authorizer.update(new AclPolicy(Set.of(), Set.of("User:ann"), true, Accounts.EMPTY.withRevocation("ann", new Revocation(true, 1, 1))));
+        authorizer.update(new AclPolicy(
+                Set.of(), Set.of("User:ann"), true, Accounts.EMPTY.withRevocation("ann", new Revocation(true, 1, 1))));
 
-        assertThat(authorizer.allows(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC, "a")).isFalse();
-        assertThat(authorizer.allowsAny(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC)).isFalse();
-        assertThat(authorizer.allows(from("bob", "::1"), AclOperation.READ, ResourceType.TOPIC, "a")).isTrue();
+        assertThat(authorizer.allows(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC, "a"))
+                .isFalse();
+        assertThat(authorizer.allowsAny(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC))
+                .isFalse();
+        assertThat(authorizer.allows(from("bob", "::1"), AclOperation.READ, ResourceType.TOPIC, "a"))
+                .isTrue();
     }
 }

@@ -27,7 +27,9 @@ class TravellingGroupsTest {
 
     private static List<String> groups(int count) {
         Random random = new Random(1);
-        return Stream.generate(() -> new UUID(random.nextLong(), random.nextLong()).toString()).limit(count).toList();
+        return Stream.generate(() -> new UUID(random.nextLong(), random.nextLong()).toString())
+                .limit(count)
+                .toList();
     }
 
     @Test
@@ -43,7 +45,12 @@ class TravellingGroupsTest {
         var request = new CreateDelegationTokenRequestData();
         new Requester(ANN, "client", (short) 3).writeTo(request);
 
-        var decision = new DelegationTokens(ClusterImage.EMPTY, Map.of("delegation.token.secret.key", "k"), Requester.of(request).principal(), 1).create(request, Uuid.ONE_UUID);
+        var decision = new DelegationTokens(
+                        ClusterImage.EMPTY,
+                        Map.of("delegation.token.secret.key", "k"),
+                        Requester.of(request).principal(),
+                        1)
+                .create(request, Uuid.ONE_UUID);
 
         var token = ((SecurityCommand.SetToken) decision.commands().getFirst()).token();
         assertThat(Principals.withGroups(token.owner(), token.groups())).isEqualTo(ANN);
@@ -52,12 +59,15 @@ class TravellingGroupsTest {
 
     @Test
     void tooManyAreRejectedInsteadOfLeftOut() {
-        assertThatThrownBy(() -> Principals.user("ann", groups(2_000))).hasMessageContaining("2000 groups are too many");
+        assertThatThrownBy(() -> Principals.user("ann", groups(2_000)))
+                .hasMessageContaining("2000 groups are too many");
     }
 
     @Test
     void noCacheConfusesTheSameUserWithOtherGroups() {
-        assertThat(ANN).isNotEqualTo(Principals.user(ANN.getName(), groups(299))).isNotEqualTo(Principals.withoutGroups(ANN));
+        assertThat(ANN)
+                .isNotEqualTo(Principals.user(ANN.getName(), groups(299)))
+                .isNotEqualTo(Principals.withoutGroups(ANN));
         assertThat(Principals.withoutGroups(ANN)).isNotEqualTo(ANN);
     }
 
@@ -65,15 +75,24 @@ class TravellingGroupsTest {
     void noNameDecodesToGroups() {
         KafkaPrincipal posing = SecurityUtils.parseKafkaPrincipal(Principals.encode(ANN));
 
-        assertThat(Principals.groups(Principals.decode(Principals.encode(posing)))).isEmpty();
+        assertThat(Principals.groups(Principals.decode(Principals.encode(posing))))
+                .isEmpty();
     }
 
     @Test
     void nobodyElseGetsADelegationTokenForAProvidersUser() {
-        var tokens = new DelegationTokens(ClusterImage.EMPTY, Map.of("delegation.token.secret.key", "k", "chronik.oidc.issuer", "https://i"), Principals.user("admin"), 1);
+        var tokens = new DelegationTokens(
+                ClusterImage.EMPTY,
+                Map.of("delegation.token.secret.key", "k", "chronik.oidc.issuer", "https://i"),
+                Principals.user("admin"),
+                1);
         var request = new CreateDelegationTokenRequestData().setOwnerPrincipalType("User");
 
-        assertThat(tokens.create(request.setOwnerPrincipalName("sso:ann"), Uuid.ONE_UUID).commands()).isEmpty();
-        assertThat(tokens.create(request.setOwnerPrincipalName("ann"), Uuid.ONE_UUID).commands()).hasSize(1);
+        assertThat(tokens.create(request.setOwnerPrincipalName("sso:ann"), Uuid.ONE_UUID)
+                        .commands())
+                .isEmpty();
+        assertThat(tokens.create(request.setOwnerPrincipalName("ann"), Uuid.ONE_UUID)
+                        .commands())
+                .hasSize(1);
     }
 }

@@ -81,7 +81,6 @@ public record RestoreService(ClusterContext cluster, Supplier<TopicRestorer> res
         return List.of(AdminChange.of("topic restored from a backup", errorCode)
                 .with("topic", restore.newName())
                 .with("sourceTopic", restore.topic())
-                
                 .with("url", restore.url().orElse(null))
                 .with("toTimeMs", restore.toTimeMs().orElse(null)));
     }

@@ -59,8 +59,8 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
     RestoreReport restore(RestoreFromBackup request, ClientPermissions permissions) {
         check(request);
         // Only a warning, since this request needs the permission to change the ACLs.
-Optional<String> accepted = AdditionalReaders.check(
-                cluster, request.topic(), request.newName(), true, permissions);
+        Optional<String> accepted =
+                AdditionalReaders.check(cluster, request.topic(), request.newName(), true, permissions);
         try {
             String url = urlOf(request);
             if (url.equals(ownUrl())) request.toTimeMs().ifPresent(catchUp::accept);

@@ -79,7 +79,12 @@ class QuotaTableTest {
                 .withQuotas(entity("user", "Group:all"), Map.of(key, 3.0))
                 .withQuotas(entity("user", "bob"), Map.of(key, 4.0)));
 
-        assertThat(Stream.of(Principals.user("ann"), Principals.user("carl", List.of("all", "web")), Principals.user("carl", List.of("all")), Principals.user("bob"), Principals.user("carl")))
+        assertThat(Stream.of(
+                        Principals.user("ann"),
+                        Principals.user("carl", List.of("all", "web")),
+                        Principals.user("carl", List.of("all")),
+                        Principals.user("bob"),
+                        Principals.user("carl")))
                 .map(user -> Objects.requireNonNull(table.find(QuotaKind.PRODUCE, user, "app")))
                 .map(quota -> quota.holder().user() + " " + quota.perSecond())
                 .containsExactly("Group:web 2.0", "Group:web 2.0", "Group:all 3.0", "bob 4.0", "carl 1.0");

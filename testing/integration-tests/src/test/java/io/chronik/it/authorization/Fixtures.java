@@ -44,10 +44,10 @@ final class Fixtures {
 
     static Fixtures create(int port) {
         return create(WireClient.connect(port));
-}
+    }
 
-static Fixtures create(WireClient administrator) {
-Fixtures world = new Fixtures(administrator);
+    static Fixtures create(WireClient administrator) {
+        Fixtures world = new Fixtures(administrator);
         TOPICS.forEach(world::createTopic);
         world.ids.put("unknown", Uuid.randomUuid());
         world.names.put(world.id("unknown").toString(), "unknown");

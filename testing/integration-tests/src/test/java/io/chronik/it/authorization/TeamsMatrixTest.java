@@ -71,7 +71,10 @@ class TeamsMatrixTest {
     @BeforeAll
     void start() throws IOException {
         try (InputStream in = requireNonNull(getClass().getResourceAsStream("rules.tsv"))) {
-            for (String line : new String(in.readAllBytes(), UTF_8).lines().filter(text -> !text.startsWith("#")).toList()) {
+            for (String line : new String(in.readAllBytes(), UTF_8)
+                    .lines()
+                    .filter(text -> !text.startsWith("#"))
+                    .toList()) {
                 String[] columns = (line + "\t").split("\t", -1);
                 rules.put(columns[1], new Rule(Outcome.valueOf(columns[0]), columns[2]));
             }
@@ -94,7 +97,10 @@ class TeamsMatrixTest {
         new LinkedHashSet<>(command.getSubcommands().values()).forEach(this::addCommands);
         String name = command.getCommandSpec().qualifiedName();
         if (command.getCommandSpec().findOption("--command-config") != null)
-            doors.add(new Door(name, true, person -> run(person, (name.substring("chronik ".length()) + " " + sampleOf(name)).strip())));
+            doors.add(new Door(
+                    name,
+                    true,
+                    person -> run(person, (name.substring("chronik ".length()) + " " + sampleOf(name)).strip())));
     }
 
     private String sampleOf(String name) {
@@ -106,7 +112,9 @@ class TeamsMatrixTest {
     void everyApiRouteAndCommandHasARule() {
         Set<String> all = new TreeSet<>(doors.stream().map(Door::name).toList());
         try (RawKafka kafka = new RawKafka(node.connect(Person.ROOT))) {
-            kafka.apiVersions().apiKeys().forEach(api -> all.add(ApiKeys.forId(api.apiKey()).name()));
+            kafka.apiVersions()
+                    .apiKeys()
+                    .forEach(api -> all.add(ApiKeys.forId(api.apiKey()).name()));
         }
         assertThat(all).containsExactlyInAnyOrderElementsOf(rules.keySet());
     }
@@ -114,56 +122,84 @@ class TeamsMatrixTest {
     @TestFactory
     @Order(2)
     Stream<DynamicTest> outsidersGetWhatTheRuleSaysAndLearnNothing() {
-        return doors.stream().map(door -> DynamicTest.dynamicTest(door.name, () -> {
-            for (Person person : Person.OUTSIDERS) {
-                Answer answer = door.ask.apply(person);
-                DUMP(door.name, person, answer);
-                assertThat(answer.text).as(person.name()).doesNotContain(TeamsNode.SECRET);
-                assertThat(answer.outcome).as("%s: %s", person, answer.text).isEqualTo(requireNonNull(rules.get(door.name)).outsiders);
-            }
-        }));
+        return doors.stream()
+                .map(door -> DynamicTest.dynamicTest(door.name, () -> {
+                    for (Person person : Person.OUTSIDERS) {
+                        Answer answer = door.ask.apply(person);
+                        DUMP(door.name, person, answer);
+                        assertThat(answer.text).as(person.name()).doesNotContain(TeamsNode.SECRET);
+                        assertThat(answer.outcome)
+                                .as("%s: %s", person, answer.text)
+                                .isEqualTo(requireNonNull(rules.get(door.name)).outsiders);
+                    }
+                }));
     }
 
     @TestFactory
     @Order(3)
     Stream<DynamicTest> kafkasApisTreatAMemberAsASuperUserAndADeniedOneAsAStranger() {
         Fixtures world = Fixtures.create(node.connect(Person.ROOT));
-        var byApi = AuthorizationMatrix.samples().stream().collect(Collectors.groupingBy(Sample::api, LinkedHashMap::new, Collectors.toList()));
-        return byApi.entrySet().stream().map(api -> DynamicTest.dynamicTest(api.getKey().name(), () -> {
-            Map<Person, List<String>> digests = new EnumMap<>(Person.class);
-            for (Sample sample : api.getValue())
-                for (Person person : Person.values()) digests.computeIfAbsent(person, _ -> new ArrayList<>()).add(call(person, sample, world));
-            List<String> strangers = requireNonNull(digests.get(Person.STRANGER));
-            Outcome outcome = DENIAL.matcher(strangers.toString()).find() ? Outcome.DENIED : strangers.equals(digests.get(Person.MEMBER)) ? Outcome.SERVED : Outcome.ABSENT;
-            DUMP(api.getKey().name(), Person.STRANGER, new Answer(outcome, strangers.toString()));
-            assertThat(digests.get(Person.MEMBER)).isEqualTo(digests.get(Person.ROOT));
-            assertThat(Person.OUTSIDERS).allSatisfy(person -> assertThat(digests.get(person)).isEqualTo(strangers));
-            assertThat(outcome).as("%s", digests).isEqualTo(requireNonNull(rules.get(api.getKey().name())).outsiders);
-        })).onClose(world.administrator()::close);
+        var byApi = AuthorizationMatrix.samples().stream()
+                .collect(Collectors.groupingBy(Sample::api, LinkedHashMap::new, Collectors.toList()));
+        return byApi.entrySet().stream()
+                .map(api -> DynamicTest.dynamicTest(api.getKey().name(), () -> {
+                    Map<Person, List<String>> digests = new EnumMap<>(Person.class);
+                    for (Sample sample : api.getValue())
+                        for (Person person : Person.values())
+                            digests.computeIfAbsent(person, _ -> new ArrayList<>())
+                                    .add(call(person, sample, world));
+                    List<String> strangers = requireNonNull(digests.get(Person.STRANGER));
+                    Outcome outcome = DENIAL.matcher(strangers.toString()).find()
+                            ? Outcome.DENIED
+                            : strangers.equals(digests.get(Person.MEMBER)) ? Outcome.SERVED : Outcome.ABSENT;
+                    DUMP(api.getKey().name(), Person.STRANGER, new Answer(outcome, strangers.toString()));
+                    assertThat(digests.get(Person.MEMBER)).isEqualTo(digests.get(Person.ROOT));
+                    assertThat(Person.OUTSIDERS)
+                            .allSatisfy(
+                                    person -> assertThat(digests.get(person)).isEqualTo(strangers));
+                    assertThat(outcome)
+                            .as("%s", digests)
+                            .isEqualTo(requireNonNull(rules.get(api.getKey().name())).outsiders);
+                }))
+                .onClose(world.administrator()::close);
     }
 
     @Test
     @Order(4)
     void outsidersHaveChangedNothing() throws IOException {
-        for (Person person : Person.OUTSIDERS) assertThat(node.audited(person)).contains("denied").isSubsetOf("authenticated", "denied", "SQL query received", "SQL query ended", "search mapping read", "topics searched");
+        for (Person person : Person.OUTSIDERS)
+            assertThat(node.audited(person))
+                    .contains("denied")
+                    .isSubsetOf(
+                            "authenticated",
+                            "denied",
+                            "SQL query received",
+                            "SQL query ended",
+                            "search mapping read",
+                            "topics searched");
     }
 
     @TestFactory
     @Order(5)
     Stream<DynamicTest> aMemberIsDeniedNothing() {
-        return doors.stream().map(door -> DynamicTest.dynamicTest(door.name, () -> {
-            Answer answer = door.ask.apply(Person.MEMBER);
-            DUMP(door.name, Person.MEMBER, answer);
-            assertThat(answer.outcome).as(answer.text).isNotEqualTo(Outcome.DENIED);
-            if (!door.changes) assertThat(answer.outcome).as(answer.text).isEqualTo(door.ask.apply(Person.ROOT).outcome);
-        }));
+        return doors.stream()
+                .map(door -> DynamicTest.dynamicTest(door.name, () -> {
+                    Answer answer = door.ask.apply(Person.MEMBER);
+                    DUMP(door.name, Person.MEMBER, answer);
+                    assertThat(answer.outcome).as(answer.text).isNotEqualTo(Outcome.DENIED);
+                    if (!door.changes)
+                        assertThat(answer.outcome).as(answer.text).isEqualTo(door.ask.apply(Person.ROOT).outcome);
+                }));
     }
 
     private String call(Person person, Sample sample, Fixtures world) {
         int version = sample.lastVersion();
         try (WireClient client = node.connect(person)) {
             var type = sample.api().messageType.newResponse().getClass();
-            return ResponseDigest.digest(client.call(sample.api(), version, sample.make().of(world, version), type), (short) version, world.names());
+            return ResponseDigest.digest(
+                    client.call(sample.api(), version, sample.make().of(world, version), type),
+                    (short) version,
+                    world.names());
         }
     }
 
@@ -182,7 +218,17 @@ class TeamsMatrixTest {
         Command.Result result = node.run(person, line);
         String text = result.err() + result.out();
         assertThat(result.exitCode()).as(text).isLessThan(2);
-        return new Answer(result.exitCode() == 0 ? Outcome.SERVED : DENIAL.matcher(text).find() ? Outcome.DENIED : Outcome.FAILED, text);
+        return new Answer(
+                result.exitCode() == 0 ? Outcome.SERVED : DENIAL.matcher(text).find() ? Outcome.DENIED : Outcome.FAILED,
+                text);
     }
-    static void DUMP(String n, Person p, Answer a) throws IOException { Files.writeString(Path.of("/tmp/matrix.tsv"), n + "\t" + p + "\t" + a.outcome + "\t" + (a.text.contains("zebra") ? "ZEBRA " : "") + a.text.replaceAll("\\s+", " ") + " @" + System.currentTimeMillis() + "\n", java.nio.file.StandardOpenOption.CREATE, java.nio.file.StandardOpenOption.APPEND); }
+
+    static void DUMP(String n, Person p, Answer a) throws IOException {
+        Files.writeString(
+                Path.of("/tmp/matrix.tsv"),
+                n + "\t" + p + "\t" + a.outcome + "\t" + (a.text.contains("zebra") ? "ZEBRA " : "")
+                        + a.text.replaceAll("\\s+", " ") + " @" + System.currentTimeMillis() + "\n",
+                java.nio.file.StandardOpenOption.CREATE,
+                java.nio.file.StandardOpenOption.APPEND);
+    }
 }

@@ -70,7 +70,8 @@ final class TeamsNode implements AutoCloseable {
 
     private final Path directory = TempDirs.create("chronik-it-teams");
     private final StubProvider provider = new StubProvider();
-    private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
+    private final HttpClient http =
+            HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private final Map<Person, String> tokens = new EnumMap<>(Person.class);
     private final NodeProcess node = Nodes.quick(NodeProcess.in(directory));
 
@@ -89,12 +90,23 @@ final class TeamsNode implements AutoCloseable {
                 .set("chronik.oidc.client.id", StubProvider.CLIENT)
                 .start();
         for (Person person : Person.values()) {
-            tokens.put(person, provider.token(Map.of("preferred_username", person.name(), "groups", List.of(("all " + person.groups).strip().split(" ")), "exp", Instant.now().getEpochSecond() + 7_200)));
-            Files.writeString(directory.resolve(person.name()), "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
-                    + "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"any\" password=\"" + tokens.get(person) + "\";");
+            tokens.put(
+                    person,
+                    provider.token(Map.of(
+                            "preferred_username",
+                            person.name(),
+                            "groups",
+                            List.of(("all " + person.groups).strip().split(" ")),
+                            "exp",
+                            Instant.now().getEpochSecond() + 7_200)));
+            Files.writeString(
+                    directory.resolve(person.name()),
+                    "security.protocol=SASL_PLAINTEXT\nsasl.mechanism=PLAIN\nsasl.jaas.config="
+                            + "org.apache.kafka.common.security.plain.PlainLoginModule required username=\"any\" password=\""
+                            + tokens.get(person) + "\";");
         }
         provider.errors.addAll(Collections.nCopies(Person.values().length, "authorization_pending"));
-createAcls();
+        createAcls();
         createData();
     }
 
@@ -103,20 +115,29 @@ createAcls();
         for (String principal : List.of("Group:team", "User:sso:DENIED", "User:sso:LISTED_DENIED", "Group:banned")) {
             var permission = principal.equals("Group:banned") ? AclPermissionType.DENY : AclPermissionType.ALLOW;
             for (ResourceType type : EnumSet.complementOf(EnumSet.of(ResourceType.ANY, ResourceType.UNKNOWN))) {
-                var resource = type == ResourceType.CLUSTER ? List.of(new ResourcePattern(type, "kafka-cluster", PatternType.LITERAL), new ResourcePattern(type, "subject:", PatternType.PREFIXED)) : List.of(new ResourcePattern(type, "*", PatternType.LITERAL));
+                var resource = type == ResourceType.CLUSTER
+                        ? List.of(
+                                new ResourcePattern(type, "kafka-cluster", PatternType.LITERAL),
+                                new ResourcePattern(type, "subject:", PatternType.PREFIXED))
+                        : List.of(new ResourcePattern(type, "*", PatternType.LITERAL));
                 for (ResourcePattern pattern : resource)
-                    request.creations().add(CreateAclsRequest.aclCreation(new AclBinding(pattern, new AccessControlEntry(principal, "*", AclOperation.ALL, permission))));
+                    request.creations()
+                            .add(CreateAclsRequest.aclCreation(new AclBinding(
+                                    pattern, new AccessControlEntry(principal, "*", AclOperation.ALL, permission))));
             }
         }
         try (WireClient root = connect(Person.ROOT)) {
-            assertThat(root.call(ApiKeys.CREATE_ACLS, 3, request, CreateAclsResponseData.class).results()).allMatch(result -> result.errorCode() == 0);
+            assertThat(root.call(ApiKeys.CREATE_ACLS, 3, request, CreateAclsResponseData.class)
+                            .results())
+                    .allMatch(result -> result.errorCode() == 0);
         }
         run(Person.ROOT, "security group add banned sso:LISTED_DENIED zebra").expectSuccess();
     }
 
     private void createData() throws IOException {
         Files.writeString(directory.resolve("new.avsc"), SCHEMA);
-        Files.writeString(directory.resolve("old.avsc"), SCHEMA.replace("[]", "[{\"name\":\"zebra\",\"type\":\"int\"}]"));
+        Files.writeString(
+                directory.resolve("old.avsc"), SCHEMA.replace("[]", "[{\"name\":\"zebra\",\"type\":\"int\"}]"));
         Files.writeString(directory.resolve("rows.jsonl"), "{\"zebra\":\"a zebra\"}\n");
         Files.writeString(directory.resolve("cluster.json"), "[{\"topic\":\"applied\"}]");
         for (String line : List.of(
@@ -131,16 +152,24 @@ createAcls();
                 "schema export DIR/schemas.jsonl",
                 "security user set zebra --generate",
                 "security user set leaver --generate",
-                "security quota set --user zebra producer_byte_rate=1MiB")) run(Person.ROOT, line).expectSuccess();
+                "security quota set --user zebra producer_byte_rate=1MiB"))
+            run(Person.ROOT, line).expectSuccess();
         for (String path : List.of("/payroll/_search", "/iceberg/v1/namespaces/chronik/tables/payroll"))
-            ClusterProcess.await(path).until(() -> send(Person.MEMBER, "GET", path, "").body().contains(SECRET));
+            ClusterProcess.await(path)
+                    .until(() -> send(Person.MEMBER, "GET", path, "").body().contains(SECRET));
     }
 
     WireClient connect(Person person) {
         WireClient client = WireClient.connect(node.port());
-        client.call(ApiKeys.SASL_HANDSHAKE, 1, new SaslHandshakeRequestData().setMechanism("PLAIN"), SaslHandshakeResponseData.class);
+        client.call(
+                ApiKeys.SASL_HANDSHAKE,
+                1,
+                new SaslHandshakeRequestData().setMechanism("PLAIN"),
+                SaslHandshakeResponseData.class);
         var login = new SaslAuthenticateRequestData().setAuthBytes(("\0any\0" + tokens.get(person)).getBytes(UTF_8));
-        assertThat(client.call(ApiKeys.SASL_AUTHENTICATE, 2, login, SaslAuthenticateResponseData.class).errorCode()).isZero();
+        assertThat(client.call(ApiKeys.SASL_AUTHENTICATE, 2, login, SaslAuthenticateResponseData.class)
+                        .errorCode())
+                .isZero();
         return client;
     }
 
@@ -159,7 +188,10 @@ createAcls();
                 .map(word -> word.replace('~', ' ').replace("SELF", bootstrap()).replace("DIR", directory.toString()))
                 .toList();
         if (!line.matches("(consume|sql) .*")) return Cli.run(arguments.toArray(String[]::new));
-        return Command.run(Duration.ofMinutes(2), Stream.concat(NodeProcess.chronik().stream(), arguments.stream()).toList());
+        return Command.run(
+                Duration.ofMinutes(2),
+                Stream.concat(NodeProcess.chronik().stream(), arguments.stream())
+                        .toList());
     }
 
     String bootstrap() {
@@ -170,7 +202,8 @@ createAcls();
     Set<String> audited(Person person) throws IOException {
         Set<String> messages = new TreeSet<>();
         for (String line : Files.readAllLines(directory.resolve("audit.log"))) {
-            if (line.contains("\"who\":\"User:sso:" + person + "\"")) messages.add(line.replaceFirst(".*\"(?:message|msg)\":\"([^\"]*)\".*", "$1"));
+            if (line.contains("\"who\":\"User:sso:" + person + "\""))
+                messages.add(line.replaceFirst(".*\"(?:message|msg)\":\"([^\"]*)\".*", "$1"));
         }
         return messages;
     }

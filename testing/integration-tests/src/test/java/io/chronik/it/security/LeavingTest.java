@@ -14,12 +14,12 @@ import io.chronik.it.node.TempDirs;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.protocol.identity.IdentityRequest;
 import io.chronik.protocol.identity.IdentityResponse;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.net.URI;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
@@ -58,7 +58,8 @@ import org.junit.jupiter.api.TestMethodOrder;
 @SuppressWarnings("NullAway.Init")
 class LeavingTest {
     private static final String PASSWORD = "a-long-secret";
-    private static final List<String> PATHS = List.of("/v1/topics", "/metrics", "/subjects", "/iceberg/v1/config", "/_cat/indices");
+    private static final List<String> PATHS =
+            List.of("/v1/topics", "/metrics", "/subjects", "/iceberg/v1/config", "/_cat/indices");
 
     private final Path directory = TempDirs.create("chronik-it-leaving");
     private final Path authority = directory.resolve("security/authority.pem");
@@ -77,7 +78,9 @@ class LeavingTest {
             cluster.node(id)
                     .set("delegation.token.secret.key", "of all nodes")
                     .set("sasl.enabled.mechanisms", "PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER")
-                    .set("sasl.oauthbearer.jwks.endpoint.url", directory.resolve("keys.json").toUri().toString())
+                    .set(
+                            "sasl.oauthbearer.jwks.endpoint.url",
+                            directory.resolve("keys.json").toUri().toString())
                     .set("sasl.oauthbearer.expected.issuer", Tokens.ISSUER)
                     .set("sasl.oauthbearer.expected.audience", Tokens.AUDIENCE);
         cluster.node(2).set("chronik.sql.postgres.listener", "127.0.0.1:" + postgresPort);
@@ -86,7 +89,9 @@ class LeavingTest {
         commands.security("init").expectSuccess();
         commands.security("finish").expectSuccess();
         commands.properties("admin.properties").forEach((name, value) -> certificate.put(name.toString(), value));
-        root = client(SaslNode.plain("admin", Files.readString(directory.resolve("security/admin.password")).strip()));
+        root = client(SaslNode.plain(
+                "admin",
+                Files.readString(directory.resolve("security/admin.password")).strip()));
         cluster.clientsUse(root);
         http = HttpClient.newBuilder().sslContext(Pages.trusting(authority)).build();
         allow("Group:staff");
@@ -106,7 +111,8 @@ class LeavingTest {
         assertThat(status(3, "/metrics", "Bearer " + ended)).isEqualTo(200);
         awaitAccepted("Bearer " + ended);
         String kept = logIn(2, "ann");
-        try (var kafka = new ExtensionClient(client(SaslNode.plain("any", ended))); Connection postgres = postgres("token", ended)) {
+        try (var kafka = new ExtensionClient(client(SaslNode.plain("any", ended)));
+                Connection postgres = postgres("token", ended)) {
             assertThat(whoIs(kafka).clusterGroups()).containsExactly("staff");
             assertThat(loginsOf("ann")).hasSize(2);
 
@@ -116,8 +122,11 @@ class LeavingTest {
             awaitClosed(kafka, postgres);
         }
         awaitAccepted("Bearer " + kept);
-        assertThat(statuses("Bearer " + kept.substring(0, kept.length() - 1) + "x")).containsOnly(401);
-        assertThat(cluster.node(1).logLines()).anyMatch(line -> line.contains("logged in") && line.contains("User:ann")).noneMatch(line -> line.contains(ended));
+        assertThat(statuses("Bearer " + kept.substring(0, kept.length() - 1) + "x"))
+                .containsOnly(401);
+        assertThat(cluster.node(1).logLines())
+                .anyMatch(line -> line.contains("logged in") && line.contains("User:ann"))
+                .noneMatch(line -> line.contains(ended));
     }
 
     @Test
@@ -126,7 +135,9 @@ class LeavingTest {
         String login = logIn(1, "bob");
         assertThat(post(2, "any", login)).contains(login);
         try (Admin admin = Admin.create(client(SaslNode.plain("any", login)))) {
-            assertThatThrownBy(() -> admin.createDelegationToken().delegationToken().get()).hasMessageContaining("not allowed");
+            assertThatThrownBy(() ->
+                            admin.createDelegationToken().delegationToken().get())
+                    .hasMessageContaining("not allowed");
         }
         String brief = logIn(3, "bob");
         assertThat(status(1, "/metrics", "Bearer " + brief)).isEqualTo(200);
@@ -140,16 +151,26 @@ class LeavingTest {
         allow("User:CN=carl,O=shop");
         DelegationToken delegated = delegate("carl");
         String access = tokens.of("carl", 3_600);
-        List<String> credentials = List.of(basic("carl", PASSWORD), "Bearer " + logIn(1, "carl"), "Bearer " + access, basic(delegated.tokenInfo().tokenId(), delegated.hmacAsBase64String()));
+        List<String> credentials = List.of(
+                basic("carl", PASSWORD),
+                "Bearer " + logIn(1, "carl"),
+                "Bearer " + access,
+                basic(delegated.tokenInfo().tokenId(), delegated.hmacAsBase64String()));
         credentials.forEach(this::awaitAccepted);
-        try (var kafka = new ExtensionClient(client(SaslNode.plain("carl", PASSWORD))); Connection postgres = postgres("token", access)) {
+        try (var kafka = new ExtensionClient(client(SaslNode.plain("carl", PASSWORD)));
+                Connection postgres = postgres("token", access)) {
             assertThat(whoIs(kafka).acls()).hasSize(2);
             var planned = send(new IdentityRequest.RevokeUser("carl", true));
 
             var revoked = (IdentityResponse.RevokedUser) send(new IdentityRequest.RevokeUser("carl", false));
 
             assertThat(revoked).isEqualTo(planned);
-            assertThat(List.of(revoked.logins(), revoked.delegationTokens(), revoked.groups().size(), revoked.acls().size())).containsOnly(1);
+            assertThat(List.of(
+                            revoked.logins(),
+                            revoked.delegationTokens(),
+                            revoked.groups().size(),
+                            revoked.acls().size()))
+                    .containsOnly(1);
             assertThat(revoked.notes()).anyMatch(note -> note.contains("CN=carl,O=shop"));
             awaitClosed(kafka, postgres);
         }
@@ -166,7 +187,10 @@ class LeavingTest {
         DelegationToken delegated = delegate("dora");
         String login = logIn(1, "dora");
 
-        Clients.get(cluster.admin().alterUserScramCredentials(List.of(new UserScramCredentialDeletion("dora", ScramMechanism.SCRAM_SHA_256))).all());
+        Clients.get(cluster.admin()
+                .alterUserScramCredentials(
+                        List.of(new UserScramCredentialDeletion("dora", ScramMechanism.SCRAM_SHA_256)))
+                .all());
 
         awaitRejected("Bearer " + login);
         awaitRejected(basic(delegated.tokenInfo().tokenId(), delegated.hmacAsBase64String()));
@@ -176,12 +200,17 @@ class LeavingTest {
     @Test
     void aRevokedCertificateLosesItsConnectionAndStaysRevoked() {
         try (var kafka = new ExtensionClient(certificate, 5_000)) {
-            String user = await("a connection").ignoreExceptions().until(() -> whoIs(kafka), Objects::nonNull).principal().substring("User:".length());
+            String user = await("a connection")
+                    .ignoreExceptions()
+                    .until(() -> whoIs(kafka), Objects::nonNull)
+                    .principal()
+                    .substring("User:".length());
 
             send(new IdentityRequest.RevokeUser(user, false));
             send(new IdentityRequest.ReinstateUser(user));
 
-            await("the rejection").untilAsserted(() -> assertThatThrownBy(() -> whoIs(kafka)).isNotNull());
+            await("the rejection")
+                    .untilAsserted(() -> assertThatThrownBy(() -> whoIs(kafka)).isNotNull());
         }
         awaitLogged("the client certificate was revoked");
     }
@@ -214,20 +243,22 @@ class LeavingTest {
 
         assertThat(status(1, "/metrics", "Bearer " + login)).isEqualTo(200);
         cluster.start(List.of(2, 3)).awaitHealthy(3);
-        for (String secret : List.of(login, earlier))
-            awaitAccepted("Bearer " + secret);
+        for (String secret : List.of(login, earlier)) awaitAccepted("Bearer " + secret);
     }
 
     private void hire(String user) {
         SaslNode.add(cluster.admin(), ScramMechanism.SCRAM_SHA_256, user, PASSWORD);
         send(new IdentityRequest.AlterUserGroup("staff", List.of(user), List.of()));
-        for (int id : cluster.ids()) await("the member").until(() -> status(id, "/metrics", basic(user, PASSWORD)) == 200);
+        for (int id : cluster.ids())
+            await("the member").until(() -> status(id, "/metrics", basic(user, PASSWORD)) == 200);
     }
 
     private void allow(String principal) {
         var resource = new ResourcePattern(ResourceType.CLUSTER, "kafka-cluster", PatternType.LITERAL);
         var entry = new AccessControlEntry(principal, "*", AclOperation.DESCRIBE, AclPermissionType.ALLOW);
-        Clients.get(cluster.admin().createAcls(List.of(new AclBinding(resource, entry))).all());
+        Clients.get(cluster.admin()
+                .createAcls(List.of(new AclBinding(resource, entry)))
+                .all());
     }
 
     private DelegationToken delegate(String user) {
@@ -238,7 +269,8 @@ class LeavingTest {
 
     private Map<String, Object> client(Object... login) {
         Map<String, Object> settings = new HashMap<>();
-        for (int i = 0; i < login.length; i += 2) if (login[i + 1] != null) settings.put(login[i].toString(), login[i + 1]);
+        for (int i = 0; i < login.length; i += 2)
+            if (login[i + 1] != null) settings.put(login[i].toString(), login[i + 1]);
         settings.put("bootstrap.servers", cluster.node(3).bootstrap());
         settings.put("security.protocol", "SASL_SSL");
         settings.put("ssl.truststore.type", "PEM");
@@ -253,24 +285,33 @@ class LeavingTest {
     }
 
     private List<String> loginsOf(String user) {
-        return ((IdentityResponse.LoginList) send(new IdentityRequest.ListLogins())).logins().stream().filter(login -> login.user().equals(user)).map(IdentityResponse.ListedLogin::id).toList();
+        return ((IdentityResponse.LoginList) send(new IdentityRequest.ListLogins()))
+                .logins().stream()
+                        .filter(login -> login.user().equals(user))
+                        .map(IdentityResponse.ListedLogin::id)
+                        .toList();
     }
 
     private static IdentityResponse.Identity whoIs(ExtensionClient client) {
-        return (IdentityResponse.Identity) client.send(IdentityRequest.extension(), new IdentityRequest.DescribeIdentity(Optional.empty()));
+        return (IdentityResponse.Identity)
+                client.send(IdentityRequest.extension(), new IdentityRequest.DescribeIdentity(Optional.empty()));
     }
 
     private Connection postgres(String user, String password) throws SQLException {
-        return DriverManager.getConnection("jdbc:postgresql://127.0.0.1:" + postgresPort + "/chronik?sslmode=require", user, password);
+        return DriverManager.getConnection(
+                "jdbc:postgresql://127.0.0.1:" + postgresPort + "/chronik?sslmode=require", user, password);
     }
 
     private static void awaitClosed(ExtensionClient kafka, Connection postgres) {
-        await("Kafka's connection").untilAsserted(() -> assertThatThrownBy(() -> whoIs(kafka)).isNotNull());
+        await("Kafka's connection")
+                .untilAsserted(() -> assertThatThrownBy(() -> whoIs(kafka)).isNotNull());
         await("PostgreSQL's connection").until(() -> !postgres.isValid(0));
     }
 
     private void awaitAccepted(String credential) {
-        await("access").ignoreExceptions().untilAsserted(() -> assertThat(statuses(credential)).containsOnly(200));
+        await("access")
+                .ignoreExceptions()
+                .untilAsserted(() -> assertThat(statuses(credential)).containsOnly(200));
     }
 
     private void awaitRejected(String credential) {
@@ -278,24 +319,41 @@ class LeavingTest {
     }
 
     private void awaitLogged(String text) {
-        await(text).until(() -> cluster.ids().stream().anyMatch(id -> cluster.node(id).hasLogged(text)));
+        await(text)
+                .until(() ->
+                        cluster.ids().stream().anyMatch(id -> cluster.node(id).hasLogged(text)));
     }
 
     private String logIn(int node, String user) throws Exception {
-        return new ObjectMapper().readTree(post(node, user, PASSWORD)).required("token").asText();
+        return new ObjectMapper()
+                .readTree(post(node, user, PASSWORD))
+                .required("token")
+                .asText();
     }
 
     private String post(int node, String user, String password) throws Exception {
         var body = HttpRequest.BodyPublishers.ofString("{\"user\":\"" + user + "\",\"password\":\"" + password + "\"}");
-        return http.send(request(node, "/v1/session").header("Content-Type", "application/json").POST(body).build(), HttpResponse.BodyHandlers.ofString()).body();
+        return http.send(
+                        request(node, "/v1/session")
+                                .header("Content-Type", "application/json")
+                                .POST(body)
+                                .build(),
+                        HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     private List<Integer> statuses(String credential) {
-        return cluster.ids().reversed().stream().flatMap(id -> PATHS.stream().map(path -> status(id, path, credential))).toList();
+        return cluster.ids().reversed().stream()
+                .flatMap(id -> PATHS.stream().map(path -> status(id, path, credential)))
+                .toList();
     }
 
     private int status(int node, String path, String credential) {
-        return http.sendAsync(request(node, path).header("Authorization", credential).build(), HttpResponse.BodyHandlers.discarding()).join().statusCode();
+        return http.sendAsync(
+                        request(node, path).header("Authorization", credential).build(),
+                        HttpResponse.BodyHandlers.discarding())
+                .join()
+                .statusCode();
     }
 
     private HttpRequest.Builder request(int node, String path) {

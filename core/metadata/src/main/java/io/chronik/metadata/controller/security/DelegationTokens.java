@@ -35,7 +35,7 @@ public final class DelegationTokens {
     private final KafkaPrincipal requester;
     private final Set<String> requesterGroups;
     private final Optional<String> providerPrefix;
-private final long now;
+    private final long now;
 
     /// `maxLifeMs` is a token's maximum lifetime. `renewMs` is how long it stays valid without being renewed.
     public record Times(long maxLifeMs, long renewMs) {
@@ -61,7 +61,8 @@ private final long now;
         this.requester = Principals.withoutGroups(requester);
         this.requesterGroups = Principals.groups(requester);
         this.now = now;
-        this.providerPrefix = Optional.of(settings.getOrDefault("chronik.oidc.user.prefix", "sso:").strip())
+        this.providerPrefix = Optional.of(settings.getOrDefault("chronik.oidc.user.prefix", "sso:")
+                        .strip())
                 .filter(_ -> !settings.getOrDefault("chronik.oidc.issuer", "").isBlank());
     }
 
@@ -100,7 +101,9 @@ private final long now;
 
     /// Such a token would escape the DENY rules of the groups that the identity provider gives its owner.
     private boolean hasUnknownGroups(KafkaPrincipal owner) {
-        return !owner.equals(requester) && providerPrefix.filter(owner.getName()::startsWith).isPresent() && image.security().credentialsOf(owner.getName()).isEmpty();
+        return !owner.equals(requester)
+                && providerPrefix.filter(owner.getName()::startsWith).isPresent()
+                && image.security().credentialsOf(owner.getName()).isEmpty();
     }
 
     /// Older versions of the response have no requester.

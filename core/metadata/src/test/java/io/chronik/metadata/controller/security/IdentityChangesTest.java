@@ -28,7 +28,15 @@ class IdentityChangesTest {
 
     private Login logIn(String user, Login.Method method) {
         nowMs++;
-        Login login = new Login("id" + nowMs, Principals.user(user), method, "::1", nowMs, nowMs + 1_000, SecretBytes.of(new byte[1]), Map.of());
+        Login login = new Login(
+                "id" + nowMs,
+                Principals.user(user),
+                method,
+                "::1",
+                nowMs,
+                nowMs + 1_000,
+                SecretBytes.of(new byte[1]),
+                Map.of());
         apply(LoginChanges.add(image.security(), login, new MetadataAdmission(image, limits)));
         return login;
     }
@@ -39,7 +47,10 @@ class IdentityChangesTest {
         Login first = logIn("ann", Login.Method.SSO);
         for (int i = 0; i < LoginChanges.MAX_PER_USER; i++) logIn("ann", Login.Method.SSO);
 
-        assertThat(image.security().logins().values()).hasSize(LoginChanges.MAX_PER_USER + 1).contains(bobs).doesNotContain(first);
+        assertThat(image.security().logins().values())
+                .hasSize(LoginChanges.MAX_PER_USER + 1)
+                .contains(bobs)
+                .doesNotContain(first);
     }
 
     @Test
@@ -53,7 +64,8 @@ class IdentityChangesTest {
         assertThat(room).isBetween(2, 10);
         assertThat(image.security().loginsOf("ann")).hasSize(1);
         assertThatThrownBy(() -> logIn("bob", Login.Method.SSO)).hasMessageContaining("chronik.memory.tokens.percent");
-        assertThat(List.of(logIn("admin", Login.Method.PASSWORD))).isEqualTo(image.security().loginsOf("admin"));
+        assertThat(List.of(logIn("admin", Login.Method.PASSWORD)))
+                .isEqualTo(image.security().loginsOf("admin"));
     }
 
     @Test
@@ -64,14 +76,16 @@ class IdentityChangesTest {
         assertThat(login.isValidAt(login.expiresMs())).isFalse();
         assertThat(login.isValidAt(-86_400_000)).isFalse();
         assertThat(LoginChanges.sweep(image, login.expiresMs() - 1)).isEmpty();
-        assertThat(LoginChanges.sweep(image, login.expiresMs())).containsExactly(new SecurityCommand.RemoveLogin(login.id()));
+        assertThat(LoginChanges.sweep(image, login.expiresMs()))
+                .containsExactly(new SecurityCommand.RemoveLogin(login.id()));
     }
 
     @Test
     void aRevokedUserGetsNothingAndItsOldCredentialsStayInvalid() {
         apply(AccountChanges.revoke(image.security(), "ann", 100));
         assertThatThrownBy(() -> logIn("ann", Login.Method.SSO)).hasMessageContaining("is revoked");
-        assertThatThrownBy(() -> AccountChanges.alterGroup(image.security(), "web", List.of("ann"), List.of())).hasMessageContaining("is revoked");
+        assertThatThrownBy(() -> AccountChanges.alterGroup(image.security(), "web", List.of("ann"), List.of()))
+                .hasMessageContaining("is revoked");
 
         apply(AccountChanges.reinstate(image.security(), "ann", 200));
         apply(AccountChanges.revokeCertificates(image.security(), "ann", 50, 200));
@@ -81,7 +95,9 @@ class IdentityChangesTest {
 
     @Test
     void namesThatWouldMeanSomethingElseAreRejected() {
-        for (String name : List.of("", "*", "Group:web", "User:ann", "ANONYMOUS", "a".repeat(AccountChanges.MAX_NAME_LENGTH + 1)))
-            assertThatThrownBy(() -> AccountChanges.alterGroup(image.security(), "web", List.of(name), List.of())).isInstanceOf(InvalidRequestException.class);
+        for (String name :
+                List.of("", "*", "Group:web", "User:ann", "ANONYMOUS", "a".repeat(AccountChanges.MAX_NAME_LENGTH + 1)))
+            assertThatThrownBy(() -> AccountChanges.alterGroup(image.security(), "web", List.of(name), List.of()))
+                    .isInstanceOf(InvalidRequestException.class);
     }
 }
