@@ -66,7 +66,7 @@ public final class Pem {
     }
 
     /// At least one certificate.
-    static List<X509Certificate> certificates(String text, String what) throws InvalidKeysException {
+    public static List<X509Certificate> certificates(String text, String what) throws InvalidKeysException {
         List<X509Certificate> certificates = certificatesIfAny(text, what);
         if (certificates.isEmpty()) throw new InvalidKeysException(what + " has no certificate");
         return certificates;
