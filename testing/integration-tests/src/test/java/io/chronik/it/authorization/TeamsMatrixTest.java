@@ -84,7 +84,7 @@ class TeamsMatrixTest {
             doors.add(new Door(route.name(), !route.method().equals("GET"), person -> send(person, route)));
         addCommands(Chronik.commandLine());
         List<String> order = List.copyOf(rules.keySet());
-        doors.sort(Comparator.comparing(door -> order.indexOf(door.name)));
+        doors.sort(Comparator.comparingInt(door -> order.indexOf(door.name)));
     }
 
     @AfterAll
@@ -126,7 +126,6 @@ class TeamsMatrixTest {
                 .map(door -> DynamicTest.dynamicTest(door.name, () -> {
                     for (Person person : Person.OUTSIDERS) {
                         Answer answer = door.ask.apply(person);
-                        DUMP(door.name, person, answer);
                         assertThat(answer.text).as(person.name()).doesNotContain(TeamsNode.SECRET);
                         assertThat(answer.outcome)
                                 .as("%s: %s", person, answer.text)
@@ -152,7 +151,6 @@ class TeamsMatrixTest {
                     Outcome outcome = DENIAL.matcher(strangers.toString()).find()
                             ? Outcome.DENIED
                             : strangers.equals(digests.get(Person.MEMBER)) ? Outcome.SERVED : Outcome.ABSENT;
-                    DUMP(api.getKey().name(), Person.STRANGER, new Answer(outcome, strangers.toString()));
                     assertThat(digests.get(Person.MEMBER)).isEqualTo(digests.get(Person.ROOT));
                     assertThat(Person.OUTSIDERS)
                             .allSatisfy(
@@ -185,7 +183,6 @@ class TeamsMatrixTest {
         return doors.stream()
                 .map(door -> DynamicTest.dynamicTest(door.name, () -> {
                     Answer answer = door.ask.apply(Person.MEMBER);
-                    DUMP(door.name, Person.MEMBER, answer);
                     assertThat(answer.outcome).as(answer.text).isNotEqualTo(Outcome.DENIED);
                     if (!door.changes)
                         assertThat(answer.outcome).as(answer.text).isEqualTo(door.ask.apply(Person.ROOT).outcome);
@@ -221,14 +218,5 @@ class TeamsMatrixTest {
         return new Answer(
                 result.exitCode() == 0 ? Outcome.SERVED : DENIAL.matcher(text).find() ? Outcome.DENIED : Outcome.FAILED,
                 text);
-    }
-
-    static void DUMP(String n, Person p, Answer a) throws IOException {
-        Files.writeString(
-                Path.of("/tmp/matrix.tsv"),
-                n + "\t" + p + "\t" + a.outcome + "\t" + (a.text.contains("zebra") ? "ZEBRA " : "")
-                        + a.text.replaceAll("\\s+", " ") + " @" + System.currentTimeMillis() + "\n",
-                java.nio.file.StandardOpenOption.CREATE,
-                java.nio.file.StandardOpenOption.APPEND);
     }
 }
