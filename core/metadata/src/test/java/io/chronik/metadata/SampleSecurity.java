@@ -73,8 +73,8 @@ final class SampleSecurity {
                         new DelegationToken("token-2", user("a"), user("a"), List.of(), 1, 2, 3, List.of("web"))),
                 new SecurityCommand.SetMembers("web", List.of("alice", "bob"), List.of()),
                 new SecurityCommand.SetMembers("web", List.of("CN=carl"), List.of("bob")),
-                new SecurityCommand.SetRevocation("bob", new Revocation(true, 1_000, 2_000)),
-                new SecurityCommand.SetRevocation("CN=carl", new Revocation(false, Long.MIN_VALUE, 2_000)),
+                new SecurityCommand.SetRevocation("bob", new Revocation(true, 1_000, 2_000, 1)),
+                new SecurityCommand.SetRevocation("CN=carl", new Revocation(false, Long.MIN_VALUE, 2_000, 1)),
                 new SecurityCommand.AddLogin(login),
                 new SecurityCommand.RemoveLogin("login-1"),
                 new SecurityCommand.AddLogin(login));

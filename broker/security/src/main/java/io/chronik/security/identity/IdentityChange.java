@@ -30,9 +30,9 @@ public sealed interface IdentityChange {
     record CatchUp() implements IdentityChange {}
 
     /// @param command an encoded [SecurityCommand.AddLogin]
-    record Add(String command) implements IdentityChange {
-        static Add of(Login login) {
-            return new Add(new String(CommandCodec.encode(new SecurityCommand.AddLogin(login)), UTF_8));
+    record Add(String command, long epoch) implements IdentityChange {
+        static Add of(Login login, long epoch) {
+            return new Add(new String(CommandCodec.encode(new SecurityCommand.AddLogin(login)), UTF_8), epoch);
         }
 
         Login login() {
@@ -49,14 +49,14 @@ public sealed interface IdentityChange {
                 new MetadataAdmission(context.newest(), context.settings().memory());
         return switch (change) {
             case CatchUp() -> done(List.of());
-            case Add add -> done(LoginChanges.add(image, add.login(), admission));
+            case Add add -> done(LoginChanges.add(image, add.login(), add.epoch(), admission));
             case Requested(IdentityRequest.AlterUserGroup(var group, var added, var removed)) -> {
                 List<Command> commands = AccountChanges.alterGroup(image, group, added, removed);
                 admission.admitSecurity(commands);
                 yield done(commands);
             }
             case Requested(IdentityRequest.RevokeLogins request) ->
-                done(LoginChanges.remove(IdentityViews.selected(image.logins().values(), request)));
+                done(LoginChanges.revoke(image, IdentityViews.selected(image.logins().values(), request), request.user()));
             case Requested(IdentityRequest.RevokeUser request) ->
                 done(AccountChanges.revoke(image, request.user(), context.nowMs()));
             case Requested(IdentityRequest.ReinstateUser(var user)) ->

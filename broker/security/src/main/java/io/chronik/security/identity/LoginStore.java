@@ -36,9 +36,12 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     /// Longer than the election of a controller.
     private static final long WAIT_MS = 3_000;
 
+    /// @param epoch the user's login epoch when the login began
+    private record Pending(Login login, long epoch) {}
+
     private final MetadataService metadata;
     private final LongSupplier nowMs;
-    private final Map<String, Login> pending = new ConcurrentHashMap<>();
+    private final Map<String, Pending> pending = new ConcurrentHashMap<>();
     /// By id, the requests that may still store a pending login.
     private final Map<String, CompletableFuture<?>> submitted = new ConcurrentHashMap<>();
 
@@ -56,10 +59,10 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     /// Empty if it has expired or was revoked. Never blocks.
     public Optional<Login> get(String id) {
         // In this order, because a login leaves `pending` after it has entered the image.
-        Login waiting = pending.get(id);
+        Pending waiting = pending.get(id);
         return Optional.ofNullable(
                         waiting != null
-                                ? waiting
+                                ? waiting.login
                                 : metadata.image().security().logins().get(id))
                 .filter(this::isValid);
     }
@@ -73,12 +76,17 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     }
 
     List<Login> all() {
-        Map<String, Login> all = new HashMap<>(pending);
+        Map<String, Login> all = new HashMap<>();
+pendingLogins().forEach(login -> all.put(login.id(), login));
         all.putAll(metadata.image().security().logins());
         return all.values().stream().filter(this::isValid).toList();
     }
 
-    private boolean isValid(Login login) {
+    private List<Login> pendingLogins() {
+return pending.values().stream().map(Pending::login).toList();
+}
+
+private boolean isValid(Login login) {
         Accounts accounts = metadata.image().security().accounts();
         return login.isValidAt(nowMs.getAsLong())
                 && !accounts.revocationOf(login.user().getName()).rejectsToken(login.issuedMs());
@@ -88,34 +96,48 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     ///
     /// @throws ApiException if the controller rejects it
     public void add(Login login) {
-        pending.values().removeIf(other -> !isValid(other));
-        pending.put(login.id(), login);
-        pending.values().stream()
+        // Nobody has the secret yet, so a logout that overtakes the login need not end it.
+        long epoch;
+        do {
+            epoch = epochOf(login, metadata.image());
+            add(login, epoch);
+        } while (epoch != epochOf(login, metadata.image()) && !metadata.image().security().logins().containsKey(login.id()));
+    }
+
+    private void add(Login login, long epoch) {
+        pending.values().removeIf(other -> !isValid(other.login));
+        Pending entry = new Pending(login, epoch);
+pending.put(login.id(), entry); pendingLogins().stream()
                 .filter(other -> other.user().getName().equals(login.user().getName()) && !other.equals(login))
                 .sorted(Comparator.comparingLong(Login::issuedMs).reversed())
                 .skip(LoginChanges.MAX_PER_USER - 1)
                 .forEach(oldest -> pending.remove(oldest.id()));
         if (!isFinalized(metadata.image())) return;
-        Optional<Throwable> failure = await(store(login));
+        Optional<Throwable> failure = await(store(entry));
         if (failure.isPresent() && isRejection(failure.get())) throw (ApiException) failure.get();
     }
 
-    private synchronized CompletableFuture<?> store(Login login) {
-        if (isClosed || !pending.containsKey(login.id()) || !isValid(login))
+    private static long epochOf(Login login, ClusterImage image) {
+        return image.security().accounts().revocationOf(login.user().getName()).loginEpoch();
+    }
+
+    private synchronized CompletableFuture<?> store(Pending entry) {
+Login login = entry.login;
+        if (isClosed || !entry.equals(pending.get(login.id())) || !isValid(login))
             return CompletableFuture.completedFuture(null);
-        CompletableFuture<?> request = IdentityChange.DECISION.submit(metadata, IdentityChange.Add.of(login));
+        CompletableFuture<?> request = IdentityChange.DECISION.submit(metadata, IdentityChange.Add.of(login, entry.epoch));
         submitted.put(login.id(), request);
         return request.whenComplete((_, failure) -> {
             submitted.remove(login.id(), request);
-            if (failure == null || isRejection(ErrorResponses.causeOf(failure))) pending.remove(login.id());
+            if (failure == null || isRejection(ErrorResponses.causeOf(failure))) pending.remove(login.id(), entry);
             else
                 CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread)
-                        .execute(() -> retry(login));
+                        .execute(() -> retry(entry));
         });
     }
 
-    private void retry(Login login) {
-        var _ = store(login);
+    private void retry(Pending entry) {
+        var _ = store(entry);
     }
 
     private static boolean isRejection(Throwable failure) {
@@ -128,7 +150,7 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     public void revoke(IdentityRequest.RevokeLogins request) {
         List<CompletableFuture<?>> adding = new ArrayList<>();
         synchronized (this) {
-            for (Login login : IdentityViews.selected(pending.values(), request)) {
+            for (Login login : IdentityViews.selected(pendingLogins(), request)) {
                 pending.remove(login.id());
                 Optional.ofNullable(submitted.get(login.id())).ifPresent(adding::add);
             }
@@ -179,6 +201,7 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     public void onImage(ImageDelta delta) {
         if (pending.isEmpty()) return;
         pending.keySet().removeIf(delta.after().security().logins()::containsKey);
+pending.values().removeIf(entry -> entry.epoch < epochOf(entry.login, delta.after()));
         if (isFinalized(delta.after()) && !isFinalized(delta.before()))
             pending.values().forEach(this::retry);
     }

@@ -5,8 +5,14 @@ package io.chronik.metadata.security;
 /// @param isBlocked whether the name is rejected whatever its credential
 /// @param revokedMs tokens from before this time are rejected
 /// @param certificatesBeforeMs so are certificates whose validity starts before this time
-public record Revocation(boolean isBlocked, long revokedMs, long certificatesBeforeMs) {
-    public static final Revocation NONE = new Revocation(false, Long.MIN_VALUE, Long.MIN_VALUE);
+/// @param loginEpoch rises whenever logins of the user are ended. A login is stored only in the epoch in which it
+///     began, so a node that was cut off cannot bring one back.
+public record Revocation(boolean isBlocked, long revokedMs, long certificatesBeforeMs, long loginEpoch) {
+    public static final Revocation NONE = new Revocation(false, Long.MIN_VALUE, Long.MIN_VALUE, 0);
+
+    public Revocation withNextLoginEpoch() {
+        return new Revocation(isBlocked, revokedMs, certificatesBeforeMs, loginEpoch + 1);
+    }
 
     public boolean rejectsToken(long issuedMs) {
         return isBlocked || issuedMs < revokedMs;

@@ -6,6 +6,8 @@ import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.Login;
 import io.chronik.metadata.security.SecurityImage;
+import java.util.stream.Stream;
+import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -23,13 +25,15 @@ public final class LoginChanges {
     /// At the user's limit, or at that of the memory, the login replaces the user's oldest. The first one with a
     /// password is always admitted, so that an administrator can get in to raise the limit.
     ///
+    /// @param epoch the user's login epoch when the login began; nothing is stored if that is over
     /// @throws ApiException if the user is revoked, or there is no room
-    public static List<Command> add(SecurityImage image, Login login, MetadataAdmission admission) {
+    public static List<Command> add(SecurityImage image, Login login, long epoch, MetadataAdmission admission) {
         if (image.logins().containsKey(login.id())) return List.of();
         String user = login.user().getName();
         if (image.accounts().revocationOf(user).rejectsToken(login.issuedMs()))
             throw new ClusterAuthorizationException(AccountChanges.revoked(user));
-        Command added = new SecurityCommand.AddLogin(login);
+        if (image.accounts().revocationOf(user).loginEpoch() != epoch) return List.of();
+Command added = new SecurityCommand.AddLogin(login);
         List<Login> own = image.loginsOf(user);
         try {
             admission.admitSecurity(List.of(added));
@@ -55,7 +59,16 @@ public final class LoginChanges {
         return commands;
     }
 
-    public static List<Command> remove(Collection<Login> logins) {
+    /// Ends `logins`, and those of their users and of `user` that nodes have not stored yet.
+    public static List<Command> revoke(SecurityImage image, Collection<Login> logins, Optional<String> user) {
+        List<Command> commands = new ArrayList<>();
+        Stream.concat(user.stream(), logins.stream().map(login -> login.user().getName())).distinct()
+            .forEach(name -> commands.add(new SecurityCommand.SetRevocation(name, image.accounts().revocationOf(name).withNextLoginEpoch())));
+        commands.addAll(remove(logins));
+        return commands;
+    }
+
+    static List<Command> remove(Collection<Login> logins) {
         return logins.stream()
                 .<Command>map(login -> new SecurityCommand.RemoveLogin(login.id()))
                 .toList();

@@ -12,6 +12,7 @@ import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.Login;
 import io.chronik.metadata.security.Revocation;
 import io.chronik.metadata.security.SecretBytes;
+import java.util.Optional;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -28,17 +29,21 @@ class IdentityChangesTest {
 
     private Login logIn(String user, Login.Method method) {
         nowMs++;
-        Login login = new Login(
-                "id" + nowMs,
-                Principals.user(user),
-                method,
-                "::1",
-                nowMs,
-                nowMs + 1_000,
-                SecretBytes.of(new byte[1]),
-                Map.of());
-        apply(LoginChanges.add(image.security(), login, new MetadataAdmission(image, limits)));
+        Login login = new Login("id" + nowMs, Principals.user(user), method, "::1", nowMs, nowMs + 1_000, SecretBytes.of(new byte[1]), Map.of());
+        apply(LoginChanges.add(image.security(), login, image.security().accounts().revocationOf(user).loginEpoch(), new MetadataAdmission(image, limits)));
         return login;
+    }
+
+    @Test
+    void aDelayedRequestDoesNotBringARevokedLoginBack() {
+        Login login = logIn("ann", Login.Method.SSO);
+        var admission = new MetadataAdmission(image, limits);
+        apply(LoginChanges.revoke(image.security(), List.of(login), Optional.empty()));
+        assertThat(LoginChanges.add(image.security(), login, 0, admission)).isEmpty();
+        assertThat(LoginChanges.add(image.security(), login, 1, admission)).hasSize(1);
+
+        apply(LoginChanges.revoke(image.security(), List.of(), Optional.of("ann")));
+        assertThat(LoginChanges.add(image.security(), login, 1, admission)).isEmpty();
     }
 
     @Test
@@ -90,7 +95,7 @@ class IdentityChangesTest {
         apply(AccountChanges.reinstate(image.security(), "ann", 200));
         apply(AccountChanges.revokeCertificates(image.security(), "ann", 50, 200));
 
-        assertThat(image.security().accounts().revocationOf("ann")).isEqualTo(new Revocation(false, 100, 100));
+        assertThat(image.security().accounts().revocationOf("ann")).isEqualTo(new Revocation(false, 100, 100, 1));
     }
 
     @Test
