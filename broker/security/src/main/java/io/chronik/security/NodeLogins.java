@@ -14,6 +14,7 @@ import io.chronik.security.sasl.InvalidTokenException;
 import io.chronik.security.sasl.LoginIssuer;
 import io.chronik.security.sasl.NodeAuthenticator;
 import io.chronik.server.feature.NodeContext;
+import org.apache.kafka.common.errors.TimeoutException;
 import java.net.InetAddress;
 import java.time.Instant;
 import java.util.List;
@@ -78,6 +79,8 @@ record NodeLogins(
     }
 
     void logOut(LoginSecret secret, InetAddress from) {
+        if (store.get().get(secret.id()).isEmpty() && !store.get().catchUp())
+            throw new TimeoutException("this node cannot reach the controller; log out on another node");
         KafkaPrincipal user;
         try {
             user = authenticator.verifyToken(secret.text()).principal();

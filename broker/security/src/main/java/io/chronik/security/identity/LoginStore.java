@@ -164,10 +164,10 @@ Login login = entry.login;
 
     /// Blocks until this node has every change that was acknowledged before, or for a few seconds. However many
     /// clients ask, the controller gets one request at a time.
-    void catchUp() {
-        if (isFinalized(metadata.image())) {
-            var _ = await(nextCatchUp());
-        }
+    ///
+    /// @return false if the controller has not responded
+    public boolean catchUp() {
+        return !isFinalized(metadata.image()) || await(nextCatchUp()).isEmpty();
     }
 
     private synchronized CompletableFuture<?> nextCatchUp() {

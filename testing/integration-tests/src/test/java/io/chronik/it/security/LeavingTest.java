@@ -254,6 +254,8 @@ class LeavingTest {
         String login = logIn(1, "eve");
 
         assertThat(status(1, "/metrics", "Bearer " + login)).isEqualTo(200);
+        String unknownHere = "chronik_" + "0".repeat(16) + "_" + "0".repeat(64);
+        assertThat(logOut(1, unknownHere).join()).isEqualTo(503);
         cluster.start(List.of(2, 3)).awaitHealthy(3);
         for (String secret : List.of(login, earlier)) awaitAccepted("Bearer " + secret);
     }
