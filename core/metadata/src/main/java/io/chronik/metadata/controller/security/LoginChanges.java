@@ -39,6 +39,9 @@ Command added = new SecurityCommand.AddLogin(login);
             admission.admitSecurity(List.of(added));
             if (own.size() < MAX_PER_USER) return List.of(added);
         } catch (PolicyViolationException full) {
+            for (Login other : image.logins().values()) {
+                if (other.expiresMs() <= login.issuedMs()) return List.of(new SecurityCommand.RemoveLogin(other.id()), added);
+            }
             if (own.isEmpty()) return makeRoom(image, login, full);
         }
         return List.of(new SecurityCommand.RemoveLogin(own.getFirst().id()), added);

@@ -69,8 +69,10 @@ class IdentityChangesTest {
         assertThat(room).isBetween(2, 10);
         assertThat(image.security().loginsOf("ann")).hasSize(1);
         assertThatThrownBy(() -> logIn("bob", Login.Method.SSO)).hasMessageContaining("chronik.memory.tokens.percent");
-        assertThat(List.of(logIn("admin", Login.Method.PASSWORD)))
-                .isEqualTo(image.security().loginsOf("admin"));
+        assertThat(List.of(logIn("admin", Login.Method.PASSWORD))).isEqualTo(image.security().loginsOf("admin"));
+
+        nowMs += 1_000; // All have expired, and none is swept yet.
+        assertThat(List.of(logIn("bob", Login.Method.SSO))).isEqualTo(image.security().loginsOf("bob"));
     }
 
     @Test
