@@ -12,7 +12,9 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.oidc.OidcProvider;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.tls.https.HttpCall;
+import io.chronik.tls.HttpCall;
+import io.chronik.base.Principals;
+import org.apache.kafka.common.acl.AclPermissionType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -50,8 +52,12 @@ final class SignOnSetup {
                         .flatMap(each -> Stream.ofNullable(each.bearer()))
                         .toList(),
                 name -> listeners.stream().anyMatch(each -> each.plainUsers().containsKey(name))
-                        || isLocalUser(name, settings, image.get()),
+                        || isLocalUser(name, settings, image.get()), () -> deniesGroups(image.get()),
                 PROVIDER_TIMEOUT);
+    }
+
+    private static boolean deniesGroups(ClusterImage image) {
+        return image.security().acls().stream().anyMatch(acl -> acl.entry().permissionType() == AclPermissionType.DENY && acl.entry().principal().startsWith(Principals.GROUP));
     }
 
     private static boolean isLocalUser(String name, NodeSettings settings, ClusterImage image) {

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.host.config.sasl.OidcConfig;
 import io.chronik.security.sasl.InvalidTokenException;
+import java.util.List;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -124,7 +125,7 @@ public final class LoginFlows {
         rules.checkIdToken(claims, nonce, nowMs);
         if (rules.needsUserInfo(claims) && client.metadata().has("userinfo_endpoint"))
             claims = TokenRules.withUserInfo(claims, client.userInfo(tokens.text("access_token")));
-        return rules.person(claims);
+        return rules.person(claims, List.of(tokens.text("scope").split(" ", -1)));
     }
 
     private Optional<String> logoutUrl(String idToken, String redirectUri) throws IOException {

@@ -6,6 +6,7 @@ import io.chronik.security.sasl.IdentityProvider;
 import io.chronik.security.sasl.InvalidTokenException;
 import io.chronik.security.sasl.JwksCache;
 import io.chronik.security.sasl.JwtValidator;
+import java.util.function.BooleanSupplier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
@@ -27,10 +28,10 @@ public final class OidcProvider implements IdentityProvider {
 
     /// @param fallbacks the `sasl.oauthbearer.*` settings of the listeners, whose tokens keep their names
     /// @param timeout for each request to the provider
-    public OidcProvider(OidcConfig config, List<Bearer> fallbacks, Predicate<String> isLocalUser, Duration timeout) {
+    public OidcProvider(OidcConfig config, List<Bearer> fallbacks, Predicate<String> isLocalUser, BooleanSupplier deniesGroups, Duration timeout) {
         this.config = config;
         this.fallbacks = List.copyOf(fallbacks);
-        this.rules = new TokenRules(config, isLocalUser);
+        this.rules = new TokenRules(config, isLocalUser, deniesGroups);
         this.client = new ProviderClient(config, timeout);
         this.keys = new JwksCache(new PublishedKeys(), KEY_INTERVALS, () -> System.nanoTime() / 1_000_000);
         this.flows = new LoginFlows(rules, client, this::signedClaims);

@@ -3,6 +3,7 @@ package io.chronik.security.oidc;
 import io.chronik.base.Principals;
 import io.chronik.host.config.sasl.OidcConfig;
 import io.chronik.security.sasl.InvalidTokenException;
+import java.util.function.BooleanSupplier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -17,7 +18,9 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// Decides whether the provider's signed claims are meant for this cluster, and whom they name. Pure.
 ///
 /// @param isLocalUser whether a name belongs to one of the cluster's own users
-record TokenRules(OidcConfig config, Predicate<String> isLocalUser) {
+/// @param deniesGroups whether some DENY ACL names a group
+record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSupplier deniesGroups) {
+    private static final List<String> STANDARD_SCOPES = List.of("openid", "profile", "email", "address", "phone", "offline_access");
     private static final int MAX_NAME_LENGTH = 255;
     private static final List<String> RESERVED_NAMES = List.of("admin", "anonymous", "*");
     private static final List<String> ID_AND_LOGOUT_CLAIMS = List.of("nonce", "at_hash", "c_hash", "events");
@@ -102,15 +105,27 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser) {
         return new Claims(all);
     }
 
-    KafkaPrincipal person(Claims claims) throws InvalidTokenException {
+    /// A user can remove the scope for groups from the provider's URL, so having no groups must be confirmed.
+    KafkaPrincipal person(Claims claims, List<String> grantedScopes) throws InvalidTokenException {
+        for (String scope : config.scopes()) {
+            if (!STANDARD_SCOPES.contains(scope) && !grantedScopes.contains(scope))
+                requireGroups(claims, "it did not confirm the scope " + scope + ". Allow that scope, or add the user to a group there");
+        }
         return principal(claims, config.nameClaim());
     }
 
     /// A service may have only `sub`. A person must not get that second name, which no DENY or revocation covers.
     KafkaPrincipal bearer(Claims token) throws InvalidTokenException {
-        boolean isUnnamedService =
-                !token.has(config.nameClaim()) && PERSONAL_CLAIMS.stream().noneMatch(token::has);
+        boolean isPerson = PERSONAL_CLAIMS.stream().anyMatch(token::has);
+        if (isPerson) requireGroups(token, "use `chronik login`, or let the provider add the claim to access tokens");
+        boolean isUnnamedService = !isPerson && !token.has(config.nameClaim());
         return principal(token, isUnnamedService ? "sub" : config.nameClaim());
+    }
+
+    private void requireGroups(Claims claims, String advice) throws InvalidTokenException {
+        Optional<String> absent = config.groupsClaim().filter(claim -> !claims.has(claim));
+        if (absent.isPresent() && deniesGroups.getAsBoolean())
+            throw new InvalidTokenException("the provider left out the claim " + absent.get() + ", so the DENY ACLs of groups could not apply; " + advice);
     }
 
     private KafkaPrincipal principal(Claims claims, String nameClaim) throws InvalidTokenException {

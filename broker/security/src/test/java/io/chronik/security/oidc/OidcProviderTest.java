@@ -53,6 +53,8 @@ class OidcProviderTest {
     @AutoClose
     private final StubProvider stub;
 
+private boolean deniesGroups;
+
     OidcProviderTest() throws IOException {
         stub = new StubProvider();
     }
@@ -105,6 +107,22 @@ class OidcProviderTest {
     }
 
     @Test
+    void aPersonCannotEscapeADenyByLeavingTheGroupsOut() throws Exception {
+        OidcProvider provider = provider("scopes=groups");
+        String personal = stub.token(Map.of("sid", "s"));
+        assertThat(provider.verify(personal, false, nowMs())).isPresent();
+
+        deniesGroups = true;
+
+        assertThatThrownBy(() -> provider.verify(personal, false, nowMs())).hasMessageContaining("left out the claim groups");
+        assertThat(provider.verify(stub.token(Map.of()), false, nowMs())).isPresent();
+        assertThat(logIn(provider, nowMs()).user()).isEqualTo(ANN);
+        var begun = provider.flows().begin(PAGE);
+        String code = stub.authorize(begun.url().replace("%20groups", ""));
+        assertThatThrownBy(() -> provider.flows().finish(code, Optional.empty(), begun.verifier(), PAGE, nowMs())).hasMessageContaining("did not confirm the scope groups");
+    }
+
+    @Test
     void theProvidersAdminGetsThePrefix() throws Exception {
         assertThat(logIn("user.prefix=").user()).hasToString("User:ann");
         stub.claims.put("preferred_username", "admin");
@@ -139,7 +157,7 @@ class OidcProviderTest {
         assertThatThrownBy(this::logIn).hasMessageContaining("1048576");
         stub.gate = new CompletableFuture<>();
         assertThatThrownBy(
-                        () -> logIn(new OidcProvider(config(), List.of(), _ -> false, Duration.ofMillis(100)), nowMs()))
+                        () -> logIn(new OidcProvider(config(), List.of(), _ -> false, () -> deniesGroups, Duration.ofMillis(100)), nowMs()))
                 .hasMessageContaining("no response within 100 ms");
     }
 
@@ -257,7 +275,7 @@ class OidcProviderTest {
     void tokensOfTheSaslSettingsAreLeftToThem() throws Exception {
         var sasl = new SaslConfig.Bearer(
                 URI.create("file:///keys"), Map.of(), stub.url(), List.of("kafka"), "sub", "scope", 0, 0, 0, 0);
-        OidcProvider provider = new OidcProvider(config(), List.of(sasl), _ -> false, Deadline.get());
+        OidcProvider provider = new OidcProvider(config(), List.of(sasl), _ -> false, () -> deniesGroups, Deadline.get());
         assertThat(provider.verify(stub.token(Map.of("aud", List.of("kafka", "chronik"))), true, nowMs()))
                 .isEmpty();
         assertThat(provider.verify(stub.token(Map.of("iss", "other")), true, nowMs()))
@@ -292,7 +310,7 @@ class OidcProviderTest {
     }
 
     private OidcProvider provider(String... settings) {
-        return new OidcProvider(config(settings), List.of(), "local"::equals, Deadline.get());
+        return new OidcProvider(config(settings), List.of(), "local"::equals, () -> deniesGroups, Deadline.get());
     }
 
     private OidcConfig config(String... settings) {
