@@ -39,6 +39,8 @@ import io.chronik.tiers.status.NodeStorageStatus;
 import io.chronik.tiers.status.StorageStatusService;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
+import io.chronik.tiers.backup.point.Protection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -77,6 +79,7 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore,
         try (NodeStores stores = NodeTiers.openStores(node.config().settings(), new StoreMeter())) {
             ClusterRestorer.checkBackup(node.config(), stores);
         }
+        if (RestoredSecurity.of(node.config()).protections().contains(Protection.AUTHORIZATION)) node.router().expectAuthorization();
     }
 
     @Override

@@ -16,6 +16,11 @@ final class AccessGate {
     private volatile @Nullable MonitoringAccess monitoring;
     private volatile @Nullable Authenticator authenticator;
     private volatile @Nullable String readOnlyReason;
+    private volatile boolean expectsAuthorization;
+
+    void expectAuthorization() {
+        expectsAuthorization = true;
+    }
 
     void authorizeMonitoringWith(MonitoringAccess access) {
         monitoring = access;
@@ -45,6 +50,8 @@ final class AccessGate {
         if (access == AccessLevel.MONITORING) {
             if (!isSafeHost && !route.allowsAnyHost()) throw new HttpError(403, HostCheck.REJECTION);
             MonitoringAccess guard = monitoring;
+            if (expectsAuthorization && !canAuthenticate() && (guard == null || !guard.isEnforced()))
+                throw new HttpError(503, "this node is still starting, and has no users or ACLs yet; see /readyz");
             if (guard != null) guard.admit(request);
         }
         if (access.isApi() && !route.takesFormOf(request))

@@ -152,6 +152,11 @@ public final class Router implements HttpApi {
         gate.authorizeMonitoringWith(new MonitoringAccess(users, authorizer));
     }
 
+    /// While the node starts, [AccessLevel#MONITORING] routes then respond with status 503 until ACLs apply.
+    public void expectAuthorization() {
+        gate.expectAuthorization();
+    }
+
     /// Makes the API routes available. Until then they respond with status 503.
     public void authenticateWith(UserDirectory users, AnonymousAccess anonymous) {
         gate.authenticateWith(new Authenticator(users, anonymous));

@@ -171,6 +171,8 @@ class HttpServerTest {
     @Test
     void monitoringRoutesNeedAuthorization() throws Exception {
         // Given
+        router.expectAuthorization();
+        assertThat(get("/metrics", "localhost")).startsWith("HTTP/1.1 503");
         AtomicReference<String> allowed = new AtomicReference<>("ann");
         router.authorizeMonitoringWith(
                 new OneUser(),

@@ -16,9 +16,13 @@ public final class MonitoringAccess {
         this.authorizer = authorizer;
     }
 
+    public boolean isEnforced() {
+        return authenticator.isAuthorizationEnabled();
+    }
+
     /// @throws HttpError if the request is not allowed
     public void admit(Request request) {
-        if (!authenticator.isAuthorizationEnabled()) return;
+        if (!isEnforced()) return;
         Optional<KafkaPrincipal> user;
         try {
             user = authenticator.user(request);
