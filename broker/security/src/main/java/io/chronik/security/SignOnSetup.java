@@ -1,5 +1,6 @@
 package io.chronik.security;
 
+import io.chronik.base.Principals;
 import io.chronik.host.config.ConfigProblem;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
@@ -13,14 +14,13 @@ import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.oidc.OidcProvider;
 import io.chronik.server.feature.ServingContext;
 import io.chronik.tls.HttpCall;
-import io.chronik.base.Principals;
-import org.apache.kafka.common.acl.AclPermissionType;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.slf4j.LoggerFactory;
 
 /// Builds the identity provider of a node that has `chronik.oidc.issuer`.
@@ -52,12 +52,15 @@ final class SignOnSetup {
                         .flatMap(each -> Stream.ofNullable(each.bearer()))
                         .toList(),
                 name -> listeners.stream().anyMatch(each -> each.plainUsers().containsKey(name))
-                        || isLocalUser(name, settings, image.get()), () -> deniesGroups(image.get()),
+                        || isLocalUser(name, settings, image.get()),
+                () -> deniesGroups(image.get()),
                 PROVIDER_TIMEOUT);
     }
 
     private static boolean deniesGroups(ClusterImage image) {
-        return image.security().acls().stream().anyMatch(acl -> acl.entry().permissionType() == AclPermissionType.DENY && acl.entry().principal().startsWith(Principals.GROUP));
+        return image.security().acls().stream()
+                .anyMatch(acl -> acl.entry().permissionType() == AclPermissionType.DENY
+                        && acl.entry().principal().startsWith(Principals.GROUP));
     }
 
     private static boolean isLocalUser(String name, NodeSettings settings, ClusterImage image) {

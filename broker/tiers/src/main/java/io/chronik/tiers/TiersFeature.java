@@ -25,6 +25,7 @@ import io.chronik.server.feature.ServingContext;
 import io.chronik.tiers.backup.BackupService;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.cut.NodeCuts;
+import io.chronik.tiers.backup.point.Protection;
 import io.chronik.tiers.collect.ClaimChanges;
 import io.chronik.tiers.collect.OwnerService;
 import io.chronik.tiers.copy.CopyCommit;
@@ -35,12 +36,11 @@ import io.chronik.tiers.restore.ClusterRestorer;
 import io.chronik.tiers.restore.RestoreService;
 import io.chronik.tiers.restore.RestoreSettings;
 import io.chronik.tiers.restore.load.PartitionLoader;
+import io.chronik.tiers.restore.plan.RestoredSecurity;
 import io.chronik.tiers.status.NodeStorageStatus;
 import io.chronik.tiers.status.StorageStatusService;
 import io.chronik.tiers.store.NodeStores;
 import io.chronik.tiers.store.StoreSettings;
-import io.chronik.tiers.restore.plan.RestoredSecurity;
-import io.chronik.tiers.backup.point.Protection;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -79,7 +79,8 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore,
         try (NodeStores stores = NodeTiers.openStores(node.config().settings(), new StoreMeter())) {
             ClusterRestorer.checkBackup(node.config(), stores);
         }
-        if (RestoredSecurity.of(node.config()).protections().contains(Protection.AUTHORIZATION)) node.router().expectAuthorization();
+        if (RestoredSecurity.of(node.config()).protections().contains(Protection.AUTHORIZATION))
+            node.router().expectAuthorization();
     }
 
     @Override

@@ -174,7 +174,9 @@ public final class StubProvider implements AutoCloseable {
             return Map.of("error", "invalid_grant");
         return Map.of(
                 "access_token",
-                "opaque", "scope", asked.getOrDefault("scope", ""),
+                "opaque",
+                "scope",
+                asked.getOrDefault("scope", ""),
                 "id_token",
                 token(Map.of("nonce", claims.getOrDefault("nonce", Optional.ofNullable(asked.get("nonce"))))));
     }

@@ -56,7 +56,8 @@ public sealed interface IdentityChange {
                 yield done(commands);
             }
             case Requested(IdentityRequest.RevokeLogins request) ->
-                done(LoginChanges.revoke(image, IdentityViews.selected(image.logins().values(), request), request.user()));
+                done(LoginChanges.revoke(
+                        image, IdentityViews.selected(image.logins().values(), request), request.user()));
             case Requested(IdentityRequest.RevokeUser request) ->
                 done(AccountChanges.revoke(image, request.user(), context.nowMs()));
             case Requested(IdentityRequest.ReinstateUser(var user)) ->

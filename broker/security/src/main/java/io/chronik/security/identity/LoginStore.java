@@ -77,16 +77,16 @@ public final class LoginStore implements ImageListener, AutoCloseable {
 
     List<Login> all() {
         Map<String, Login> all = new HashMap<>();
-pendingLogins().forEach(login -> all.put(login.id(), login));
+        pendingLogins().forEach(login -> all.put(login.id(), login));
         all.putAll(metadata.image().security().logins());
         return all.values().stream().filter(this::isValid).toList();
     }
 
     private List<Login> pendingLogins() {
-return pending.values().stream().map(Pending::login).toList();
-}
+        return pending.values().stream().map(Pending::login).toList();
+    }
 
-private boolean isValid(Login login) {
+    private boolean isValid(Login login) {
         Accounts accounts = metadata.image().security().accounts();
         return login.isValidAt(nowMs.getAsLong())
                 && !accounts.revocationOf(login.user().getName()).rejectsToken(login.issuedMs());
@@ -101,13 +101,15 @@ private boolean isValid(Login login) {
         do {
             epoch = epochOf(login, metadata.image());
             add(login, epoch);
-        } while (epoch != epochOf(login, metadata.image()) && !metadata.image().security().logins().containsKey(login.id()));
+        } while (epoch != epochOf(login, metadata.image())
+                && !metadata.image().security().logins().containsKey(login.id()));
     }
 
     private void add(Login login, long epoch) {
         pending.values().removeIf(other -> !isValid(other.login));
         Pending entry = new Pending(login, epoch);
-pending.put(login.id(), entry); pendingLogins().stream()
+        pending.put(login.id(), entry);
+        pendingLogins().stream()
                 .filter(other -> other.user().getName().equals(login.user().getName()) && !other.equals(login))
                 .sorted(Comparator.comparingLong(Login::issuedMs).reversed())
                 .skip(LoginChanges.MAX_PER_USER - 1)
@@ -122,10 +124,11 @@ pending.put(login.id(), entry); pendingLogins().stream()
     }
 
     private synchronized CompletableFuture<?> store(Pending entry) {
-Login login = entry.login;
+        Login login = entry.login;
         if (isClosed || !entry.equals(pending.get(login.id())) || !isValid(login))
             return CompletableFuture.completedFuture(null);
-        CompletableFuture<?> request = IdentityChange.DECISION.submit(metadata, IdentityChange.Add.of(login, entry.epoch));
+        CompletableFuture<?> request =
+                IdentityChange.DECISION.submit(metadata, IdentityChange.Add.of(login, entry.epoch));
         submitted.put(login.id(), request);
         return request.whenComplete((_, failure) -> {
             submitted.remove(login.id(), request);
@@ -201,7 +204,7 @@ Login login = entry.login;
     public void onImage(ImageDelta delta) {
         if (pending.isEmpty()) return;
         pending.keySet().removeIf(delta.after().security().logins()::containsKey);
-pending.values().removeIf(entry -> entry.epoch < epochOf(entry.login, delta.after()));
+        pending.values().removeIf(entry -> entry.epoch < epochOf(entry.login, delta.after()));
         if (isFinalized(delta.after()) && !isFinalized(delta.before()))
             pending.values().forEach(this::retry);
     }

@@ -6,12 +6,12 @@ import io.chronik.security.sasl.IdentityProvider;
 import io.chronik.security.sasl.InvalidTokenException;
 import io.chronik.security.sasl.JwksCache;
 import io.chronik.security.sasl.JwtValidator;
-import java.util.function.BooleanSupplier;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /// Verifies the provider's tokens with its published keys. Thread-safe; blocks while it fetches them.
@@ -28,7 +28,12 @@ public final class OidcProvider implements IdentityProvider {
 
     /// @param fallbacks the `sasl.oauthbearer.*` settings of the listeners, whose tokens keep their names
     /// @param timeout for each request to the provider
-    public OidcProvider(OidcConfig config, List<Bearer> fallbacks, Predicate<String> isLocalUser, BooleanSupplier deniesGroups, Duration timeout) {
+    public OidcProvider(
+            OidcConfig config,
+            List<Bearer> fallbacks,
+            Predicate<String> isLocalUser,
+            BooleanSupplier deniesGroups,
+            Duration timeout) {
         this.config = config;
         this.fallbacks = List.copyOf(fallbacks);
         this.rules = new TokenRules(config, isLocalUser, deniesGroups);

@@ -3,7 +3,6 @@ package io.chronik.security.oidc;
 import io.chronik.base.Principals;
 import io.chronik.host.config.sasl.OidcConfig;
 import io.chronik.security.sasl.InvalidTokenException;
-import java.util.function.BooleanSupplier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -12,6 +11,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
@@ -20,7 +20,8 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 /// @param isLocalUser whether a name belongs to one of the cluster's own users
 /// @param deniesGroups whether some DENY ACL names a group
 record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSupplier deniesGroups) {
-    private static final List<String> STANDARD_SCOPES = List.of("openid", "profile", "email", "address", "phone", "offline_access");
+    private static final List<String> STANDARD_SCOPES =
+            List.of("openid", "profile", "email", "address", "phone", "offline_access");
     private static final int MAX_NAME_LENGTH = 255;
     private static final List<String> RESERVED_NAMES = List.of("admin", "anonymous", "*");
     private static final List<String> ID_AND_LOGOUT_CLAIMS = List.of("nonce", "at_hash", "c_hash", "events");
@@ -109,7 +110,10 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSuppl
     KafkaPrincipal person(Claims claims, List<String> grantedScopes) throws InvalidTokenException {
         for (String scope : config.scopes()) {
             if (!STANDARD_SCOPES.contains(scope) && !grantedScopes.contains(scope))
-                requireGroups(claims, "it did not confirm the scope " + scope + ". Allow that scope, or add the user to a group there");
+                requireGroups(
+                        claims,
+                        "it did not confirm the scope " + scope
+                                + ". Allow that scope, or add the user to a group there");
         }
         return principal(claims, config.nameClaim());
     }
@@ -125,7 +129,8 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSuppl
     private void requireGroups(Claims claims, String advice) throws InvalidTokenException {
         Optional<String> absent = config.groupsClaim().filter(claim -> !claims.has(claim));
         if (absent.isPresent() && deniesGroups.getAsBoolean())
-            throw new InvalidTokenException("the provider left out the claim " + absent.get() + ", so the DENY ACLs of groups could not apply; " + advice);
+            throw new InvalidTokenException("the provider left out the claim " + absent.get()
+                    + ", so the DENY ACLs of groups could not apply; " + advice);
     }
 
     private KafkaPrincipal principal(Claims claims, String nameClaim) throws InvalidTokenException {

@@ -240,7 +240,11 @@ class AclPolicyTest {
     @Test
     void aRevokedSuperUserMayDoNothing() throws Exception {
         AclAuthorizer authorizer = new AclAuthorizer();
-        authorizer.update(new AclPolicy(Set.of(), Set.of("User:ann"), true, Accounts.EMPTY.withRevocation("ann", new Revocation(true, 1, 1, 1))));
+        authorizer.update(new AclPolicy(
+                Set.of(),
+                Set.of("User:ann"),
+                true,
+                Accounts.EMPTY.withRevocation("ann", new Revocation(true, 1, 1, 1))));
 
         assertThat(authorizer.allows(from("ann", "::1"), AclOperation.READ, ResourceType.TOPIC, "a"))
                 .isFalse();

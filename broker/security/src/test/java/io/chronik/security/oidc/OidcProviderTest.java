@@ -53,7 +53,7 @@ class OidcProviderTest {
     @AutoClose
     private final StubProvider stub;
 
-private boolean deniesGroups;
+    private boolean deniesGroups;
 
     OidcProviderTest() throws IOException {
         stub = new StubProvider();
@@ -114,12 +114,14 @@ private boolean deniesGroups;
 
         deniesGroups = true;
 
-        assertThatThrownBy(() -> provider.verify(personal, false, nowMs())).hasMessageContaining("left out the claim groups");
+        assertThatThrownBy(() -> provider.verify(personal, false, nowMs()))
+                .hasMessageContaining("left out the claim groups");
         assertThat(provider.verify(stub.token(Map.of()), false, nowMs())).isPresent();
         assertThat(logIn(provider, nowMs()).user()).isEqualTo(ANN);
         var begun = provider.flows().begin(PAGE);
         String code = stub.authorize(begun.url().replace("%20groups", ""));
-        assertThatThrownBy(() -> provider.flows().finish(code, Optional.empty(), begun.verifier(), PAGE, nowMs())).hasMessageContaining("did not confirm the scope groups");
+        assertThatThrownBy(() -> provider.flows().finish(code, Optional.empty(), begun.verifier(), PAGE, nowMs()))
+                .hasMessageContaining("did not confirm the scope groups");
     }
 
     @Test
@@ -156,8 +158,9 @@ private boolean deniesGroups;
         stub.metadata.put("padding", "x".repeat(1 << 20));
         assertThatThrownBy(this::logIn).hasMessageContaining("1048576");
         stub.gate = new CompletableFuture<>();
-        assertThatThrownBy(
-                        () -> logIn(new OidcProvider(config(), List.of(), _ -> false, () -> deniesGroups, Duration.ofMillis(100)), nowMs()))
+        assertThatThrownBy(() -> logIn(
+                        new OidcProvider(config(), List.of(), _ -> false, () -> deniesGroups, Duration.ofMillis(100)),
+                        nowMs()))
                 .hasMessageContaining("no response within 100 ms");
     }
 
@@ -275,7 +278,8 @@ private boolean deniesGroups;
     void tokensOfTheSaslSettingsAreLeftToThem() throws Exception {
         var sasl = new SaslConfig.Bearer(
                 URI.create("file:///keys"), Map.of(), stub.url(), List.of("kafka"), "sub", "scope", 0, 0, 0, 0);
-        OidcProvider provider = new OidcProvider(config(), List.of(sasl), _ -> false, () -> deniesGroups, Deadline.get());
+        OidcProvider provider =
+                new OidcProvider(config(), List.of(sasl), _ -> false, () -> deniesGroups, Deadline.get());
         assertThat(provider.verify(stub.token(Map.of("aud", List.of("kafka", "chronik"))), true, nowMs()))
                 .isEmpty();
         assertThat(provider.verify(stub.token(Map.of("iss", "other")), true, nowMs()))

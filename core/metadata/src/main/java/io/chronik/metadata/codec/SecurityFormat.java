@@ -48,7 +48,7 @@ final class SecurityFormat {
                 out.flag("blocked", revocation.isBlocked());
                 out.number("revoked", revocation.revokedMs());
                 out.number("certificatesBefore", revocation.certificatesBeforeMs());
-out.number("loginEpoch", revocation.loginEpoch());
+                out.number("loginEpoch", revocation.loginEpoch());
             }
             case SecurityCommand.AddLogin add -> writeLogin(out, add.login());
             case SecurityCommand.RemoveLogin remove -> out.string("loginId", remove.id());
@@ -74,7 +74,11 @@ out.number("loginEpoch", revocation.loginEpoch());
             case "SetRevocation" ->
                 new SecurityCommand.SetRevocation(
                         in.string("user"),
-                        new Revocation(in.flag("blocked"), in.number("revoked"), in.number("certificatesBefore"), in.number("loginEpoch")));
+                        new Revocation(
+                                in.flag("blocked"),
+                                in.number("revoked"),
+                                in.number("certificatesBefore"),
+                                in.number("loginEpoch")));
             case "AddLogin" -> new SecurityCommand.AddLogin(readLogin(in));
             case "RemoveLogin" -> new SecurityCommand.RemoveLogin(in.string("loginId"));
             default -> throw new MalformedCommand("this release does not know the command " + type);

@@ -14,7 +14,7 @@ import io.chronik.it.node.TempDirs;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.protocol.identity.IdentityRequest;
 import io.chronik.protocol.identity.IdentityResponse;
-import java.util.concurrent.CompletableFuture;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -30,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialDeletion;
@@ -53,19 +54,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 /// Three nodes, secured as the manual says. The members of `staff` may describe the cluster, which is what each port
 /// is asked.
 @Tag("cluster")
-@Test
-    void aLogoutDoesNotEndAnotherLoginThatIsBeingStored() throws Exception {
-        hire("fred");
-        String login = logIn(1, "fred");
-        for (int i = 0; i < 20; i++) {
-            var logout = logOut(1, login);
-            login = logIn(2, "fred");
-            assertThat(logout.join()).isEqualTo(200);
-            assertThat(status(1, "/metrics", "Bearer " + login)).isEqualTo(200);
-        }
-    }
-
-    @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init")
 class LeavingTest {
@@ -114,6 +103,18 @@ class LeavingTest {
         cluster.close();
         cluster.delete();
         http.close();
+    }
+
+    @Test
+    void aLogoutDoesNotEndAnotherLoginThatIsBeingStored() throws Exception {
+        hire("fred");
+        String login = logIn(1, "fred");
+        for (int i = 0; i < 20; i++) {
+            var logout = logOut(1, login);
+            login = logIn(2, "fred");
+            assertThat(logout.join()).isEqualTo(200);
+            assertThat(status(1, "/metrics", "Bearer " + login)).isEqualTo(200);
+        }
     }
 
     @Test
@@ -346,8 +347,12 @@ class LeavingTest {
     }
 
     private CompletableFuture<Integer> logOut(int node, String login) {
-        var request = request(node, "/v1/session").header("Content-Type", "application/json").header("Chronik-Session", login).DELETE();
-        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding()).thenApply(HttpResponse::statusCode);
+        var request = request(node, "/v1/session")
+                .header("Content-Type", "application/json")
+                .header("Chronik-Session", login)
+                .DELETE();
+        return http.sendAsync(request.build(), HttpResponse.BodyHandlers.discarding())
+                .thenApply(HttpResponse::statusCode);
     }
 
     private String post(int node, String user, String password) throws Exception {

@@ -61,7 +61,10 @@ public final class AccountChanges {
         commands.add(new SecurityCommand.SetRevocation(
                 user,
                 new Revocation(
-                        true, Math.max(nowMs, before.revokedMs()), Math.max(nowMs, before.certificatesBeforeMs()), before.loginEpoch() + 1)));
+                        true,
+                        Math.max(nowMs, before.revokedMs()),
+                        Math.max(nowMs, before.certificatesBeforeMs()),
+                        before.loginEpoch() + 1)));
         for (var mechanism : new TreeSet<>(image.credentialsOf(user).keySet()))
             commands.add(new SecurityCommand.RemoveCredential(user, mechanism));
         commands.addAll(LoginChanges.remove(image.loginsOf(user)));
@@ -88,7 +91,10 @@ public final class AccountChanges {
         return List.of(new SecurityCommand.SetRevocation(
                 user,
                 new Revocation(
-                        false, Math.min(nowMs, before.revokedMs()), Math.min(nowMs, before.certificatesBeforeMs()), before.loginEpoch())));
+                        false,
+                        Math.min(nowMs, before.revokedMs()),
+                        Math.min(nowMs, before.certificatesBeforeMs()),
+                        before.loginEpoch())));
     }
 
     public static List<Command> revokeCertificates(SecurityImage image, String user, long beforeMs, long nowMs) {

@@ -6,13 +6,13 @@ import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.Login;
 import io.chronik.metadata.security.SecurityImage;
-import java.util.stream.Stream;
-import java.util.Optional;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ClusterAuthorizationException;
 import org.apache.kafka.common.errors.PolicyViolationException;
 
@@ -33,14 +33,15 @@ public final class LoginChanges {
         if (image.accounts().revocationOf(user).rejectsToken(login.issuedMs()))
             throw new ClusterAuthorizationException(AccountChanges.revoked(user));
         if (image.accounts().revocationOf(user).loginEpoch() != epoch) return List.of();
-Command added = new SecurityCommand.AddLogin(login);
+        Command added = new SecurityCommand.AddLogin(login);
         List<Login> own = image.loginsOf(user);
         try {
             admission.admitSecurity(List.of(added));
             if (own.size() < MAX_PER_USER) return List.of(added);
         } catch (PolicyViolationException full) {
             for (Login other : image.logins().values()) {
-                if (other.expiresMs() <= login.issuedMs()) return List.of(new SecurityCommand.RemoveLogin(other.id()), added);
+                if (other.expiresMs() <= login.issuedMs())
+                    return List.of(new SecurityCommand.RemoveLogin(other.id()), added);
             }
             if (own.isEmpty()) return makeRoom(image, login, full);
         }
@@ -65,8 +66,10 @@ Command added = new SecurityCommand.AddLogin(login);
     /// Ends `logins`, and those of their users and of `user` that nodes have not stored yet.
     public static List<Command> revoke(SecurityImage image, Collection<Login> logins, Optional<String> user) {
         List<Command> commands = new ArrayList<>();
-        Stream.concat(user.stream(), logins.stream().map(login -> login.user().getName())).distinct()
-            .forEach(name -> commands.add(new SecurityCommand.SetRevocation(name, image.accounts().revocationOf(name).withNextLoginEpoch())));
+        Stream.concat(user.stream(), logins.stream().map(login -> login.user().getName()))
+                .distinct()
+                .forEach(name -> commands.add(new SecurityCommand.SetRevocation(
+                        name, image.accounts().revocationOf(name).withNextLoginEpoch())));
         commands.addAll(remove(logins));
         return commands;
     }

@@ -12,9 +12,9 @@ import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.Login;
 import io.chronik.metadata.security.Revocation;
 import io.chronik.metadata.security.SecretBytes;
-import java.util.Optional;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.junit.jupiter.api.Test;
 
@@ -29,8 +29,20 @@ class IdentityChangesTest {
 
     private Login logIn(String user, Login.Method method) {
         nowMs++;
-        Login login = new Login("id" + nowMs, Principals.user(user), method, "::1", nowMs, nowMs + 1_000, SecretBytes.of(new byte[1]), Map.of());
-        apply(LoginChanges.add(image.security(), login, image.security().accounts().revocationOf(user).loginEpoch(), new MetadataAdmission(image, limits)));
+        Login login = new Login(
+                "id" + nowMs,
+                Principals.user(user),
+                method,
+                "::1",
+                nowMs,
+                nowMs + 1_000,
+                SecretBytes.of(new byte[1]),
+                Map.of());
+        apply(LoginChanges.add(
+                image.security(),
+                login,
+                image.security().accounts().revocationOf(user).loginEpoch(),
+                new MetadataAdmission(image, limits)));
         return login;
     }
 
@@ -69,10 +81,12 @@ class IdentityChangesTest {
         assertThat(room).isBetween(2, 10);
         assertThat(image.security().loginsOf("ann")).hasSize(1);
         assertThatThrownBy(() -> logIn("bob", Login.Method.SSO)).hasMessageContaining("chronik.memory.tokens.percent");
-        assertThat(List.of(logIn("admin", Login.Method.PASSWORD))).isEqualTo(image.security().loginsOf("admin"));
+        assertThat(List.of(logIn("admin", Login.Method.PASSWORD)))
+                .isEqualTo(image.security().loginsOf("admin"));
 
         nowMs += 1_000; // All have expired, and none is swept yet.
-        assertThat(List.of(logIn("bob", Login.Method.SSO))).isEqualTo(image.security().loginsOf("bob"));
+        assertThat(List.of(logIn("bob", Login.Method.SSO)))
+                .isEqualTo(image.security().loginsOf("bob"));
     }
 
     @Test
