@@ -367,6 +367,14 @@ class SearchNodeTest {
             eventually(() -> assertThat(http.as("web").get(route).text())
                     .contains("page")
                     .doesNotContain("salary"));
+
+        // Without a record to decode, only a super user sees the field.
+        AdminResults.await(admin.deleteRecords(Map.of(new TopicPartition("mixed", 0), RecordsToDelete.beforeOffset(1)))
+                .all());
+        eventually(() -> assertThat(http.get("/mixed/_mapping").text()).contains("salary"));
+        eventually(() -> assertThat(http.as("web").get("/mixed/_mapping").text())
+                .contains("page")
+                .doesNotContain("salary"));
     }
 
     private static AclBinding allowAnn(AclOperation operation, String topic) {

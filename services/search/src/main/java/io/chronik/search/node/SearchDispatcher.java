@@ -1,10 +1,13 @@
 package io.chronik.search.node;
 
 import io.chronik.api.ServiceCluster;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.Permission;
 import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.http.protocol.Pause;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
@@ -22,6 +25,8 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.resource.ResourceType;
 
 /// Takes an authorized search to the best copies of its indexes, and to others if that fails. Thread-safe.
 final class SearchDispatcher {
@@ -145,13 +150,21 @@ final class SearchDispatcher {
         SearchCall call = request.body()
                 .<SearchCall>map(body -> new SearchCall.Search(asClient, request.topics(), body))
                 .orElseGet(() -> new SearchCall.Mapping(
-                        Optional.of(asClient).filter(_ -> cluster.security().isAuthorizationEnabled()),
-                        request.topics()));
+                        Optional.of(asClient).filter(_ -> !readsAllSchemas(request.clientId())), request.topics()));
         try {
             return running.run(request.clientId(), () -> local.process().call(call));
         } catch (SearchRefused e) {
             return new PeerReply.Executed(SearchErrors.reply(e));
         }
+    }
+
+    /// Whether the client may read the registry's topic, as a super user may.
+    private boolean readsAllSchemas(String clientId) {
+        return Impersonation.of(clientId)
+                .map(client -> cluster.security().permissionsOf(Caller.ofHttp(client.principal(), client.from())))
+                .filter(permissions -> permissions.isAllowed(
+                        Permission.of(ResourceType.TOPIC, AclOperation.READ).on(InternalTopics.SCHEMAS)))
+                .isPresent();
     }
 
     private SearchRefused unavailable(Collection<String> names, List<IndexCopy> copies, Map<Integer, String> failed) {

@@ -19,6 +19,6 @@ public sealed interface SearchCall {
     /// @param access as the client, for reading the hits from the log
     record Search(ClusterAccess access, List<String> topics, String body) implements SearchCall {}
 
-    /// @param access as the client, if ACLs apply
+    /// @param access as the client, unless it may read all schemas
     record Mapping(Optional<ClusterAccess> access, List<String> topics) implements SearchCall {}
 }

@@ -16,10 +16,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.search.FieldExistsQuery;
@@ -35,33 +35,63 @@ import org.apache.lucene.util.Bits;
 /// @param log reads as the caller
 record ReadableFields(IndexView index, TopicSource log, Deadline deadline) {
     private static final Set<String> OF_NO_SCHEMA =
-            Set.of(Mapping.PARTITION, Mapping.OFFSET, Mapping.TIMESTAMP, Mapping.KEY, Mapping.VALUE);
+            Set.of(Mapping.PARTITION, Mapping.OFFSET, Mapping.TIMESTAMP, Mapping.KEY, Mapping.VALUE, Mapping.OVERFLOW);
 
     Set<String> paths(SourceTopic topic) throws IOException {
         Set<String> readable = new HashSet<>();
         index.vectors().ifPresent(configured -> readable.add(configured.path()));
-        Map<Integer, NavigableMap<Long, List<String>>> samples = new HashMap<>();
-        IndexSearcher searcher = new IndexSearcher(index.reader());
-        searcher.setQueryCache(null);
+        List<String> pending = new ArrayList<>();
         for (String path : index.mapping().fields().keySet()) {
-            deadline.check();
             if (OF_NO_SCHEMA.contains(path) || path.startsWith(Mapping.HEADERS + ".")) readable.add(path);
-            else
-                sample(searcher, path)
-                        .ifPresent(address -> samples.computeIfAbsent(address.partition(), _ -> new TreeMap<>())
-                                .computeIfAbsent(address.offset(), _ -> new ArrayList<>())
-                                .add(path));
+            else pending.add(path);
         }
+        // The index learns of retention and compaction later, so a sample may have to be replaced.
+        Set<RecordAddress> removed = new HashSet<>();
+        Map<Integer, Long> starts = new HashMap<>();
         HitReader reader = new HitReader(log, topic, deadline);
-        samples.forEach((partition, paths) -> reader.read(partition, paths.navigableKeySet(), record -> {
-            RecordText text = RecordText.decode(log.decoder(), topic.name(), null, record.value(), record.headers());
-            if (!text.isUndecodable()) readable.addAll(paths.getOrDefault(record.offset(), List.of()));
-        }));
+        while (!pending.isEmpty()) {
+            var samples = samples(
+                    pending,
+                    address -> address.offset() >= starts.getOrDefault(address.partition(), 0L)
+                            && !removed.contains(address));
+            pending.clear();
+            samples.forEach((partition, unread) -> {
+                reader.read(partition, new TreeSet<>(unread.keySet()), record -> {
+                    RecordText text =
+                            RecordText.decode(log.decoder(), topic.name(), null, record.value(), record.headers());
+                    List<String> paths = unread.remove(record.offset());
+                    if (paths != null && !text.isUndecodable()) readable.addAll(paths);
+                });
+                if (unread.isEmpty()) return;
+                starts.put(
+                        partition,
+                        log.ranges(topic, List.of(partition)).getFirst().start());
+                unread.keySet().forEach(offset -> removed.add(new RecordAddress(partition, offset)));
+                unread.values().forEach(pending::addAll);
+            });
+        }
         return readable;
     }
 
+    /// The paths by the partition and offset of their sample.
+    private Map<Integer, Map<Long, List<String>>> samples(List<String> paths, Predicate<RecordAddress> mayBeInLog)
+            throws IOException {
+        Map<Integer, Map<Long, List<String>>> samples = new HashMap<>();
+        IndexSearcher searcher = new IndexSearcher(index.reader());
+        searcher.setQueryCache(null);
+        for (String path : paths) {
+            deadline.check();
+            sample(searcher, path, mayBeInLog)
+                    .ifPresent(address -> samples.computeIfAbsent(address.partition(), _ -> new HashMap<>())
+                            .computeIfAbsent(address.offset(), _ -> new ArrayList<>())
+                            .add(path));
+        }
+        return samples;
+    }
+
     /// From the last segment that has one, because retention deletes old records first.
-    private Optional<RecordAddress> sample(IndexSearcher searcher, String path) throws IOException {
+    private Optional<RecordAddress> sample(IndexSearcher searcher, String path, Predicate<RecordAddress> mayBeInLog)
+            throws IOException {
         for (FieldKind kind : FieldRef.stored(index.mapping().kinds(path))) {
             Weight exists = searcher.createWeight(
                     searcher.rewrite(new FieldExistsQuery(kind.luceneName(path))), ScoreMode.COMPLETE_NO_SCORES, 1);
@@ -71,8 +101,9 @@ record ReadableFields(IndexView index, TopicSource log, Deadline deadline) {
                 Bits live = leaf.reader().getLiveDocs();
                 DocIdSetIterator docs = scorer.iterator();
                 for (int doc = docs.nextDoc(); doc != DocIdSetIterator.NO_MORE_DOCS; doc = docs.nextDoc()) {
-                    if (live == null || live.get(doc))
-                        return Optional.of(RecordAddress.of(index.reader(), leaf.docBase + doc));
+                    if (live != null && !live.get(doc)) continue;
+                    RecordAddress address = RecordAddress.of(index.reader(), leaf.docBase + doc);
+                    if (mayBeInLog.test(address)) return Optional.of(address);
                 }
             }
         }

@@ -172,4 +172,13 @@ class HitsTest {
                 .isEqualTo(json("{'properties':{'name':{'type':'text','fields':{'keyword':{'type':'keyword'}}}}}"));
         assertThat(properties.get("n")).isEqualTo(json("{'type':'long','meta':{'types':'long,boolean'}}"));
     }
+
+    @Test
+    void mappingKeepsAFieldWhoseFirstRecordsHaveLeftTheLog() {
+        for (int i = 0; i < 4; i++) topic.add("k", "{'n':1}");
+        topics.log.deleteBefore("t", 0, 2);
+        topics.log.removeBatch("t", 0, 2);
+
+        assertThat(topics.mapping("t").at("/t/mappings/properties/n")).isEqualTo(json("{'type':'long'}"));
+    }
 }

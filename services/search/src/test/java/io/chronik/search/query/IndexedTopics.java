@@ -87,7 +87,7 @@ final class IndexedTopics implements IndexView.Source {
     }
 
     JsonNode mapping(String name) {
-        return parse(searches.mapping(null, List.of(name)).json());
+        return parse(searches.mapping(log, List.of(name)).json());
     }
 
     static JsonNode json(String singleQuoted) {
