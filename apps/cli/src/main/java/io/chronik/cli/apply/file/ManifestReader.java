@@ -15,6 +15,7 @@ import io.chronik.cli.security.quota.QuotaLimits;
 import io.chronik.cli.security.quota.QuotaOwner;
 import io.chronik.cli.seed.Seed;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.protocol.DidYouMean;
 import io.chronik.protocol.Failure;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -57,12 +58,19 @@ final class ManifestReader {
                 entry.allowOnly(List.of("cluster"));
                 entries.add(new ClusterEntry(entry.place(), entry.text("cluster")));
             }
-            default ->
-                throw entry.place()
-                        .failure("a file is a list of entries such as `- topic: orders`, each with one of the fields "
-                                + String.join(", ", KINDS) + "; this one has "
-                                + entry.fields().keySet());
+            default -> throw entry.place().failure(whyNoKind(entry));
         }
+    }
+
+    private static String whyNoKind(Entry entry) {
+        for (var field : entry.fields().entrySet()) {
+            String near = DidYouMean.among(KINDS, field.getKey());
+            // With a list under `topics:`, the layout is wrong, not the spelling.
+            if (!near.isEmpty() && !(field.getValue() instanceof Tree.Sequence))
+                return "unknown field " + field.getKey() + near;
+        }
+        return "a file is a list of entries such as `- topic: orders`, each with one of the fields "
+                + String.join(", ", KINDS) + "; this one has " + entry.fields().keySet();
     }
 
     Manifest manifest() {

@@ -36,6 +36,7 @@ class ManifestFilesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         - topic: a~  partitons: 3                       | 2: unknown field partitons; did you mean partitions?
+        - topic: a~- topc: b~  partitions: 3            | 2: unknown field topc; did you mean topic?
         - topic: a~- topic: a                           | 2: topic a is given twice, first in
         - topic: a~  topic: b                           | 2: topic is given twice, first in line 1
         - topic: a~\tpartitions: 3                      | 2: invalid YAML: this line has a tab
