@@ -20,6 +20,9 @@ import org.apache.kafka.common.resource.ResourceType;
 /// A group that may do everything with the names that start with a prefix. The cluster stores only its ACLs. Tables
 /// and search indexes have the ACLs of their topics.
 public record Team(String name, String prefix) {
+    /// By default, the name of a dead-letter topic must start with this.
+    private static final String DEAD_LETTERS = "dlq.";
+
     /// @throws Failure if the prefix can start no topic's name, or starts those of internal topics
     public static Team of(String name, String prefix) {
         if (!isValid(prefix))
@@ -32,8 +35,19 @@ public record Team(String name, String prefix) {
         return prefix.matches("[A-Za-z0-9.-][\\w.-]{0,247}");
     }
 
+    /// Of a group's path, such as Keycloak's `/team/billing`, the last part is used.
     public static String defaultPrefix(String name) {
-        return PrincipalNames.group(name) + "-";
+        String group = PrincipalNames.group(name);
+        String last = group.substring(group.lastIndexOf('/') + 1);
+        if (last.isEmpty() || !isValid(last + "-"))
+            throw new Failure(
+                    "team '" + group
+                            + "' needs a prefix, because its name cannot start a topic's name; pass --prefix, or add `prefix:` in a file");
+        return last + "-";
+    }
+
+    public List<String> topicPrefixes() {
+        return List.of(prefix, DEAD_LETTERS + prefix);
     }
 
     /// The teams that have all their ACLs among `acls`, sorted.
@@ -51,6 +65,7 @@ public record Team(String name, String prefix) {
     public List<AclBinding> acls() {
         return List.of(
                 allOf(ResourceType.TOPIC, prefix),
+                allOf(ResourceType.TOPIC, DEAD_LETTERS + prefix),
                 allOf(ResourceType.GROUP, prefix),
                 allOf(ResourceType.TRANSACTIONAL_ID, prefix),
                 allOf(ResourceType.CLUSTER, SubjectAcls.resourceName(prefix)));
@@ -77,14 +92,19 @@ public record Team(String name, String prefix) {
 
     /// Names another team with which this one would share names. In topic names, `.` and `_` collide.
     public Optional<String> overlap(Collection<Team> teams) {
-        String own = prefix.replace('.', '_');
         for (Team other : teams) {
-            String theirs = other.prefix.replace('.', '_');
-            if (!other.name.equals(name) && (own.startsWith(theirs) || theirs.startsWith(own)))
-                return Optional.of(
-                        "the prefix " + prefix + " overlaps the prefix " + other.prefix + " of team " + other.name);
+            if (other.name.equals(name)) continue;
+            for (String own : topicPrefixes())
+                for (String theirs : other.topicPrefixes())
+                    if (covers(own, theirs) || covers(theirs, own))
+                        return Optional.of(
+                                "the prefix " + own + " overlaps the prefix " + theirs + " of team " + other.name);
         }
         return Optional.empty();
+    }
+
+    private static boolean covers(String shorter, String longer) {
+        return longer.replace('.', '_').startsWith(shorter.replace('.', '_'));
     }
 
     private AclBinding allOf(ResourceType type, String start) {

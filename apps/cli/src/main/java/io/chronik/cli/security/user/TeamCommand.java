@@ -6,6 +6,7 @@ import io.chronik.admin.security.IdentityAdmin;
 import io.chronik.admin.security.ListedAcl;
 import io.chronik.admin.security.PrincipalNames;
 import io.chronik.admin.security.Team;
+import io.chronik.base.Principals;
 import io.chronik.cli.security.acl.AclList;
 import io.chronik.cli.security.acl.LinkedAcls;
 import io.chronik.commands.client.AdministratorCommand;
@@ -14,7 +15,6 @@ import io.chronik.commands.output.Table;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -66,7 +66,7 @@ public final class TeamCommand extends CommandGroup {
             aliases = "create",
             description = {
                 "Allow Group:NAME everything under a prefix.",
-                "That covers topics with their tables and search indexes, consumer groups, transactional ids and subjects."
+                "That covers topics with their tables and search indexes, consumer groups, transactional ids and subjects, and dead-letter topics under dlq.PREFIX."
             },
             footer = {
                 "",
@@ -81,7 +81,7 @@ public final class TeamCommand extends CommandGroup {
         @Option(
                 names = "--prefix",
                 paramLabel = "PREFIX",
-                description = "The start of the team's names (default: NAME-).")
+                description = "The start of the team's names (default: NAME-, or billing- for /team/billing).")
         private @Nullable String prefix;
 
         @Option(
@@ -112,18 +112,21 @@ public final class TeamCommand extends CommandGroup {
             if (overlap.isPresent() && !force && !teams.contains(team))
                 throw new Failure(overlap.get() + "; choose another --prefix, or pass --force to let them share names");
             List<AclBinding> acls = new ArrayList<>(team.acls());
-            if (!withoutSql && needsSqlGrant(admin)) acls.add(Team.sqlGrant(team.name()));
+            Map<String, String> settings = BrokerSettings.of(
+                    admin, ClusterNodes.of(admin).preferredNode().id());
+            if (!withoutSql && Boolean.parseBoolean(settings.get("chronik.sql.grant.required")))
+                acls.add(Team.sqlGrant(team.name()));
             if (!dryRun) {
                 identities.addMembers(team.name(), users);
                 AdminResults.await(admin.createAcls(acls).all());
             }
             AclList.show(acls, output);
-        }
-
-        private static boolean needsSqlGrant(Admin admin) {
-            Map<String, String> settings = BrokerSettings.of(
-                    admin, ClusterNodes.of(admin).preferredNode().id());
-            return Boolean.parseBoolean(settings.get("chronik.sql.grant.required"));
+            String required = settings.getOrDefault("errors.deadletterqueue.topic.name.prefix", "")
+                    .strip();
+            if (team.topicPrefixes().stream().noneMatch(own -> own.startsWith(required) || required.startsWith(own)))
+                output.warn("dead-letter topics must start with " + required
+                        + " in this cluster; to use them, the team needs a prefixed ACL for topic:" + required
+                        + team.prefix());
         }
     }
 
@@ -147,18 +150,17 @@ public final class TeamCommand extends CommandGroup {
 
         @Override
         protected int run(Admin admin) {
-            Collection<AclBinding> all = ListedAcl.acls(admin);
-            List<Team> own = Team.in(all).stream()
-                    .filter(team -> team.name().equals(PrincipalNames.group(name)))
+            String group = PrincipalNames.group(name);
+            // Also if some are missing, so that the others do not stay behind.
+            List<AclBinding> own = ListedAcl.acls(admin).stream()
+                    .filter(acl -> acl.entry().principal().equals(Principals.GROUP + group) && Team.canHave(acl))
                     .toList();
-            List<Team> removed = own.stream()
-                    .filter(team -> prefix == null || team.prefix().equals(prefix))
-                    .toList();
-            if (removed.isEmpty()) throw new Failure("no team matches; see `chronik security team list`");
-            List<AclBinding> acls = new ArrayList<>();
-            removed.forEach(team -> acls.addAll(team.acls()));
-            AclBinding sql = Team.sqlGrant(own.getFirst().name());
-            if (removed.equals(own) && all.contains(sql)) acls.add(sql);
+            AclBinding sql = Team.sqlGrant(group);
+            List<AclBinding> acls = new ArrayList<>(own);
+            acls.remove(sql);
+            if (prefix != null) acls.retainAll(new Team(group, prefix).acls());
+            if (acls.isEmpty()) throw new Failure("no team matches; see `chronik security team list`");
+            if (own.contains(sql) && own.size() == acls.size() + 1) acls.add(sql);
             List<String> notes = LinkedAcls.notes(connection);
             if (!dryRun)
                 AdminResults.await(

@@ -4,6 +4,7 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.security.Team;
 import io.chronik.admin.security.UserAdmin;
 import io.chronik.base.ScramMarks;
 import io.chronik.cli.SecuredNode;
@@ -175,5 +176,61 @@ class TeamCommandsTest {
             node.run("link alter old --sync configs,groups,quotas").ok();
             assertThat(node.run("acl remove Group:pay").err()).isEmpty();
         }
+    }
+
+    @Test
+    void aTeamHasItsOwnDeadLetterTopics() throws IOException {
+        node.runAs("ann", "topic create dlq.pay-a -c errors.deadletterqueue.group.enable=true")
+                .ok();
+        node.runAs("ann", "group config pay-g -c errors.deadletterqueue.topic.name=dlq.pay-a")
+                .ok();
+        node.runAs(
+                        "ann",
+                        "schema register pay-a-value",
+                        Files.writeString(
+                                directory.resolve("a.avsc"),
+                                "{\"type\":\"record\",\"name\":\"A\",\"fields\":[{\"name\":\"job\",\"type\":\"int\"}]}"))
+                .ok();
+        try (var producer = node.cluster.producer(Map.of())) {
+            AdminResults.await(producer.send(new ProducerRecord<>("dlq.pay-a", "\0\0\0\0\1\2")));
+        }
+        node.runAs("ann", "sql -O", directory.resolve("rows.csv"), "SELECT job FROM \"dlq.pay-a\"")
+                .ok();
+
+        assertThat(node.runAs("ann", "topic create dlq.hr-a").failed()).containsIgnoringCase("authoriz");
+        assertThat(node.run("security team add d --prefix dlq.").failed()).contains("overlaps the prefix dlq.pay-");
+    }
+
+    @Test
+    void theDefaultPrefixOfAPathIsItsLastPart() {
+        assertThat(node.run("security team add /team/billing").ok()).contains("Group:/team/billing", " billing- ");
+        assertThat(node.run("security team add /other/billing").failed()).contains("overlaps");
+        assertThat(node.run("security team add R&D").failed()).contains("--prefix");
+    }
+
+    @Test
+    void aTeamThatLacksAnAclCanBeRemoved() {
+        AdminResults.await(node.cluster
+                .admin()
+                .deleteAcls(List.of(new Team("pay", "pay-").acls().getLast().toFilter()))
+                .all());
+
+        node.run("security team remove pay --prefix pay-").ok();
+
+        assertThat(node.run("acl list Group:pay -o json").ok()).startsWith("[]");
+    }
+
+    @Test
+    void allNamesOfAPersonAreRevokedTogether() {
+        assertThat(node.run("security user revoke ann ANONYMOUS").failed()).contains("your own user");
+        node.runAs("ann", "whoami").ok();
+        node.run("security group add pay CN=ann,O=shop CN=ann").ok();
+
+        assertThat(node.run("security user revoke ann sso:ann CN=ann,O=shop").ok())
+                .doesNotContain("O=shop has a similar name")
+                .contains("CN=ann has a similar name");
+
+        for (String name : List.of("ann", "sso:ann", "CN=ann,O=shop"))
+            node.run("security user reinstate", name).ok();
     }
 }
