@@ -32,6 +32,7 @@ record Loss(Kind kind, String setting, long limit) {
 
     private static final String POLICY = TopicConfig.CLEANUP_POLICY_CONFIG;
     private static final String TIERED = TopicConfig.REMOTE_LOG_STORAGE_ENABLE_CONFIG;
+    private static final String DEAD_LETTERS = "errors.deadletterqueue.group.enable";
     private static final String ICEBERG = "chronik.iceberg.enable";
     private static final String ICEBERG_RETENTION = "chronik.iceberg.retention.ms";
 
@@ -72,11 +73,13 @@ record Loss(Kind kind, String setting, long limit) {
             if (!has(after, POLICY, "delete") || limit == Long.MAX_VALUE) continue;
             if (!has(before, POLICY, "delete")) losses.add(new Loss(kind, POLICY, limit));
             else if (limit < limit(before, name)) losses.add(new Loss(kind, name, limit));
-            // Retention waits for a table.
+            // Retention waits for a table, and for dead letters.
             else if (isSwitchedOff(before, after, ICEBERG)) losses.add(new Loss(kind, ICEBERG, limit));
+            else if (isSwitchedOff(before, after, DEAD_LETTERS)) losses.add(new Loss(kind, DEAD_LETTERS, limit));
         }
         if (has(after, POLICY, "compact")) {
             if (!has(before, POLICY, "compact")) losses.add(new Loss(Kind.COMPACTION, POLICY, 0));
+            else if (isSwitchedOff(before, after, ICEBERG)) losses.add(new Loss(Kind.COMPACTION, ICEBERG, 0));
             else
                 for (String name :
                         List.of(TopicConfig.MIN_COMPACTION_LAG_MS_CONFIG, TopicConfig.DELETE_RETENTION_MS_CONFIG))

@@ -63,6 +63,7 @@ record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long 
                         range.records(),
                         "goes to the trash with " + Counted.of(range.records(), "record"),
                         Risk.PRUNE)));
+        plan.all(Change.Configure.class).forEach(change -> risks.addAll(new EndedHolds(clients, change).risks()));
         risks.sort(Comparator.comparing(Risk::topic).thenComparing(Risk::text));
         return risks;
     }

@@ -11,15 +11,22 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.protocol.ApiKeys;
+import org.apache.kafka.common.serialization.StringDeserializer;
+import org.apache.kafka.common.utils.Utils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -72,8 +79,8 @@ class ApplyTest {
                 SecuredNode empty = node()) {
             // Given
             Path passwords = directory.resolve("passwords");
-            assertThat(old.run("apply --check", ofManual()).failed()).contains("14 changes planned");
-            assertThat(old.run("apply -y", ofManual()).ok()).contains("14 changes applied");
+            assertThat(old.run("apply --check", ofManual()).failed()).contains("15 changes planned");
+            assertThat(old.run("apply -y", ofManual()).ok()).contains("15 changes applied");
             old.run("apply -y --generate-passwords --password-dir", passwords, file(ODD))
                     .ok();
             old.run("apply --check", ofManual(), file(ODD)).ok();
@@ -303,7 +310,7 @@ class ApplyTest {
                                 seed,
                                 () -> node.run("apply -y", file).ok()
                                         + node.run("apply --check", file).ok()))
-                        .endsWith("8 changes applied\nno changes\n");
+                        .endsWith("9 changes applied\nno changes\n");
             }
         }
     }
@@ -323,5 +330,51 @@ class ApplyTest {
             eventually(() ->
                     SecuredNode.run(cluster.properties(), "apply --check", file).ok());
         }
+    }
+
+    @Test
+    void endingAHoldNeedsTheFlag() throws IOException {
+        try (SecuredNode node = node()) {
+            // Given
+            node.run("topic create jobs dlq.jobs -c errors.deadletterqueue.group.enable=true")
+                    .ok();
+            fill(node, "dlq.jobs");
+            for (String group : List.of("workers", "unused"))
+                node.run("group config -c chronik.share.delay.enable=true -c share.auto.offset.reset=earliest", group)
+                        .ok();
+            var job = new ProducerRecord<>("jobs", "key", "value");
+            job.headers().add("chronik.due", Utils.utf8(Long.toString(System.currentTimeMillis() + 3_600_000)));
+            try (var producer = node.cluster.producer(Map.of())) {
+                AdminResults.await(producer.send(job));
+            }
+            Map<String, Object> properties = new HashMap<>(node.cluster.properties());
+            properties.put("group.id", "workers");
+            Path reset = file("group: workers");
+
+            // Then
+            assertThat(node.run("apply -y --reset-unlisted", file("topic: dlq.jobs"))
+                            .failed())
+                    .contains("changing errors.deadletterqueue.group.enable deletes");
+            try (var consumer =
+                    new KafkaShareConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("jobs"));
+                eventually(() -> {
+                    consumer.poll(Duration.ofMillis(100));
+                    assertThat(node.run("apply --dry-run --reset-unlisted", reset)
+                                    .ok())
+                            .contains("up to 1 record", "--allow-data-loss jobs");
+                });
+            }
+            node.run("apply -y --reset-unlisted", file("group: unused")).ok();
+        }
+    }
+
+    @Test
+    void compactionNoLongerWaitsForATableThatIsSwitchedOff() {
+        var config = new Config(List.of(
+                new ConfigEntry("cleanup.policy", "compact"), new ConfigEntry("chronik.iceberg.enable", "true")));
+        assertThat(Loss.of(config, Map.of("chronik.iceberg.enable", Optional.of("false")), Map.of()))
+                .extracting(Loss::kind)
+                .containsExactly(Loss.Kind.COMPACTION);
     }
 }
