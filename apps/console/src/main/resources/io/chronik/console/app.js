@@ -69,10 +69,12 @@ const mustLogIn = ({ user, login }) =>
 /** Also at the identity provider, or the next click would log the same user in without a question. */
 function logOut() {
   const page = signedOn()?.logoutUrl;
-  return request("DELETE", "session").finally(() => {
-    setAnonymous(false);
-    if (page) location.assign(page);
-  });
+  return request("DELETE", "session")
+    .catch((error) => window.alert(`This tab is logged out, but the cluster did not confirm it: ${error.message}`))
+    .finally(() => {
+      setAnonymous(false);
+      if (page) location.assign(page);
+    });
 }
 
 function CurrentUser(session) {

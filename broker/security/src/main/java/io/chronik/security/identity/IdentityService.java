@@ -132,11 +132,15 @@ public record IdentityService(
         if (isSender(user, permissions))
             throw new InvalidRequestException(
                     "You cannot revoke your own user, because you could not undo it. Ask another administrator.");
+        boolean hasOtherTokens = cluster.node().config().settings().set().keySet().stream()
+                .anyMatch(name -> name.endsWith("sasl.oauthbearer.jwks.endpoint.url"));
         List<Command> commands = AccountChanges.revoke(
                 image.security(), user, cluster.node().clock().nowMs());
         if (!request.isDryRun()) submit(request, "A revocation");
         return IdentityViews.revoked(
-                commands, new LeavingNotes(user, image, stateOf(image), providerPrefix, isInJaas.test(user)).all());
+                commands,
+                new LeavingNotes(user, image, stateOf(image), providerPrefix, isInJaas.test(user), hasOtherTokens)
+                        .all());
     }
 
     private IdentityResponse submit(IdentityRequest request, String feature) {

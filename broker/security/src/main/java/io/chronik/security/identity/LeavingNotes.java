@@ -19,8 +19,14 @@ import org.apache.kafka.common.security.auth.KafkaPrincipal;
 ///
 /// @param image from before the revocation
 /// @param isInJaas whether a listener's JAAS configuration has a password for the user
+/// @param hasOtherTokens whether `sasl.oauthbearer.*` is in use
 record LeavingNotes(
-        String user, ClusterImage image, AuthorizationState state, Optional<String> providerPrefix, boolean isInJaas) {
+        String user,
+        ClusterImage image,
+        AuthorizationState state,
+        Optional<String> providerPrefix,
+        boolean isInJaas,
+        boolean hasOtherTokens) {
     List<String> all() {
         List<String> notes = new ArrayList<>();
         addWaysIn(notes);
@@ -42,6 +48,9 @@ record LeavingNotes(
             notes.add("Authorization is not enabled, so any client that can connect may do everything.");
         else if (state.exemptsAnonymous())
             notes.add("Plaintext clients need no credentials until you run `chronik security finish`.");
+        if (hasOtherTokens)
+            notes.add(
+                    "Tokens for sasl.oauthbearer.* name their user by its subject claim. If this person gets them under another name, revoke that too.");
         for (String other : similarNames())
             notes.add("The user " + other
                     + " has a similar name, and is not revoked. Revoke it too if it is the same person.");

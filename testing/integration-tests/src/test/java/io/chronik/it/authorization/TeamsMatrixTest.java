@@ -11,8 +11,6 @@ import io.chronik.it.wire.RawKafka;
 import io.chronik.it.wire.WireClient;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
