@@ -34,6 +34,8 @@ record CallerPermissions(Caller caller, AuthorizationState state, AclAuthorizer 
     @Override
     public boolean isAllowed(ResourcePermission requested) {
         Permission permission = requested.permission();
+        if (AuthorizationState.needsClusterAction(permission, requested.name())
+                && !isAllowed(Permission.ofCluster(AclOperation.CLUSTER_ACTION).onCluster())) return false;
         AclOperation wider = permission.orOnCluster();
         return isExempt()
                 || (wider != null && acls.allows(context(), wider, ResourceType.CLUSTER, Resource.CLUSTER_NAME))
