@@ -13,7 +13,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.security.acl.AclPolicy;
 import io.chronik.security.oidc.OidcProvider;
 import io.chronik.server.feature.ServingContext;
-import io.chronik.tls.HttpCall;
+import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -7,6 +7,8 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.filter.Filter;
 import ch.qos.logback.core.read.ListAppender;
 import ch.qos.logback.core.spi.FilterReply;
+import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.Permission;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.ClusterImage;
@@ -22,6 +24,7 @@ import io.chronik.partitions.coordinator.CoordinatorRequest;
 import io.chronik.partitions.fetch.ReadPermissions;
 import io.chronik.security.audit.AuditLog;
 import io.chronik.server.authorization.TopicLookup;
+import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -62,6 +65,7 @@ import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.server.authorizer.Action;
 import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.jspecify.annotations.Nullable;
@@ -237,6 +241,11 @@ class RequestAuthorizerTest {
         apply(new SecurityCommand.AddAcls(List.of(allTopics)));
         // Then
         assertThat(authorizer.of(fetch())).accepts("orders").rejects(InternalTopics.SCHEMAS);
+        var service =
+                authorizer.permissionsOf(Caller.ofHttp(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress()));
+        Permission read = Permission.of(ResourceType.TOPIC, AclOperation.READ);
+        assertThat(service.isAllowed(read.on("orders"))).isTrue();
+        assertThat(service.isAllowed(read.on(InternalTopics.SCHEMAS))).isFalse();
         assertThat(lines.list.getLast().getKeyValuePairs())
                 .extracting(pair -> pair.key + "=" + pair.value)
                 .contains(
