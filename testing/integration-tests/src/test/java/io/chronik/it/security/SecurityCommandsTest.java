@@ -165,7 +165,7 @@ class SecurityCommandsTest {
         assertThat(no.out()).isEqualTo("no: DENY User:lee READ on LITERAL TOPIC can-not from *\n");
         assertThat(chronik("can lee write topic:can-do -o json").out())
                 .isEqualTo("{\"principal\":\"User:lee\",\"operation\":\"WRITE\",\"resource\":\"TOPIC:can-do\","
-                        + "\"host\":\"127.0.0.1\",\"allowed\":false,\"rule\":\"no ACL allows it\"}\n");
+                        + "\"host\":\"127.0.0.1\",\"allowed\":false,\"rule\":\"no ACL allows it\",\"groups\":[]}\n");
         assertThat(chronik("can ANONYMOUS alter cluster").out()).isEqualTo("yes: super.users\n");
     }
 
