@@ -479,7 +479,8 @@ class ConsoleRoutesTest {
                             .matcher(Files.readString(Path.of("../../docs/reference/http-api.md"))
                                     .replaceAll("[{}]", ""))
                             .results()
-                            .filter(route -> !route.group(2).matches(".*(session|search|export)|sql|(search|session)/.*")))
+                            .filter(route ->
+                                    !route.group(2).matches(".*(session|search|export)|sql|(search|session)/.*")))
                     .hasSizeGreaterThan(10)
                     .allSatisfy(route -> assertThat(ann.ask(route.group(1), route.group(2), "{}")
                                     .body())
