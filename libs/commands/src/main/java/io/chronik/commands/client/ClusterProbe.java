@@ -17,6 +17,8 @@ import org.apache.kafka.common.utils.Utils;
 public final class ClusterProbe {
     private static final short VERSION_WITH_CLUSTER_ID = 5;
     private static final int TIMEOUT_MS = 5_000;
+    /// On a busy machine, loading the classes for the first attempt can outlast the node's authentication timeout.
+    private static final int ATTEMPTS = 3;
 
     private ClusterProbe() {}
 
@@ -48,20 +50,33 @@ public final class ClusterProbe {
                     .filter(each -> each.isEncrypted() == isEncrypted)
                     .toList();
             if (alike.isEmpty()) continue;
-            // One connection for all, because a load balancer may pass the next one to another node.
-            try (Socket plain = BootstrapServers.connect(address);
-                    Socket socket = isEncrypted ? TlsProbe.unverified(plain, Utils.getHost(address)) : plain) {
-                socket.setSoTimeout(TIMEOUT_MS);
-                socket.setTcpNoDelay(true);
-                for (LoginEndpoint each : alike)
-                    if (isNode(socket, clusterId, each.node())) return Optional.of(each.at(address));
-            } catch (SocketTimeoutException slow) {
-                throw slow;
-            } catch (IOException | RuntimeException _) {
-                // Nothing listens there, or something with another protocol.
+            for (int attempt = 1; attempt <= ATTEMPTS; attempt++) {
+                try {
+                    Optional<LoginEndpoint> found = ask(address, clusterId, alike);
+                    if (found.isPresent()) return found;
+                    break;
+                } catch (SocketTimeoutException slow) {
+                    if (attempt == ATTEMPTS) throw slow;
+                } catch (IOException | RuntimeException _) {
+                    // If it persists, nothing listens there, or something with another protocol.
+                }
             }
         }
         return Optional.empty();
+    }
+
+    /// One connection for all, because a load balancer may pass the next one to another node.
+    private static Optional<LoginEndpoint> ask(String address, String clusterId, List<LoginEndpoint> alike)
+            throws IOException {
+        try (Socket plain = BootstrapServers.connect(address);
+                Socket socket =
+                        alike.getFirst().isEncrypted() ? TlsProbe.unverified(plain, Utils.getHost(address)) : plain) {
+            socket.setSoTimeout(TIMEOUT_MS);
+            socket.setTcpNoDelay(true);
+            for (LoginEndpoint each : alike)
+                if (isNode(socket, clusterId, each.node())) return Optional.of(each.at(address));
+            return Optional.empty();
+        }
     }
 
     private static boolean isNode(Socket socket, String clusterId, int node) throws IOException {
