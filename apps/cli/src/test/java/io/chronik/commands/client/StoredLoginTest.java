@@ -10,6 +10,9 @@ import io.chronik.server.StubProvider;
 import io.chronik.server.TestCluster;
 import io.chronik.tls.https.HttpCall;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.file.Files;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,6 +90,26 @@ class StoredLoginTest {
         assertThat(remote.mayBeAt("b.example:9092")).isFalse();
         assertThatThrownBy(new LoginConnection(login("c", "i", "s", 1, local), local)::properties)
                 .hasMessageContainingAll("expired", "chronik login");
+    }
+
+    @Test
+    void aNodeThatHangsUpOnceIsStillRecognized() throws Exception {
+        try (var threads = Executors.newVirtualThreadPerTaskExecutor();
+                ServerSocket node = new ServerSocket(0, 5, InetAddress.ofLiteral("127.0.0.1"))) {
+            var _ = threads.submit(() -> {
+                node.accept().close();
+                try (Socket client = node.accept()) {
+                    // Size, correlation id, and an ApiVersions response without an error or an API.
+                    client.getOutputStream().write(new byte[] {0, 0, 0, 12, 0, 0, 0, 1, 0, 0, 1, 0, 0, 0, 0, 0});
+                    return client.getInputStream().readAllBytes();
+                }
+            });
+            var endpoint =
+                    new LoginEndpoint(1, "A", "127.0.0.1:" + node.getLocalPort(), "SASL_PLAINTEXT", "PLAIN", false);
+
+            assertThat(ClusterProbe.identify(endpoint.address(), "c", List.of(endpoint)))
+                    .contains(endpoint);
+        }
     }
 
     @Test

@@ -28,12 +28,18 @@ public final class TlsProbe {
     ///
     /// @throws IOException if the server is unreachable or does not respond
     public static List<X509Certificate> certificates(String host, int port) throws IOException {
+        List<X509Certificate> presented = handshake(host, port);
+        // A TLS listener hangs up too if a busy machine takes too long to load the classes for its first handshake.
+        return presented.isEmpty() ? handshake(host, port) : presented;
+    }
+
+    private static List<X509Certificate> handshake(String host, int port) throws IOException {
         RecordingTrustManager recorder = new RecordingTrustManager();
+        SSLContext context = context(recorder);
         try (Socket plain = new Socket()) {
             plain.connect(new InetSocketAddress(host, port), TIMEOUT_MS);
             plain.setSoTimeout(TIMEOUT_MS);
-            try (SSLSocket socket =
-                    (SSLSocket) context(recorder).getSocketFactory().createSocket(plain, host, port, true)) {
+            try (SSLSocket socket = (SSLSocket) context.getSocketFactory().createSocket(plain, host, port, true)) {
                 socket.startHandshake();
             } catch (SSLException | EOFException e) {
                 // The listener does not use TLS, or it requires a client certificate.

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLServerSocket;
@@ -42,6 +43,7 @@ class TlsFailuresTest {
     /// Completes the TLS handshake, and then sends nothing.
     private final class Server implements AutoCloseable {
         private final ServerSocket socket;
+        private final AtomicBoolean hangsUpOnNext = new AtomicBoolean();
 
         Server(Collection<String> hosts, Instant from, boolean asksForCertificate) throws Exception {
             KeyPair keys = CertificateSigner.newKeys();
@@ -68,6 +70,7 @@ class TlsFailuresTest {
         private void serve() {
             while (!socket.isClosed()) {
                 try (Socket client = socket.accept()) {
+                    if (hangsUpOnNext.getAndSet(false)) continue;
                     client.setSoTimeout(5_000);
                     client.getInputStream().transferTo(java.io.OutputStream.nullOutputStream());
                 } catch (IOException e) {
@@ -196,6 +199,16 @@ class TlsFailuresTest {
                         .satisfies(
                                 shown -> assertThat(authority.hasSigned(shown)).isTrue());
             }
+        }
+    }
+
+    @Test
+    void aListenerThatHangsUpOnceIsNotTakenForPlaintext() throws Exception {
+        try (Server server = new Server(CertificateHosts.all(), now, false)) {
+            server.hangsUpOnNext.set(true);
+
+            assertThat(TlsProbe.certificates("127.0.0.1", server.socket.getLocalPort()))
+                    .hasSize(1);
         }
     }
 }
