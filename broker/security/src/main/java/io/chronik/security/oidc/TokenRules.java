@@ -106,15 +106,8 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSuppl
         return new Claims(all);
     }
 
-    /// A user can remove the scope for groups from the provider's URL, so having no groups must be confirmed.
     KafkaPrincipal person(Claims claims, List<String> grantedScopes) throws InvalidTokenException {
-        for (String scope : config.scopes()) {
-            if (!STANDARD_SCOPES.contains(scope) && !grantedScopes.contains(scope))
-                requireGroups(
-                        claims,
-                        "it did not confirm the scope " + scope
-                                + ". Allow that scope, or add the user to a group there");
-        }
+        requireScopesOrGroups(claims, grantedScopes);
         return principal(claims, config.nameClaim());
     }
 
@@ -122,8 +115,26 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSuppl
     KafkaPrincipal bearer(Claims token) throws InvalidTokenException {
         boolean isPerson = PERSONAL_CLAIMS.stream().anyMatch(token::has);
         if (isPerson) requireGroups(token, "use `chronik login`, or let the provider add the claim to access tokens");
+        else requireScopesOrGroups(token, scopesOf(token));
         boolean isUnnamedService = !isPerson && !token.has(config.nameClaim());
         return principal(token, isUnnamedService ? "sub" : config.nameClaim());
+    }
+
+    /// Okta and Entra ID use `scp`.
+    private static List<String> scopesOf(Claims token) {
+        return List.of(String.join(" ", token.texts(token.has("scope") ? "scope" : "scp"))
+                .split(" ", -1));
+    }
+
+    /// A client can leave the scope for groups out of its request, so having no groups must be confirmed.
+    private void requireScopesOrGroups(Claims claims, List<String> grantedScopes) throws InvalidTokenException {
+        for (String scope : config.scopes()) {
+            if (!STANDARD_SCOPES.contains(scope) && !grantedScopes.contains(scope))
+                requireGroups(
+                        claims,
+                        "it did not confirm the scope " + scope
+                                + ". Request and allow that scope, or add the user to a group there");
+        }
     }
 
     private void requireGroups(Claims claims, String advice) throws InvalidTokenException {
@@ -159,7 +170,7 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser, BooleanSuppl
                             + new TreeSet<>(claims.values().keySet()));
         if (name.length() > MAX_NAME_LENGTH || !name.matches("[^\\p{Cc}\\p{Cs}]*") || !name.equals(name.strip()))
             throw new InvalidTokenException("the user name " + quoted(name)
-                    + " has control characters, outer spaces, or" + " more than " + MAX_NAME_LENGTH + " characters");
+                    + " has control characters, outer spaces, or more than " + MAX_NAME_LENGTH + " characters");
         if (claim.equals("email") && !claims.texts("email_verified").equals(List.of("true")))
             throw new InvalidTokenException("the provider has not verified the address " + name + " (email_verified)");
         if (config.userPrefix().isEmpty() && isTaken(name))

@@ -116,12 +116,44 @@ class OidcProviderTest {
 
         assertThatThrownBy(() -> provider.verify(personal, false, nowMs()))
                 .hasMessageContaining("left out the claim groups");
-        assertThat(provider.verify(stub.token(Map.of()), false, nowMs())).isPresent();
         assertThat(logIn(provider, nowMs()).user()).isEqualTo(ANN);
         var begun = provider.flows().begin(PAGE);
         String code = stub.authorize(begun.url().replace("%20groups", ""));
         assertThatThrownBy(() -> provider.flows().finish(code, Optional.empty(), begun.verifier(), PAGE, nowMs()))
                 .hasMessageContaining("did not confirm the scope groups");
+    }
+
+    @Test
+    void aServiceCannotEscapeADenyByLeavingTheScopeForGroupsOut() throws Exception {
+        OidcProvider provider = provider("scopes=groups");
+        String without = stub.token(Map.of("scope", "profile"));
+        assertThat(provider.verify(without, false, nowMs())).isPresent();
+        deniesGroups = true;
+
+        assertThatThrownBy(() -> provider.verify(without, false, nowMs()))
+                .hasMessageContaining("did not confirm the scope groups");
+        for (var claims : List.of(
+                Map.of("scope", "profile groups"), Map.of("scp", List.of("a", "groups")), Map.of("groups", "a")))
+            assertThat(provider.verify(stub.token(claims), false, nowMs())).isPresent();
+        assertThat(provider().verify(without, false, nowMs())).isPresent();
+    }
+
+    @Test
+    void aLongNameIsRejectedInsteadOfCutOff() throws Exception {
+        stub.claims.put("preferred_username", "a".repeat(255));
+        assertThat(logIn().user().getName()).isEqualTo("sso:" + "a".repeat(255));
+
+        stub.claims.put("preferred_username", "a".repeat(256));
+        assertThatThrownBy(this::logIn).hasMessageContaining("more than 255 characters");
+    }
+
+    @Test
+    void anIdTokenThatIsTooLongForAUrlIsLeftOutOfTheLogout() throws Exception {
+        stub.claims.put("padding", "x".repeat(6_000));
+
+        assertThat(logIn().logoutUrl().orElseThrow())
+                .contains("client_id=chronik")
+                .doesNotContain("id_token_hint");
     }
 
     @Test
