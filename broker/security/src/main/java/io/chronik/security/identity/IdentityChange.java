@@ -16,7 +16,9 @@ import io.chronik.protocol.extension.Extension;
 import io.chronik.protocol.identity.IdentityRequest;
 import io.chronik.protocol.identity.IdentityResponse.Done;
 import io.chronik.quorum.controller.ControllerRequest;
+import io.chronik.server.api.configs.DeadLetterOwner;
 import io.chronik.server.extension.ControllerDecision;
+import java.util.ArrayList;
 import java.util.List;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
@@ -58,8 +60,11 @@ public sealed interface IdentityChange {
             case Requested(IdentityRequest.RevokeLogins request) ->
                 done(LoginChanges.revoke(
                         image, IdentityViews.selected(image.logins().values(), request), request.user()));
-            case Requested(IdentityRequest.RevokeUser request) ->
-                done(AccountChanges.revoke(image, request.user(), context.nowMs()));
+            case Requested(IdentityRequest.RevokeUser request) -> {
+                List<Command> commands = new ArrayList<>(AccountChanges.revoke(image, request.user(), context.nowMs()));
+                commands.addAll(DeadLetterOwner.forgetMemberships(context.newest(), request.user()));
+                yield done(commands);
+            }
             case Requested(IdentityRequest.ReinstateUser(var user)) ->
                 done(AccountChanges.reinstate(image, user, context.nowMs()));
             case Requested(IdentityRequest.RevokeCertificates(var user, long beforeMs)) ->

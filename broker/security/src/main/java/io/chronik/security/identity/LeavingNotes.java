@@ -5,6 +5,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.protocol.identity.IdentityResponse.RevokedUser;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.server.api.configs.DeadLetterOwner;
 import java.util.ArrayList;
@@ -31,15 +32,10 @@ record LeavingNotes(
         List<String> notes = new ArrayList<>();
         addWaysIn(notes);
         addWaysBack(notes);
-        image.configs().forEach((resource, configs) -> {
-            if (configs.containsKey(DeadLetterOwner.SETTING)
-                    && DeadLetterOwner.of(image, resource.name())
-                            .filter(owner -> isUser(owner.principal()))
-                            .isPresent())
-                notes.add(
-                        "The share group " + resource.name()
-                                + " writes dead letters as this user. They wait until someone else sets its dead-letter topic again.");
-        });
+        for (String group : DeadLetterOwner.ownedBy(image, user).keySet())
+            notes.add(
+                    "The share group " + group
+                            + " writes dead letters as this user. They wait until someone else sets its dead-letter topic again.");
         return notes;
     }
 
@@ -51,9 +47,7 @@ record LeavingNotes(
         if (hasOtherTokens)
             notes.add(
                     "Tokens for sasl.oauthbearer.* name their user by its subject claim. If this person gets them under another name, revoke that too.");
-        for (String other : similarNames())
-            notes.add("The user " + other
-                    + " has a similar name, and is not revoked. Revoke it too if it is the same person.");
+        for (String other : similarNames()) notes.add(RevokedUser.similarNameNote(other));
         for (DelegationToken token : image.security().tokens().values()) {
             if (token.renewers().stream().anyMatch(this::isUser)
                     && !isUser(token.owner())

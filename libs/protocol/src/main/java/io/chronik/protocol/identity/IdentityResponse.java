@@ -48,7 +48,13 @@ public sealed interface IdentityResponse {
             List<String> groups,
             List<Rule> acls,
             List<String> notes)
-            implements IdentityResponse {}
+            implements IdentityResponse {
+        /// A client that revokes `other` too leaves this note out.
+        public static String similarNameNote(String other) {
+            return "The user " + other
+                    + " has a similar name, and is not revoked. Revoke it too if it is the same person.";
+        }
+    }
 
     /// @param method `sso` or `password`
     /// @param from the address at which it began

@@ -3,6 +3,7 @@ package io.chronik.it.security;
 import static io.chronik.it.cluster.ClusterProcess.await;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Principals;
 import io.chronik.commands.client.LoginTokenHandler;
 import io.chronik.harness.Deadline;
 import io.chronik.it.node.Cli;
@@ -29,16 +30,23 @@ import java.util.Properties;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.Config;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerLoginModule;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /// A person and a service with 300 groups at every port of a cluster from `security init`. Only their groups have ACLs.
 @Tag("node")
+@Isolated("each command's new JVM must complete a TLS handshake within the node's 10 s")
 @SuppressWarnings("NullAway.Init")
 class SingleSignOnTest {
     private static final List<String> GROUPS =
@@ -115,13 +123,18 @@ class SingleSignOnTest {
         String token = provider.token(Map.of("preferred_username", "loader"));
 
         assertAdmitted(token);
-        Properties client = administrator.properties("user.properties");
-        client.put("sasl.mechanism", "OAUTHBEARER");
-        client.put("sasl.login.callback.handler.class", LoginTokenHandler.class.getName());
-        client.put(
-                "sasl.jaas.config", OAuthBearerLoginModule.class.getName() + " required password=\"" + token + "\";");
-        assertSeesOnlySales(client);
+        assertSeesOnlySales(service(token));
         assertRejected(provider.token(Map.of("aud", "other")));
+    }
+
+    @Test
+    void aTokenWorksAsAPasswordUpTo64KiB() throws Exception {
+        String large = provider.token(Map.of("padding", "x".repeat(36_000)));
+        String tooLarge = provider.token(Map.of("padding", "x".repeat(38_000)));
+        assertThat(64 << 10).isStrictlyBetween(large.length(), tooLarge.length());
+
+        assertThat(psql(large).expectSuccess().out()).contains("4711");
+        assertThat(psql(tooLarge).err()).contains("the limit is 65535");
     }
 
     @Test
@@ -162,6 +175,51 @@ class SingleSignOnTest {
         assertThat(printed("logout")).startsWith("Logged out");
         assertThat(send("GET", "/v1/topics", next).statusCode()).isEqualTo(401);
         assertThat(directory.resolve("logins")).isEmptyDirectory();
+    }
+
+    @Test
+    void aReinstatedUsersDeadLettersDoNotGetItsOldGroupsBack() throws Exception {
+        // Given
+        administrator
+                .security("acl add Group:queues all group:jobs topic:dlq.jobs")
+                .expectSuccess();
+        var group = new ConfigResource(ConfigResource.Type.GROUP, "jobs");
+        var setting = new AlterConfigOp(
+                new ConfigEntry("errors.deadletterqueue.topic.name", "dlq.jobs"), AlterConfigOp.OpType.SET);
+        try (Admin leaver =
+                Admin.create(service(provider.token(Map.of("preferred_username", "bob", "groups", "queues"))))) {
+            Clients.get(leaver.incrementalAlterConfigs(Map.of(group, List.of(setting)))
+                    .all());
+        }
+        assertThat(ownerOf(group)).isEqualTo(Principals.user("sso:bob", List.of("queues")));
+
+        // When
+        assertThat(administrator.security("user revoke sso:bob").expectSuccess().out())
+                .contains("jobs writes dead letters");
+        administrator.security("user reinstate sso:bob").expectSuccess();
+
+        // Then
+        assertThat(ownerOf(group)).isEqualTo(Principals.user("sso:bob"));
+    }
+
+    private static KafkaPrincipal ownerOf(ConfigResource group) throws Exception {
+        try (Admin admin = Admin.create(administrator.properties("admin.properties"))) {
+            Config config = Clients.get(admin.describeConfigs(List.of(group)).all())
+                    .values()
+                    .iterator()
+                    .next();
+            return Principals.decode(
+                    config.get("chronik.share.dead.letter.owner").value().split(" ", 3)[2]);
+        }
+    }
+
+    private static Properties service(String token) throws Exception {
+        Properties client = administrator.properties("user.properties");
+        client.put("sasl.mechanism", "OAUTHBEARER");
+        client.put("sasl.login.callback.handler.class", LoginTokenHandler.class.getName());
+        client.put(
+                "sasl.jaas.config", OAuthBearerLoginModule.class.getName() + " required password=\"" + token + "\";");
+        return client;
     }
 
     private static void assertSeesOnlySales(Properties client) {

@@ -62,9 +62,9 @@ final class UserRevoke extends IdentityCommand {
         if (!dryRun) revoked.replaceAll((user, _) -> identities.revoke(user, false));
 
         List<String> obsolete = users.stream()
-                .map(user -> "The user " + user + " has a similar name")
+                .map(IdentityResponse.RevokedUser::similarNameNote)
                 .toList();
-        Predicate<String> applies = note -> obsolete.stream().noneMatch(note::startsWith);
+        Predicate<String> applies = Predicate.not(obsolete::contains);
         List<Result> results = new ArrayList<>();
         revoked.forEach((user, gone) -> results.add(new Result(
                 user,

@@ -3,11 +3,17 @@ package io.chronik.server.api.configs;
 import io.chronik.api.authorization.Caller;
 import io.chronik.base.Principals;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.protocol.deadletter.DeadLetter;
 import java.net.InetAddress;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.apache.kafka.clients.admin.AlterConfigOp.OpType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.AlterConfigsRequestData;
@@ -36,7 +42,7 @@ public final class DeadLetterOwner {
         KafkaPrincipal principal = caller.principal();
         boolean isUser = principal.getPrincipalType().equals(KafkaPrincipal.USER_TYPE);
         boolean hasOwner = hasAcls(image) || (isUser && !principal.equals(KafkaPrincipal.ANONYMOUS));
-        String owner = caller.protocol() + " " + caller.address().getHostAddress() + " " + Principals.encode(principal);
+        String owner = format(caller, principal);
         if (request instanceof IncrementalAlterConfigsRequestData incremental) {
             for (var resource : incremental.resources()) {
                 var configs = resource.configs();
@@ -81,6 +87,33 @@ public final class DeadLetterOwner {
                 .or(() -> hasAcls(image)
                         ? Optional.of(Caller.ofHttp(KafkaPrincipal.ANONYMOUS, InetAddress.getLoopbackAddress()))
                         : Optional.empty());
+    }
+
+    /// The stored owners that are `user`, by the id of their share group.
+    public static SortedMap<String, Caller> ownedBy(ClusterImage image, String user) {
+        SortedMap<String, Caller> owners = new TreeMap<>();
+        image.configs()
+                .forEach((resource, configs) -> Optional.ofNullable(configs.get(SETTING))
+                        .map(DeadLetterOwner::parse)
+                        .filter(owner ->
+                                Principals.withoutGroups(owner.principal()).equals(Principals.user(user)))
+                        .ifPresent(owner -> owners.put(resource.name(), owner)));
+        return owners;
+    }
+
+    /// Removes the provider's groups that were stored with `user`. They would apply again when it is reinstated.
+    public static List<Command> forgetMemberships(ClusterImage image, String user) {
+        List<Command> commands = new ArrayList<>();
+        ownedBy(image, user)
+                .forEach((group, owner) -> commands.add(new Command.SetConfig(
+                        new ConfigResource(ConfigResource.Type.GROUP, group),
+                        new TreeMap<>(Map.of(SETTING, format(owner, Principals.user(user)))),
+                        List.of())));
+        return commands;
+    }
+
+    private static String format(Caller caller, KafkaPrincipal principal) {
+        return caller.protocol() + " " + caller.address().getHostAddress() + " " + Principals.encode(principal);
     }
 
     /// A value that cannot be read names a user without permissions.
