@@ -9,13 +9,13 @@ import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.ConnectionAuthenticator;
 import io.chronik.net.ConnectionControl;
+import io.chronik.net.DelegatingHandler;
 import io.chronik.net.RequestHandler;
 import io.chronik.security.authorization.RequestAuthorizer;
 import io.chronik.security.sasl.CredentialStore;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.jspecify.annotations.Nullable;
@@ -50,19 +50,18 @@ final class TlsClients implements ImageListener {
         }
     }
 
-    private final class Watch implements RequestHandler {
+    private final class Watch extends DelegatingHandler {
         private final ConnectionControl connection;
         private final ClientConnection client;
-        private final RequestHandler requests;
         private KafkaPrincipal certified = KafkaPrincipal.ANONYMOUS;
         private long notBeforeMs;
         private boolean hasRequests;
         private boolean isAdmitted;
 
         Watch(ConnectionControl connection, RequestHandler requests) {
+            super(requests);
             this.connection = connection;
             this.client = connection.client();
-            this.requests = requests;
         }
 
         @Override
@@ -113,21 +112,6 @@ final class TlsClients implements ImageListener {
 
         private void audit(@Nullable String failure) {
             authorizer.auditAuthentication(Caller.ofConnection(client), certified.getName(), "TLS", failure);
-        }
-
-        @Override
-        public boolean serves(ApiKeys api, short version) {
-            return requests.serves(api, version);
-        }
-
-        @Override
-        public boolean isAuthenticated() {
-            return requests.isAuthenticated();
-        }
-
-        @Override
-        public String rejectionReason() {
-            return requests.rejectionReason();
         }
     }
 }

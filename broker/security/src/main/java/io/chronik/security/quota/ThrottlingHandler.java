@@ -3,21 +3,20 @@ package io.chronik.security.quota;
 import io.chronik.metadata.security.QuotaKind;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.ConnectionControl;
+import io.chronik.net.DelegatingHandler;
 import io.chronik.net.RequestHandler;
 import io.chronik.quorum.quota.QuotaTable;
 import io.chronik.quorum.quota.QuotaTable.Quota;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
-import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
 import org.jspecify.annotations.Nullable;
 
 /// Applies the client quotas to the requests of one connection. Runs on the connection's event loop.
-final class ThrottlingHandler implements RequestHandler {
+final class ThrottlingHandler extends DelegatingHandler {
     private final ClientQuotas clientQuotas;
     private final ConnectionControl connection;
-    private final RequestHandler requests;
     private Quotas cached = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
 
     /// The quotas that apply to a client, cached until the table, the principal or the client id changes.
@@ -42,23 +41,8 @@ final class ThrottlingHandler implements RequestHandler {
 
     ThrottlingHandler(ClientQuotas clientQuotas, ConnectionControl connection, RequestHandler requests) {
         this.clientQuotas = clientQuotas;
+        super(requests);
         this.connection = connection;
-        this.requests = requests;
-    }
-
-    @Override
-    public boolean serves(ApiKeys api, short version) {
-        return requests.serves(api, version);
-    }
-
-    @Override
-    public boolean isAuthenticated() {
-        return requests.isAuthenticated();
-    }
-
-    @Override
-    public String rejectionReason() {
-        return requests.rejectionReason();
     }
 
     @Override

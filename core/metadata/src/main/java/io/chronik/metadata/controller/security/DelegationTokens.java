@@ -4,6 +4,7 @@ import io.chronik.base.Principals;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.SecurityCommand;
+import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.TokenSecret;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.CreateDelegationTokenRequestData;
 import org.apache.kafka.common.message.CreateDelegationTokenResponseData;
 import org.apache.kafka.common.message.ExpireDelegationTokenRequestData;
@@ -61,9 +63,15 @@ public final class DelegationTokens {
         this.requester = Principals.withoutGroups(requester);
         this.requesterGroups = Principals.groups(requester);
         this.now = now;
-        this.providerPrefix = Optional.of(settings.getOrDefault("chronik.oidc.user.prefix", "sso:")
-                        .strip())
-                .filter(_ -> !settings.getOrDefault("chronik.oidc.issuer", "").isBlank());
+        this.providerPrefix = providerPrefix(settings);
+    }
+
+    private static Optional<String> providerPrefix(Map<String, String> settings) {
+        if (settings.getOrDefault("chronik.oidc.issuer", "").isBlank()) return Optional.empty();
+        return new KafkaConfigCatalog()
+                .find(ConfigResource.Type.BROKER, "chronik.oidc.user.prefix")
+                .map(key -> settings.getOrDefault(key.name(), key.defaultValue()))
+                .map(String::strip);
     }
 
     /// `id` must be random.
