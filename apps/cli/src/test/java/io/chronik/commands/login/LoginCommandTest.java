@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 class LoginCommandTest {
     @Test
     @Tag("slow")
-    void theDeviceFlowSlowsDownAndEndsWhenTheUserDeclines(@TempDir Path directory) throws IOException {
+    void theDeviceFlowSlowsDownAndEndsWhenTheUserDeclinesOrTheNodeIsGone(@TempDir Path directory) throws IOException {
         try (StubProvider stub = new StubProvider();
                 TestCluster cluster = new TestCluster(
                         directory,
@@ -36,6 +36,15 @@ class LoginCommandTest {
                     .hasMessageContaining("access_denied");
 
             assertThat(pausesMs).containsExactly(1_000L, 1_000L, 6_000L);
+
+            // When the node stops after it has given out the code
+            pausesMs.clear();
+            DeviceFlow abandoned = new DeviceFlow(node, new PrintWriter(new StringWriter()), ms -> {
+                if (pausesMs.isEmpty()) cluster.stop(1);
+                pausesMs.add(ms);
+            });
+            assertThatThrownBy(abandoned::logIn).hasMessageContaining("cannot connect");
+            assertThat(pausesMs).hasSize(3);
         }
     }
 

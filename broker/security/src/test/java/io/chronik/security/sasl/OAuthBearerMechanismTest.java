@@ -34,10 +34,13 @@ class OAuthBearerMechanismTest {
     }
 
     private static SaslExchange begin() {
+        return new OAuthBearerMechanism(tokens()).begin();
+    }
+
+    private static BearerTokens tokens() {
         Bearer rules = new Bearer(URI.create("file:///x"), Map.of(), "i", List.of("a"), "sub", "scope", 0, 1_000, 1, 1);
         JwksCache keys = new JwksCache(new Keys(), new JwksCache.Intervals(1_000, 1, 1), () -> 0);
-        return new OAuthBearerMechanism(new TestCredentials().bearerTokens(1_500_000, new JwtValidator(rules, keys)))
-                .begin();
+        return new TestCredentials().bearerTokens(1_500_000, new JwtValidator(rules, keys));
     }
 
     private static byte[] message(String token) {
@@ -60,6 +63,29 @@ class OAuthBearerMechanismTest {
                         "",
                         "token's audience does not match sasl.oauthbearer.expected.audience",
                         "{\"status\":\"invalid_token\"}"));
+    }
+
+    @Test
+    void plainTakesATokenOfUpTo64KiBAsItsPassword() {
+        TestCredentials credentials = new TestCredentials();
+        try (AuthenticationThreads threads = new AuthenticationThreads()) {
+            var plain = new PlainMechanism(
+                    new PasswordVerifier(
+                            Map.of(), credentials, new DecoyCredentials(credentials), threads, new byte[32]),
+                    tokens());
+
+            assertThat(plain.begin().next(plainMessage(48_500))).isInstanceOf(SaslStep.Accepted.class);
+            assertThat(plain.begin().next(plainMessage(49_500)))
+                    .isInstanceOfSatisfying(
+                            SaslStep.Rejected.class,
+                            rejected -> assertThat(rejected.cause()).contains("too long"));
+        }
+    }
+
+    /// Base64 makes the padding a third longer.
+    private static byte[] plainMessage(int padding) {
+        String token = ISSUER.token(CLAIMS.replace("{", "{\"padding\":\"" + "x".repeat(padding) + "\","));
+        return ("\0any\0" + token).getBytes(StandardCharsets.UTF_8);
     }
 
     @Test

@@ -78,7 +78,9 @@ class TeamsMatrixTest {
             }
         }
         node.start();
-        for (RouteSample route : RouteSample.all(name -> sampleOf(name).replace("SELF", node.bootstrap())))
+        String scrollId = node.scrollId();
+        for (RouteSample route : RouteSample.all(
+                name -> sampleOf(name).replace("SELF", node.bootstrap()).replace("SCROLL", scrollId)))
             doors.add(new Door(route.name(), !route.method().equals("GET"), person -> send(person, route)));
         addCommands(Chronik.commandLine());
         List<String> order = List.copyOf(rules.keySet());

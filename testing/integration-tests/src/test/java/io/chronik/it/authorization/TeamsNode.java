@@ -10,6 +10,7 @@ import io.chronik.it.node.NodeProcess;
 import io.chronik.it.node.Nodes;
 import io.chronik.it.node.TempDirs;
 import io.chronik.it.wire.WireClient;
+import io.chronik.protocol.JsonObject;
 import io.chronik.server.StubProvider;
 import java.io.IOException;
 import java.net.URI;
@@ -157,6 +158,13 @@ final class TeamsNode implements AutoCloseable {
         for (String path : List.of("/payroll/_search", "/iceberg/v1/namespaces/chronik/tables/payroll"))
             ClusterProcess.await(path)
                     .until(() -> send(Person.MEMBER, "GET", path, "").body().contains(SECRET));
+    }
+
+    /// The id of a scroll over `payroll` that a member has begun.
+    String scrollId() {
+        return JsonObject.parse(send(Person.MEMBER, "GET", "/payroll/_search?scroll=1h", "")
+                        .body())
+                .text("_scroll_id");
     }
 
     WireClient connect(Person person) {
