@@ -99,7 +99,7 @@ public final class AdmitCommand extends BaseCommand {
                                     + " --join HOST:PORT, then run `chronik security init` again");
             if (started.isEmpty())
                 out.println(
-                        "to restore a backup, start it with --restore URL instead, then run `chronik security renew`");
+                        "to restore a backup, start it with --restore URL instead, then run `chronik security rotate`");
         });
         return 0;
     }
