@@ -56,11 +56,13 @@ record Loss(Kind kind, String setting, long limit) {
             case AGE ->
                 limit == 0
                         ? "up to " + amount
-                        : amount + " now, and others at an age of " + DurationText.text(Duration.ofMillis(limit));
-            case SIZE -> (lost == all ? "up to " : "about ") + amount + " to meet the size limit";
+                        : "up to " + amount + " now, and others at an age of "
+                                + DurationText.text(Duration.ofMillis(limit));
+            case SIZE -> "up to " + amount + " now, and others as it grows";
             case COMPACTION -> "up to " + amount + ": tombstones, and all but the last of each key";
             case REMOTE -> amount + ", which are only in the object store";
-            case TABLE_ROWS -> "up to " + amount + " from the Iceberg table";
+            case TABLE_ROWS ->
+                "up to " + amount + " from the Iceberg table if their timestamps are in order, and otherwise up to all";
         };
         return "changing " + setting + " deletes " + effect;
     }

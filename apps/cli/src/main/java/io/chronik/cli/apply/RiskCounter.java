@@ -12,6 +12,7 @@ import io.chronik.metadata.config.TieringConfig;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.NodeClient;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -108,7 +109,7 @@ record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long 
         return risks;
     }
 
-    /// Assumes records of equal size. Leaves out tiered topics, because nodes report only local sizes.
+    /// Leaves out tiered topics, because nodes report only local sizes.
     private Map<String, long[]> withinSize(Map<String, Range> ranges, long limitBytes) {
         Map<String, long[]> firstKept = new HashMap<>();
         try (NodeClient client = new NodeClient(clients.properties())) {
@@ -116,12 +117,9 @@ record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long 
                 if (TieringConfig.isEnabled(
                         requireNonNull(topics.get(topic.name())).configs())) continue;
                 Range range = requireNonNull(ranges.get(topic.name()));
-                Map<Integer, Long> sizes = TopicSize.of(client, topic).partitionBytes();
+                Map<Integer, Long> known = TopicSize.firstKeptOffsets(client, topic, limitBytes);
                 long[] offsets = range.ends.clone();
-                for (int i = 0; i < offsets.length; i++) {
-                    double keptShare = Math.min(1, (double) limitBytes / sizes.getOrDefault(i, Long.MAX_VALUE));
-                    offsets[i] -= (long) ((range.ends[i] - range.starts[i]) * keptShare);
-                }
+                Arrays.setAll(offsets, i -> Math.min(offsets[i], known.getOrDefault(i, Long.MAX_VALUE)));
                 firstKept.put(topic.name(), offsets);
             }
         }

@@ -153,6 +153,20 @@ class ApplyTest {
     }
 
     @Test
+    void aSizeLimitCountsSmallOldRecordsInFull() throws IOException {
+        try (SecuredNode node = node();
+                var producer = node.cluster.producer(Map.of())) {
+            node.run("topic create a").ok();
+            for (int i = 0; i < 24; i++)
+                AdminResults.await(producer.send(new ProducerRecord<>("a", "x".repeat(i < 20 ? 1 : 10_000))));
+
+            assertThat(node.run("apply --dry-run", file("{topic: a, configs: {retention.bytes: 25000}}"))
+                            .ok())
+                    .contains("deletes up to 21 of 24 records");
+        }
+    }
+
+    @Test
     void aChangeThatDeletesRecordsCountsThemAndNeedsAFlag() throws IOException {
         try (SecuredNode node = node(
                 "log.retention.hours=24",
@@ -164,13 +178,14 @@ class ApplyTest {
             List.of("a", "c", "t").forEach(topic -> fill(node, topic));
             String before = node.run("export --only topics").ok();
             Map<String, String> effects = Map.of(
-                    "a, configs: {retention.ms: 3600000}", "deletes 4 of 10 records now",
-                    "a, configs: {retention.ms: null}", "deletes 4 of 10 records now",
-                    "a, configs: {retention.bytes: 3500}", "about 7 of 10 records",
+                    "a, configs: {retention.ms: 3600000}", "deletes up to 4 of 10 records now",
+                    "a, configs: {retention.ms: null}", "deletes up to 4 of 10 records now",
+                    "a, configs: {retention.bytes: 3500}", "up to 6 of 10 records",
                     "a, configs: {cleanup.policy: compact}", "up to 10 of 10 records",
-                    "a, configs: {chronik.iceberg.retention.ms: 3600000}", "4 of 10 records from the Iceberg table",
+                    "a, configs: {chronik.iceberg.retention.ms: 3600000}",
+                            "4 of 10 records from the Iceberg table if their timestamps are in order",
                     "a, partitions: 2", "--allow-repartition a",
-                    "c, configs: {cleanup.policy: null}", "cleanup.policy deletes 4 of 10 records",
+                    "c, configs: {cleanup.policy: null}", "cleanup.policy deletes up to 4 of 10 records",
                     "c, configs: {delete.retention.ms: 1}", "tombstones",
                     "t, configs: {remote.storage.enable: false, remote.log.delete.on.disable: true}",
                             "only in the object store");

@@ -35,22 +35,27 @@ public record ExpiredRecords(LogView log, LogSettings settings, long keptElsewhe
     }
 
     private long bySize(long limitOffset) {
+        long bytes = settings.retention().bytes();
+        if (bytes < 0) return Math.min(log.startOffset(), limitOffset);
+        return keptElsewhereBytes >= bytes ? limitOffset : endOffsetBySize(log, bytes, limitOffset);
+    }
+
+    /// How far a `retention.bytes` of `keptBytes` could delete `log`. At most `limitOffset`.
+    public static long endOffsetBySize(LogView log, long keptBytes, long limitOffset) {
         long low = Math.min(log.startOffset(), limitOffset);
-        if (settings.retention().bytes() < 0) return low;
-        if (keptElsewhereBytes >= settings.retention().bytes() || keepsEnough(limitOffset)) return limitOffset;
-        if (!keepsEnough(low)) return low;
+        if (bytesFrom(log, limitOffset) >= keptBytes) return limitOffset;
+        if (bytesFrom(log, low) < keptBytes) return low;
         for (long high = limitOffset; high - low > 1; ) {
             long middle = (low + high) >>> 1;
-            if (keepsEnough(middle)) low = middle;
+            if (bytesFrom(log, middle) >= keptBytes) low = middle;
             else high = middle;
         }
         return low;
     }
 
-    private boolean keepsEnough(long offset) {
+    private static long bytesFrom(LogView log, long offset) {
         return log.segmentsFrom(offset).stream()
-                        .mapToLong(SegmentInfo::sizeBytes)
-                        .sum()
-                >= settings.retention().bytes();
+                .mapToLong(SegmentInfo::sizeBytes)
+                .sum();
     }
 }
