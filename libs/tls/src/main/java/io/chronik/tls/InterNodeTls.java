@@ -1,5 +1,8 @@
 package io.chronik.tls;
 
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.base.Lazy;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.net.tls.Encryption;
 import io.chronik.net.tls.HandshakeFailure;
@@ -26,8 +29,15 @@ import org.slf4j.LoggerFactory;
 public final class InterNodeTls implements Encryption, OutboundTls {
     private static final Logger LOG = LoggerFactory.getLogger(InterNodeTls.class);
 
+    /// @param in null in a process that has only Kafka clients, as is `out`
     private record State(
-            Mode mode, boolean preferred, SslContext in, SslContext out, Optional<NodeUri> self, KeyMaterial keys) {}
+            Mode mode,
+            boolean preferred,
+            @Nullable SslContext in,
+            @Nullable SslContext out,
+            Lazy<SslContext> checking,
+            Optional<NodeUri> self,
+            KeyMaterial keys) {}
 
     private final TlsOptions options;
     private volatile @Nullable State state;
@@ -54,7 +64,19 @@ public final class InterNodeTls implements Encryption, OutboundTls {
                         .log("nodes with this truststore reject this node's certificate; between nodes it must be from"
                                 + " a trusted CA and valid for both serverAuth and clientAuth"));
         state = new State(
-                mode, preferred, options.server(keys), options.client(keys), NodeUri.of(keys.certificate()), keys);
+                mode,
+                preferred,
+                options.server(keys),
+                options.client(keys),
+                checking(keys),
+                NodeUri.of(keys.certificate()),
+                keys);
+    }
+
+    /// For a child process, which needs only [#checkingEngine], and whose node has validated `keys`. The other contexts
+    /// would cost it about a second of CPU time.
+    public void useForKafkaClients(KeyMaterial keys) {
+        state = new State(Mode.REQUIRED, true, null, null, checking(keys), NodeUri.of(keys.certificate()), keys);
     }
 
     /// Why a node that trusts the same CAs would not accept a connection from this one. A certificate that is only for
@@ -83,23 +105,27 @@ public final class InterNodeTls implements Encryption, OutboundTls {
 
     @Override
     public SslContext context() {
-        return known().in;
+        return requireNonNull(known().in);
     }
 
     @Override
     public SslContext clientContext() {
-        return known().out;
+        return requireNonNull(known().out);
     }
 
     /// A JDK engine for a Kafka client. Its handshake fails unless the server is a node of this cluster.
     public SSLEngine checkingEngine() {
-        KeyMaterial keys = known().keys;
-        try {
-            return options.jdkClient(keys, NodeTrustManager.of(keys, peer -> check(NodeUri.of(peer))))
-                    .newEngine(ByteBufAllocator.DEFAULT);
-        } catch (InvalidKeysException e) {
-            throw new IllegalStateException("the JDK rejects the keys that are in use between nodes", e);
-        }
+        return known().checking.get().newEngine(ByteBufAllocator.DEFAULT);
+    }
+
+    private Lazy<SslContext> checking(KeyMaterial keys) {
+        return new Lazy<>(() -> {
+            try {
+                return options.jdkClient(keys, NodeTrustManager.of(keys, peer -> check(NodeUri.of(peer))));
+            } catch (InvalidKeysException e) {
+                throw new IllegalStateException("the JDK rejects the keys that are in use between nodes", e);
+            }
+        });
     }
 
     /// The keys in use, for a child process that connects as this node does.

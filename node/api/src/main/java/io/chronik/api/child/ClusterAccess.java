@@ -6,7 +6,6 @@ import io.chronik.api.client.InternalClient;
 import io.chronik.host.config.HostPort;
 import io.chronik.net.tls.Encryption;
 import io.chronik.tls.InterNodeTls;
-import io.chronik.tls.InvalidKeysException;
 import io.chronik.tls.KeyMaterial;
 import java.io.ByteArrayInputStream;
 import java.security.GeneralSecurityException;
@@ -50,8 +49,8 @@ public record ClusterAccess(String host, int port, String clientId, Optional<Key
     public Map<String, Object> clientProperties() {
         InterNodeTls tls = new InterNodeTls();
         try {
-            if (keys.isPresent()) tls.use(decode(keys.get()), Encryption.Mode.REQUIRED, true);
-        } catch (GeneralSecurityException | InvalidKeysException e) {
+            if (keys.isPresent()) tls.useForKafkaClients(decode(keys.get()));
+        } catch (GeneralSecurityException e) {
             throw new IllegalStateException("cannot use the node's keys", e);
         }
         Map<String, Object> properties =
