@@ -16,7 +16,7 @@ final class TlsFailure {
         if (lower.contains("certification path") || lower.contains("path building") || lower.contains("trust anchor"))
             return "the node's certificate is not signed by a CA that this client trusts; set"
                     + " ssl.truststore.location to the cluster's CA certificate, such as authority.pem from"
-                    + " `chronik security init`";
+                    + " `chronik security init`; with single sign-on, add it to the --ca-file of `chronik login`";
         if (lower.contains("no name matching") || lower.contains("subject alternative"))
             return "the node's certificate does not match the host name that this client connected to: " + detail;
         if (lower.contains("notafter") || lower.contains("expired on"))

@@ -9,11 +9,11 @@ import java.util.regex.Pattern;
 
 /// Identifies a node in its certificate, as a URI among the subject alternative names:
 /// `chronik://CLUSTER_ID/node/NODE_ID`.
-record NodeUri(String clusterId, int nodeId) {
+public record NodeUri(String clusterId, int nodeId) {
     private static final int URI_NAME = 6;
     private static final Pattern FORM = Pattern.compile("chronik://([^/]{1,100})/node/([0-9]{1,9})");
 
-    static Optional<NodeUri> of(X509Certificate certificate) {
+    public static Optional<NodeUri> of(X509Certificate certificate) {
         try {
             var names = certificate.getSubjectAlternativeNames();
             if (names == null) return Optional.empty();

@@ -64,6 +64,11 @@ class StoredLoginTest {
                     LoginEndpoint.parse(response.object("cluster").object("endpoints"));
             LoginFiles files = new LoginFiles(directory);
 
+            // When a load balancer hides which listener it leads to
+            var other = new LoginEndpoint(1, "OTHER", "127.0.0.1:1", endpoint.protocol(), "SCRAM-SHA-512", false);
+            assertThat(ClusterProbe.behind(endpoint.address(), clusterId, List.of(other, endpoint.at("127.0.0.1:2"))))
+                    .containsExactly(endpoint);
+
             // When another cluster had this address
             files.save(login("other", "id", "secret", Long.MAX_VALUE / 10, endpoint));
             assertThat(find("-b", cluster.address(1))).isEmpty();
@@ -134,6 +139,7 @@ class StoredLoginTest {
                 "sso:ann",
                 expiresMs,
                 List.of(endpoints),
+                "",
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty());

@@ -1,21 +1,28 @@
 package io.chronik.commands.client;
 
+import io.chronik.tls.NodeUri;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.security.cert.X509Certificate;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
+import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
+import org.apache.kafka.common.requests.SaslHandshakeRequest;
+import org.apache.kafka.common.requests.SaslHandshakeResponse;
 import org.apache.kafka.common.utils.Utils;
 /// Asks a node, before any credential is sent, whether it belongs to a cluster (KIP-1242). This finds an address that
 /// another cluster has taken over. It proves nothing: the Kafka client verifies the certificate.
 
 public final class ClusterProbe {
     private static final short VERSION_WITH_CLUSTER_ID = 5;
+    private static final short HANDSHAKE_VERSION = 1;
     private static final int TIMEOUT_MS = 5_000;
     /// On a busy machine, loading the classes for the first attempt can outlast the node's authentication timeout.
     private static final int ATTEMPTS = 3;
@@ -29,7 +36,7 @@ public final class ClusterProbe {
                 .toList();
         try {
             String listener = identify(address, clusterId, samePortFirst)
-                    .map(LoginEndpoint::listener)
+                    .map(found -> bestMatch(found, samePortFirst).listener())
                     .orElse("");
             return advertised.stream()
                     .filter(each -> each.listener().equals(listener))
@@ -37,6 +44,29 @@ public final class ClusterProbe {
                     .toList();
         } catch (SocketTimeoutException _) {
             return List.of();
+        }
+    }
+
+    /// All listeners of a node confirm its id, so they are told apart by their mechanisms and certificates.
+    private static LoginEndpoint bestMatch(LoginEndpoint found, List<LoginEndpoint> advertised) {
+        List<LoginEndpoint> alike = advertised.stream()
+                .filter(each -> each.node() == found.node() && each.isEncrypted() == found.isEncrypted())
+                .toList();
+        if (alike.size() == 1) return found;
+        var request = new SaslHandshakeRequest(
+                new SaslHandshakeRequestData().setMechanism(found.mechanism()), HANDSHAKE_VERSION);
+        try (Socket plain = BootstrapServers.connect(found.address());
+                Socket socket = prepared(plain, found)) {
+            List<String> offered = ((SaslHandshakeResponse) RawRequest.call(socket, request)).enabledMechanisms();
+            boolean hasClusterCa = socket instanceof SSLSocket tls
+                    && NodeUri.of((X509Certificate) tls.getSession().getPeerCertificates()[0])
+                            .isPresent();
+            return alike.stream()
+                    .filter(each -> offered.contains(each.mechanism()))
+                    .min(Comparator.comparing(each -> each.clusterCa() != hasClusterCa))
+                    .orElse(found);
+        } catch (IOException _) {
+            return found;
         }
     }
 
@@ -69,14 +99,17 @@ public final class ClusterProbe {
     private static Optional<LoginEndpoint> ask(String address, String clusterId, List<LoginEndpoint> alike)
             throws IOException {
         try (Socket plain = BootstrapServers.connect(address);
-                Socket socket =
-                        alike.getFirst().isEncrypted() ? TlsProbe.unverified(plain, Utils.getHost(address)) : plain) {
-            socket.setSoTimeout(TIMEOUT_MS);
-            socket.setTcpNoDelay(true);
+                Socket socket = prepared(plain, alike.getFirst().at(address))) {
             for (LoginEndpoint each : alike)
                 if (isNode(socket, clusterId, each.node())) return Optional.of(each.at(address));
             return Optional.empty();
         }
+    }
+
+    private static Socket prepared(Socket plain, LoginEndpoint endpoint) throws IOException {
+        plain.setSoTimeout(TIMEOUT_MS);
+        plain.setTcpNoDelay(true);
+        return endpoint.isEncrypted() ? TlsProbe.unverified(plain, endpoint.host()) : plain;
     }
 
     private static boolean isNode(Socket socket, String clusterId, int node) throws IOException {

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 /// @param url the HTTP address at which the user logged in
 /// @param expiresMs by the cluster's clock
 /// @param endpoints the first one's listener is the default
+/// @param namedBootstrap the addresses that the user named, or empty
 /// @param caFile the CA certificates that the user named
 /// @param clusterCaFile those of `chronik security init`
 public record StoredLogin(
@@ -25,6 +26,7 @@ public record StoredLogin(
         String user,
         long expiresMs,
         List<LoginEndpoint> endpoints,
+        String namedBootstrap,
         Optional<Path> caFile,
         Optional<Path> clusterCaFile,
         Optional<Long> postgresPort) {
@@ -38,6 +40,7 @@ public record StoredLogin(
                 json.text("user"),
                 json.number("expiresMs", 0, Long.MAX_VALUE).orElse(0L),
                 json.objects("endpoints").stream().map(LoginEndpoint::parse).toList(),
+                json.find("namedBootstrap").orElse(""),
                 json.find("caFile").map(Path::of),
                 json.find("clusterCaFile").map(Path::of),
                 json.number("postgresPort", 1, 0xffff));

@@ -56,7 +56,7 @@ public final class LoginCommand extends BaseCommand {
             names = {"-b", "--bootstrap"},
             paramLabel = "HOST:PORT[,...]",
             description = "Bootstrap servers at which to use the login besides the advertised ones, such as a load"
-                    + " balancer (default: $CHRONIK_BOOTSTRAP).")
+                    + " balancer (default: $CHRONIK_BOOTSTRAP, or those of the last login).")
     private String bootstrap = System.getenv().getOrDefault("CHRONIK_BOOTSTRAP", "");
 
     @Option(
@@ -143,9 +143,12 @@ public final class LoginCommand extends BaseCommand {
     private StoredLogin save(LoginFiles store, SessionApi node, JsonObject response) {
         JsonObject cluster = response.object("cluster");
         String id = cluster.text("id");
+        Optional<StoredLogin> replaced =
+                store.all().stream().filter(each -> each.clusterId().equals(id)).findAny();
         // Otherwise `chronik logout` would leave the replaced login valid.
-        for (StoredLogin replaced : store.all())
-            if (replaced.clusterId().equals(id)) LogoutCommand.end(replaced).ifPresent(output::warn);
+        replaced.flatMap(LogoutCommand::end).ifPresent(output::warn);
+        String named =
+                bootstrap.isBlank() ? replaced.map(StoredLogin::namedBootstrap).orElse("") : bootstrap;
         StoredLogin login = new StoredLogin(
                 id,
                 node.url(),
@@ -154,10 +157,12 @@ public final class LoginCommand extends BaseCommand {
                 response.text("user"),
                 Long.parseLong(response.text("expiresMs")),
                 withBootstrap(
+                        named,
                         id,
                         cluster.objects("endpoints").stream()
                                 .map(LoginEndpoint::parse)
                                 .toList()),
+                named,
                 Optional.of(Pem.text(node.authorities()))
                         .filter(pem -> !pem.isBlank())
                         .map(pem -> store.write(id, LoginFiles.CA, pem)),
@@ -170,9 +175,9 @@ public final class LoginCommand extends BaseCommand {
     }
 
     /// Puts the user's addresses first. Any node may be behind one that is not advertised.
-    private List<LoginEndpoint> withBootstrap(String clusterId, List<LoginEndpoint> advertised) {
+    private List<LoginEndpoint> withBootstrap(String named, String clusterId, List<LoginEndpoint> advertised) {
         Set<LoginEndpoint> all = new LinkedHashSet<>();
-        for (String address : LoginFiles.addresses(bootstrap)) {
+        for (String address : LoginFiles.addresses(named)) {
             List<LoginEndpoint> found = advertised.stream()
                     .filter(each -> each.address().equals(address))
                     .toList();

@@ -141,7 +141,7 @@ class SingleSignOnTest {
     void aLoginWorksEverywhereUntilItIsRevokedOrEnded() throws Exception {
         // Given
         assertThat(chronik("login " + node.httpAddress()).err()).contains("--ca-file");
-        assertThat(printed("login " + node.httpAddress() + " --ca-file " + authority))
+        assertThat(printed("login " + node.httpAddress() + " --ca-file " + authority + " -b localhost:" + node.port()))
                 .contains("as User:sso:ann");
         String token = printed("login --print token");
 
@@ -171,6 +171,7 @@ class SingleSignOnTest {
 
         // When the next one is ended
         assertThat(chronik("login --device").expectSuccess().err()).contains("AB-CD");
+        assertThat(printed("login --print java")).contains("bootstrap.servers=localhost");
         String next = printed("login --print token");
         assertThat(printed("logout")).startsWith("Logged out");
         assertThat(send("GET", "/v1/topics", next).statusCode()).isEqualTo(401);
