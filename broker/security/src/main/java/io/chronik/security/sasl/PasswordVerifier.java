@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 final class PasswordVerifier {
     private static final ScramMechanism[] MECHANISMS = {ScramMechanism.SCRAM_SHA_256, ScramMechanism.SCRAM_SHA_512};
     private static final Cap MAX_CACHED = Cap.of("security.passwords", 1_000, 1);
+    private static final int LARGEST_BLOCK_BYTES = 128;
 
     /// Caches a password that matched `credential`, so that a thousand clients of one user can reconnect cheaply.
     @SuppressWarnings("ArrayRecordComponent") // Compared by their digests, in constant time.
@@ -95,7 +96,10 @@ final class PasswordVerifier {
         return threads.hash(() -> {
             try {
                 ScramFormatter formatter = formatter(mechanism);
-                byte[] salted = formatter.saltedPassword(password, credential.salt(), credential.iterations());
+                byte[] bytes = ScramFormatter.normalize(password);
+                // HMAC replaces a long key by its hash (RFC 2104), and would do so again in each iteration.
+                if (bytes.length > LARGEST_BLOCK_BYTES) bytes = formatter.hash(bytes);
+                byte[] salted = formatter.hi(bytes, credential.salt(), credential.iterations());
                 return MessageDigest.isEqual(formatter.storedKey(formatter.clientKey(salted)), credential.storedKey());
             } catch (InvalidKeyException e) {
                 throw new IllegalStateException("every password but an empty one is a key", e);

@@ -40,6 +40,22 @@ class PlainMechanismTest {
             assertThat(login(message)).as(message).isInstanceOf(SaslStep.Rejected.class);
     }
 
+    @ParameterizedTest
+    @EnumSource(ScramMechanism.class)
+    void aPasswordMatchesOnBothSidesOfTheHashsBlockSize(ScramMechanism mechanism) {
+        for (int length : new int[] {64, 65, 128, 129, 300}) {
+            String start = "a".repeat(length - 1);
+            credentials.add(mechanism, "alice", start + "b");
+
+            assertThat(passwords.check("alice", start + "b"))
+                    .as("%d bytes", length)
+                    .isPresent();
+            assertThat(passwords.check("alice", start + "c"))
+                    .as("%d bytes", length)
+                    .isEmpty();
+        }
+    }
+
     @Test
     void anEmptyPasswordIsRejected() {
         credentials.add(ScramMechanism.SCRAM_SHA_256, "alice", "secret");
