@@ -249,7 +249,7 @@ class AimedMutantsTest {
                         mutant(
                                 "any size of the leader will do",
                                 "ExpiredRecords",
-                                "keptElsewhereBytes >= settings.retention().bytes()",
+                                "keptElsewhereBytes >= bytes",
                                 "keptElsewhereBytes > 0"),
                         START,
                         "aLaggingFollowerAppliesItsOwnLimitToTheSizeOfItsLeader"),
