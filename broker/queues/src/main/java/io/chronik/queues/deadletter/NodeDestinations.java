@@ -36,6 +36,10 @@ public record NodeDestinations(
                 DeadLetterOwner.of(image, groupId).map(permissions).orElse(null);
         if (owner == null || !(found instanceof Destination.Ready ready)) return found;
         String topic = ready.partition().topic();
+        if (DeadLetterOwner.isRevoked(owner.principal()))
+            return new Destination.Unusable("the dead-letter topic " + topic + " is forbidden: it was set by "
+                    + owner.principal().getName() + ", who was then revoked. Set " + DeadLetter.TOPIC_SETTING
+                    + " again");
         if (!may(owner, AclOperation.WRITE, topic)) return forbidden(owner, topic, "WRITE on it");
         if (ready.copiesRecords() && !may(owner, AclOperation.READ, source.topic()))
             return forbidden(owner, topic, "READ on " + source.topic());

@@ -114,6 +114,7 @@ class NodeDestinationsTest {
         "SASL_SSL 10.0.0.1 User:WRITE dlq.jobs, true, READ on dlq.source",
         "SASL_SSL 10.0.0.1 User:WRITE dlq.jobs, false, Ready",
         "SASL_SSL 10.0.0.1 User:READ dlq.source, true, WRITE on it",
+        "SASL_SSL ::1 Revoked:WRITE dlq.jobs READ dlq.source, true, who was then revoked",
         "nonsense, true, forbidden"
     })
     void recordsGoOnlyWhereTheUserWhoSetTheTopicCouldHaveCopiedThem(String owner, String copies, String expected) {

@@ -62,7 +62,7 @@ public sealed interface IdentityChange {
                         image, IdentityViews.selected(image.logins().values(), request), request.user()));
             case Requested(IdentityRequest.RevokeUser request) -> {
                 List<Command> commands = new ArrayList<>(AccountChanges.revoke(image, request.user(), context.nowMs()));
-                commands.addAll(DeadLetterOwner.forgetMemberships(context.newest(), request.user()));
+                commands.addAll(DeadLetterOwner.revoke(context.newest(), request.user()));
                 yield done(commands);
             }
             case Requested(IdentityRequest.ReinstateUser(var user)) ->

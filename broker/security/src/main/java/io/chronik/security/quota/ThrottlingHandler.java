@@ -40,8 +40,8 @@ final class ThrottlingHandler extends DelegatingHandler {
     }
 
     ThrottlingHandler(ClientQuotas clientQuotas, ConnectionControl connection, RequestHandler requests) {
-        this.clientQuotas = clientQuotas;
         super(requests);
+        this.clientQuotas = clientQuotas;
         this.connection = connection;
     }
 

@@ -200,7 +200,7 @@ class SingleSignOnTest {
         administrator.security("user reinstate sso:bob").expectSuccess();
 
         // Then
-        assertThat(ownerOf(group)).isEqualTo(Principals.user("sso:bob"));
+        assertThat(ownerOf(group)).hasToString("Revoked:sso:bob");
     }
 
     private static KafkaPrincipal ownerOf(ConfigResource group) throws Exception {

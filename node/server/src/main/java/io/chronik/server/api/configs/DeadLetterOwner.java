@@ -31,6 +31,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 public final class DeadLetterOwner {
     public static final String SETTING = "chronik.share.dead.letter.owner";
 
+    private static final String REVOKED_TYPE = "Revoked";
     private static final Set<String> OWNED =
             Set.of(DeadLetter.TOPIC_SETTING, "errors.deadletterqueue.copy.record.enable", SETTING);
 
@@ -101,15 +102,20 @@ public final class DeadLetterOwner {
         return owners;
     }
 
-    /// Removes the provider's groups that were stored with `user`. They would apply again when it is reinstated.
-    public static List<Command> forgetMemberships(ClusterImage image, String user) {
+    /// Ends the ownerships of `user`. If it is reinstated, the provider's groups that were stored with it may be
+    /// outdated.
+    public static List<Command> revoke(ClusterImage image, String user) {
         List<Command> commands = new ArrayList<>();
         ownedBy(image, user)
                 .forEach((group, owner) -> commands.add(new Command.SetConfig(
                         new ConfigResource(ConfigResource.Type.GROUP, group),
-                        new TreeMap<>(Map.of(SETTING, format(owner, Principals.user(user)))),
+                        new TreeMap<>(Map.of(SETTING, format(owner, new KafkaPrincipal(REVOKED_TYPE, user)))),
                         List.of())));
         return commands;
+    }
+
+    public static boolean isRevoked(KafkaPrincipal owner) {
+        return owner.getPrincipalType().equals(REVOKED_TYPE);
     }
 
     private static String format(Caller caller, KafkaPrincipal principal) {
