@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.ServiceLoader;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongBiFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
@@ -33,6 +34,8 @@ import org.apache.kafka.common.utils.Utils;
 public final class RestoreRepair {
     /// @param rewound the offsets that `records` move back
     public record Result(List<SimpleRecord> records, List<LogRepair.RewoundOffset> rewound) {}
+
+    private static final Map<Class<?>, Object> FORMATS = new ConcurrentHashMap<>();
 
     private final ClusterImage image;
     private final ToLongBiFunction<Uuid, Integer> endOffsets;
@@ -123,7 +126,12 @@ public final class RestoreRepair {
         }
     }
 
+    /// Looked up once, because that searches all jars, and a restore repairs a hundred partitions.
     public static <T> T format(Class<T> type) {
+        return type.cast(FORMATS.computeIfAbsent(type, RestoreRepair::load));
+    }
+
+    private static Object load(Class<?> type) {
         return ServiceLoader.load(type, type.getClassLoader())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException(

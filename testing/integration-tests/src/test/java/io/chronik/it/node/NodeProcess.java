@@ -314,4 +314,15 @@ public final class NodeProcess implements Node, AutoCloseable {
                 .until(() -> children.stream()
                         .allMatch(child -> child.info().command().isEmpty()));
     }
+
+    /// The stacks of all threads, including virtual ones.
+    public String threadDump() throws IOException {
+        Path file = logFile().resolveSibling("threads.txt");
+        String jcmd = Path.of(System.getProperty("java.home"), "bin", "jcmd").toString();
+        Command.run(
+                        Deadline.get(),
+                        List.of(jcmd, Long.toString(pid()), "Thread.dump_to_file", "-overwrite", file.toString()))
+                .expectSuccess();
+        return Files.readString(file);
+    }
 }

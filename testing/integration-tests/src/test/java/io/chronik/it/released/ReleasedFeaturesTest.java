@@ -8,6 +8,7 @@ import io.chronik.it.node.NodeProcess;
 import io.chronik.net.TestPorts;
 import io.chronik.server.TestCluster;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -95,7 +96,12 @@ class ReleasedFeaturesTest {
                 node.arguments("--restore", store(directory)).start();
 
                 // Then
-                new FeatureContents(node, node.httpAddress()).assertEqualTo(sample);
+                try {
+                    new FeatureContents(node, node.httpAddress()).assertEqualTo(sample);
+                } catch (UncheckedIOException noResponse) {
+                    throw new AssertionError(
+                            "the node did not respond:\n" + node.tail() + "\n" + node.threadDump(), noResponse);
+                }
             }
         }
     }
