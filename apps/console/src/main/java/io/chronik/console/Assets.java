@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Digests;
+import io.chronik.host.isolation.JarAccess;
 import io.chronik.http.AccessLevel;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
@@ -75,22 +76,20 @@ final class Assets {
     private static Optional<Response> find(String name) {
         Matcher known = NAME.matcher(name);
         if (!known.matches()) return Optional.empty();
-        return body(name)
-                .map(body -> new Response(200, TYPES.get(known.group(1)) + "; charset=utf-8", true, HEADERS, body));
+        return JarAccess.read(() -> content(name))
+                .map(bytes -> new Response(
+                        200, TYPES.get(known.group(1)) + "; charset=utf-8", true, HEADERS, out -> out.write(bytes)));
     }
 
-    private static Optional<Response.Body> body(String name) {
+    private static Optional<byte[]> content(String name) throws IOException {
         if (name.equals(DemoQuestion.MODULE))
-            return Optional.of(out -> out.write(DemoQuestion.module().getBytes(UTF_8)));
+            return Optional.of(DemoQuestion.module().getBytes(UTF_8));
         if (name.equals(PageRegistry.MODULE))
-            return Optional.of(out ->
-                    out.write(PageRegistry.module(Assets.class.getClassLoader()).getBytes(UTF_8)));
-        return Optional.ofNullable(Assets.class.getResource(LIBRARIES.getOrDefault(name, name)))
-                .map(file -> out -> {
-                    try (InputStream in = file.openStream()) {
-                        in.transferTo(out);
-                    }
-                });
+            return Optional.of(
+                    PageRegistry.module(Assets.class.getClassLoader()).getBytes(UTF_8));
+        try (InputStream in = Assets.class.getResourceAsStream(LIBRARIES.getOrDefault(name, name))) {
+            return in == null ? Optional.empty() : Optional.of(in.readAllBytes());
+        }
     }
 
     private static String inlineScriptHash() {

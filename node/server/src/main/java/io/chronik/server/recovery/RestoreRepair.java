@@ -1,6 +1,7 @@
 package io.chronik.server.recovery;
 
 import io.chronik.api.records.SchemaIdFormat;
+import io.chronik.host.isolation.JarAccess;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -128,7 +129,7 @@ public final class RestoreRepair {
 
     /// Looked up once, because that searches all jars, and a restore repairs a hundred partitions.
     public static <T> T format(Class<T> type) {
-        return type.cast(FORMATS.computeIfAbsent(type, RestoreRepair::load));
+        return type.cast(FORMATS.computeIfAbsent(type, _ -> JarAccess.read(() -> load(type))));
     }
 
     private static Object load(Class<?> type) {
