@@ -6,6 +6,7 @@ import io.chronik.commands.output.Version;
 import io.chronik.host.config.HostPort;
 import io.chronik.host.config.Listener;
 import io.chronik.host.config.NodeConfig;
+import io.chronik.host.isolation.CarrierWatchdog;
 import io.chronik.host.isolation.Causes;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.host.startup.StartFailure;
@@ -18,8 +19,8 @@ import io.chronik.server.feature.ServingContext;
 import java.io.PrintWriter;
 import java.io.Writer;
 import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.CountDownLatch;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.security.auth.KafkaPrincipal;
@@ -63,6 +64,9 @@ public final class NodeProcess {
         banner();
         Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "stop"));
         Thread.setDefaultUncaughtExceptionHandler(this::onUncaught);
+        CarrierWatchdog watchdog = new CarrierWatchdog(Duration.ofSeconds(2));
+        Thread whileStarting =
+                Thread.ofPlatform().name("chronik-carriers").daemon().start(watchdog);
         Node started = start();
         try {
             open(started, startedNs);
@@ -73,7 +77,10 @@ public final class NodeProcess {
             throw failure;
         }
         runDemo();
-        awaitSignal();
+        // This thread is now free for the job, until a signal triggers the shutdown hook, which ends the process.
+        whileStarting.interrupt();
+        Interruptible.await(whileStarting::join);
+        watchdog.run();
         return 0;
     }
 
@@ -169,12 +176,6 @@ public final class NodeProcess {
         HostPort bind = listener.bind();
         int port = node.ports().getOrDefault(listener.name(), bind.port());
         return new HostPort(bind.host().isEmpty() ? "0.0.0.0" : bind.host(), port).toString();
-    }
-
-    /// Blocks until SIGTERM or SIGINT triggers the shutdown hook, which ends the process.
-    private static void awaitSignal() {
-        CountDownLatch never = new CountDownLatch(1);
-        Interruptible.await(never::await);
     }
 
     /// Runs in the shutdown hook. Halts, because the JVM would otherwise report the signal with exit code 143. A
