@@ -17,6 +17,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -48,6 +49,9 @@ final class Assets {
             "Referrer-policy",
             "same-origin");
 
+    /// Only files that exist, so requests cannot make it grow.
+    private static final Map<String, byte[]> CACHE = new ConcurrentHashMap<>();
+
     private Assets() {}
 
     static Response index() {
@@ -76,7 +80,8 @@ final class Assets {
     private static Optional<Response> find(String name) {
         Matcher known = NAME.matcher(name);
         if (!known.matches()) return Optional.empty();
-        return JarAccess.read(() -> content(name))
+        return Optional.ofNullable(CACHE.computeIfAbsent(
+                        name, _ -> JarAccess.read(() -> content(name)).orElse(null)))
                 .map(bytes -> new Response(
                         200, TYPES.get(known.group(1)) + "; charset=utf-8", true, HEADERS, out -> out.write(bytes)));
     }
