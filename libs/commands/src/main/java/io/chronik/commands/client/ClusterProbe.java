@@ -10,19 +10,15 @@ import java.util.List;
 import java.util.Optional;
 import javax.net.ssl.SSLSocket;
 import org.apache.kafka.common.message.ApiVersionsRequestData;
-import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.ApiVersionsResponse;
-import org.apache.kafka.common.requests.SaslHandshakeRequest;
-import org.apache.kafka.common.requests.SaslHandshakeResponse;
 import org.apache.kafka.common.utils.Utils;
 /// Asks a node, before any credential is sent, whether it belongs to a cluster (KIP-1242). This finds an address that
 /// another cluster has taken over. It proves nothing: the Kafka client verifies the certificate.
 
 public final class ClusterProbe {
     private static final short VERSION_WITH_CLUSTER_ID = 5;
-    private static final short HANDSHAKE_VERSION = 1;
     private static final int TIMEOUT_MS = 5_000;
     /// On a busy machine, loading the classes for the first attempt can outlast the node's authentication timeout.
     private static final int ATTEMPTS = 3;
@@ -53,11 +49,10 @@ public final class ClusterProbe {
                 .filter(each -> each.node() == found.node() && each.isEncrypted() == found.isEncrypted())
                 .toList();
         if (alike.size() == 1) return found;
-        var request = new SaslHandshakeRequest(
-                new SaslHandshakeRequestData().setMechanism(found.mechanism()), HANDSHAKE_VERSION);
         try (Socket plain = BootstrapServers.connect(found.address());
                 Socket socket = prepared(plain, found)) {
-            List<String> offered = ((SaslHandshakeResponse) RawRequest.call(socket, request)).enabledMechanisms();
+            List<String> offered =
+                    RawRequest.saslHandshake(socket, found.mechanism()).enabledMechanisms();
             boolean hasClusterCa = socket instanceof SSLSocket tls
                     && NodeUri.of((X509Certificate) tls.getSession().getPeerCertificates()[0])
                             .isPresent();

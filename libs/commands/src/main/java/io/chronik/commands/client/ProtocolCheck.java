@@ -14,13 +14,10 @@ import javax.net.ssl.SSLSocketFactory;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.message.MetadataRequestData;
-import org.apache.kafka.common.message.SaslHandshakeRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ApiVersionsRequest;
 import org.apache.kafka.common.requests.MetadataRequest;
-import org.apache.kafka.common.requests.SaslHandshakeRequest;
-import org.apache.kafka.common.requests.SaslHandshakeResponse;
 import org.apache.kafka.common.security.ssl.DefaultSslEngineFactory;
 import org.jspecify.annotations.Nullable;
 
@@ -33,9 +30,8 @@ import org.jspecify.annotations.Nullable;
 final class ProtocolCheck {
     private static final String OR_LOG_IN = "; with single sign-on, run `chronik login`";
     private static final int TIMEOUT_MS = 1_500;
-    /// Versions that every broker since Kafka 1.0 supports.
+    /// Every broker since Kafka 1.0 supports it.
     private static final short METADATA_VERSION = 4;
-    private static final short HANDSHAKE_VERSION = 1;
 
     private final Map<String, String> properties;
     private final boolean encrypted;
@@ -127,11 +123,9 @@ final class ProtocolCheck {
 
     /// Only a SASL listener answers an unknown mechanism with the list of its own.
     private Optional<String> saslRequired(Socket closed, String host, @Nullable SSLSocketFactory tls) {
-        AbstractRequest request =
-                new SaslHandshakeRequest(new SaslHandshakeRequestData().setMechanism("NONE"), HANDSHAKE_VERSION);
         try (Socket plain = new Socket()) {
             plain.connect(closed.getRemoteSocketAddress(), TIMEOUT_MS);
-            var response = (SaslHandshakeResponse) RawRequest.call(established(plain, host, tls), request);
+            var response = RawRequest.saslHandshake(established(plain, host, tls), "NONE");
             if (response.error() != Errors.UNSUPPORTED_SASL_MECHANISM) return Optional.empty();
             return Optional.of(host + ":" + closed.getPort() + " requires SASL authentication ("
                     + String.join(", ", response.enabledMechanisms()) + "); set security.protocol="
