@@ -93,10 +93,14 @@ final class SecuredLoads {
     private static Produced byTurns(JavaProducer without, JavaProducer with, double seconds, Switch what) {
         AtomicBoolean last = new AtomicBoolean();
         try {
-            Measured measured = AlternatingRuns.compare(seconds, (on, turn) -> {
+            AlternatingRuns.Turn turn = (on, length) -> {
                 if (last.getAndSet(on) != on) what.turn(on);
-                return (on ? with : without).asFastAsPossible(AlternatingRuns.WARM_UP_SECONDS, turn);
-            });
+                return (on ? with : without).asFastAsPossible(AlternatingRuns.WARM_UP_SECONDS, length);
+            };
+            // The first writes to a new topic are not typical, and would always fall to the same variant.
+            turn.take(true, seconds);
+            turn.take(false, seconds);
+            Measured measured = AlternatingRuns.compare(seconds, turn);
             return new Produced(measured, without.acknowledged() + with.acknowledged());
         } finally {
             what.turn(false);
