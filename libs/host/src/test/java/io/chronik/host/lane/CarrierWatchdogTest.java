@@ -1,9 +1,8 @@
-package io.chronik.host.isolation;
+package io.chronik.host.lane;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.host.lane.Interruptible;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;

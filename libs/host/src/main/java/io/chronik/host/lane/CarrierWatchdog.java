@@ -1,6 +1,5 @@
-package io.chronik.host.isolation;
+package io.chronik.host.lane;
 
-import io.chronik.host.lane.Interruptible;
 import java.time.Duration;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
