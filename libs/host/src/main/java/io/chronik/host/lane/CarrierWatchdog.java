@@ -27,10 +27,14 @@ public final class CarrierWatchdog implements Runnable {
         Interruptible.await(() -> {
             ForkJoinPool scheduler = null;
             while (true) {
-                Thread.sleep(interval);
-                if (scheduler == null) scheduler = findScheduler();
-                if (scheduler != null && (scheduler.hasQueuedSubmissions() || scheduler.getQueuedTaskCount() > 0))
-                    ensureProgress(scheduler);
+                try {
+                    Thread.sleep(interval);
+                    if (scheduler == null) scheduler = findScheduler();
+                    if (scheduler != null && (scheduler.hasQueuedSubmissions() || scheduler.getQueuedTaskCount() > 0))
+                        ensureProgress(scheduler);
+                } catch (OutOfMemoryError _) {
+                    // A feature that fills the heap, or a limit on threads, must not end the node's main thread.
+                }
             }
         });
     }
