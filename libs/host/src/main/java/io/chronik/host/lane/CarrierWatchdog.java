@@ -33,7 +33,7 @@ public final class CarrierWatchdog implements Runnable {
                     if (scheduler != null && (scheduler.hasQueuedSubmissions() || scheduler.getQueuedTaskCount() > 0))
                         ensureProgress(scheduler);
                 } catch (OutOfMemoryError _) {
-                    // A feature that fills the heap, or a limit on threads, must not end the node's main thread.
+                    // Reaching the system's limit on threads must not end the node's main thread.
                 }
             }
         });
