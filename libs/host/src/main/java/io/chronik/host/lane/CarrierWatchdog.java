@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinWorkerThread;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
@@ -11,8 +12,7 @@ import org.slf4j.LoggerFactory;
 /// (`docs/design/runtime.md`). Its own thread must neither load a class from a jar nor log, because either could wait
 /// for that deadlock.
 public final class CarrierWatchdog implements Runnable {
-    private static final int EXTRA_CARRIERS = 256;
-    private static final int MAX_EMPTY_TASKS = 1 << 18;
+    private static final int CARRIERS_PER_ROUND = 32;
 
     private final Duration interval;
 
@@ -24,19 +24,21 @@ public final class CarrierWatchdog implements Runnable {
     /// Returns when the thread is interrupted.
     @Override
     public void run() {
-        Interruptible.await(() -> {
-            ForkJoinPool scheduler = null;
-            while (true) {
-                try {
-                    Thread.sleep(interval);
-                    if (scheduler == null) scheduler = findScheduler();
-                    if (scheduler != null && (scheduler.hasQueuedSubmissions() || scheduler.getQueuedTaskCount() > 0))
-                        ensureProgress(scheduler);
-                } catch (OutOfMemoryError _) {
-                    // Reaching the system's limit on threads must not end the node's main thread.
-                }
+        ForkJoinPool scheduler = null;
+        while (true) {
+            try {
+                Thread.sleep(interval);
+                if (scheduler == null) scheduler = findScheduler();
+                if (scheduler != null && (scheduler.hasQueuedSubmissions() || scheduler.getQueuedTaskCount() > 0))
+                    ensureProgress(scheduler);
+            } catch (OutOfMemoryError _) {
+                // Reaching the system's limit on threads must not end the node's main thread.
+            } catch (InterruptedException _) {
+                // Not with `Interruptible`, which would be loaded from a jar.
+                Thread.currentThread().interrupt();
+                return;
             }
-        });
+        }
     }
 
     /// Null until a virtual thread runs. `VirtualThreadSchedulerMXBean` would start the scheduler, and JMX too.
@@ -55,24 +57,13 @@ public final class CarrierWatchdog implements Runnable {
         Future<?> probe = scheduler.submit(() -> {});
         Thread.sleep(interval);
         if (probe.isDone()) return;
-        int normal = scheduler.setParallelism(scheduler.getParallelism() + EXTRA_CARRIERS);
-        try {
-            Thread.startVirtualThread(() -> LoggerFactory.getLogger(CarrierWatchdog.class)
-                    .info("all carriers of virtual threads were busy or pinned; more were started"));
-            do {
-                startCarrier(scheduler, probe);
-                Thread.sleep(interval);
-            } while (!probe.isDone());
-        } finally {
-            scheduler.setParallelism(normal);
-        }
-    }
-
-    /// The pool starts a worker only for a task that enters an empty queue or fills one. That worker starts the next.
-    private static void startCarrier(ForkJoinPool scheduler, Future<?> probe) {
-        int active = scheduler.getActiveThreadCount();
-        while (!probe.isDone()
-                && scheduler.getActiveThreadCount() == active
-                && scheduler.getQueuedSubmissionCount() < MAX_EMPTY_TASKS) scheduler.execute(() -> {});
+        Thread.startVirtualThread(() -> LoggerFactory.getLogger(CarrierWatchdog.class)
+                .info("all carriers of virtual threads were busy or pinned; more were started"));
+        // Each runs queued tasks until there are none. A higher parallelism would not start a worker for them.
+        for (int i = 0; i < CARRIERS_PER_ROUND; i++)
+            Thread.ofPlatform()
+                    .name("chronik-extra-carrier")
+                    .daemon()
+                    .start(() -> scheduler.awaitQuiescence(0, TimeUnit.SECONDS));
     }
 }

@@ -3,25 +3,34 @@ package io.chronik.host.lane;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.InputStream;
+import java.lang.invoke.MethodHandles;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class CarrierWatchdogTest {
     /// In a process of its own, because a JVM has one scheduler.
-    @Test
-    void aDeadlockOfPinnedThreadsEndsAndTheParallelismReturnsToNormal() throws Exception {
+    @ParameterizedTest
+    @CsvSource({"30, 40", "1, 600"})
+    void everyDeadlockOfPinnedThreadsEndsAndTheParallelismIsUnchanged(String deadlocks, String waiters)
+            throws Exception {
         Process process = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
                         "-XX:TieredStopAtLevel=1",
                         "-Djdk.virtualThreadScheduler.parallelism=2",
                         "-cp",
                         System.getProperty("java.class.path"),
-                        Deadlock.class.getName())
+                        Deadlock.class.getName(),
+                        deadlocks,
+                        waiters)
                 .redirectErrorStream(true)
                 .start();
 
@@ -29,36 +38,49 @@ class CarrierWatchdogTest {
                 .contains("ended: true, parallelism: 2");
     }
 
-    /// Virtual threads wait for a class, whose initializer waits for a virtual thread that is queued behind them.
+    /// Virtual threads wait in class initializers for a virtual thread that is queued behind them.
     static final class Deadlock {
-        private static final int WAITERS = 40;
-        private static final CountDownLatch RELEASED = new CountDownLatch(1);
-        private static final CountDownLatch DONE = new CountDownLatch(WAITERS);
+        static volatile CountDownLatch released = new CountDownLatch(1);
 
-        public static void main(String[] arguments) throws InterruptedException {
+        public static void main(String[] arguments) throws Exception {
             var scheduler = ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class);
-            // From many threads, so that none of the scheduler's queues is empty.
-            for (int i = 0; i < WAITERS; i++)
-                Thread.ofPlatform()
-                        .start(() -> Thread.startVirtualThread(() -> Pinning.finish()))
-                        .join();
-            Thread.startVirtualThread(RELEASED::countDown);
-
-            Thread watchdog = Thread.ofPlatform().start(new CarrierWatchdog(Duration.ofMillis(20)));
-            boolean ended = DONE.await(20, TimeUnit.SECONDS);
-            watchdog.interrupt();
-            watchdog.join();
+            byte[] pinning;
+            try (InputStream in = Pinning.class.getResourceAsStream("CarrierWatchdogTest$Pinning.class")) {
+                pinning = Objects.requireNonNull(in).readAllBytes();
+            }
+            boolean ended = true;
+            for (int i = 0; ended && i < Integer.parseInt(arguments[0]); i++)
+                ended = ends(pinning, Integer.parseInt(arguments[1]));
             System.out.println("ended: " + ended + ", parallelism: " + scheduler.getParallelism());
         }
 
-        private static final class Pinning {
-            static {
-                Interruptible.await(RELEASED::await);
+        private static boolean ends(byte[] pinning, int waiters) throws InterruptedException {
+            released = new CountDownLatch(1);
+            CountDownLatch done = new CountDownLatch(waiters);
+            for (int i = 0; i < waiters; i++) {
+                var waiter = new FutureTask<>(() -> {
+                    var initialized = MethodHandles.lookup().defineHiddenClass(pinning, true);
+                    done.countDown();
+                    return initialized;
+                });
+                // From many threads, so that none of the scheduler's queues is empty.
+                Thread.ofPlatform()
+                        .start(() -> Thread.startVirtualThread(waiter))
+                        .join();
             }
+            Thread.startVirtualThread(released::countDown);
 
-            static void finish() {
-                DONE.countDown();
-            }
+            Thread watchdog = Thread.ofPlatform().start(new CarrierWatchdog(Duration.ofMillis(20)));
+            boolean ended = done.await(20, TimeUnit.SECONDS);
+            watchdog.interrupt();
+            watchdog.join();
+            return ended;
+        }
+    }
+
+    static final class Pinning {
+        static {
+            Interruptible.await(Deadlock.released::await);
         }
     }
 }
