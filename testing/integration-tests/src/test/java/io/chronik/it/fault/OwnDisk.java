@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import org.awaitility.Awaitility;
 
 /// A private file system for one test, in memory or in the file `image`. Mounting it needs root.
 record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseable {
@@ -37,9 +38,18 @@ record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseabl
         run("python3", "-c", POWER_CUT, root.toString(), image.toString()).expectSuccess();
     }
 
-    /// When nobody uses it.
-    void mountAgain() {
+    /// When nobody uses it. A mount namespace that was created meanwhile, as by `ip netns exec`, has a copy of the
+    /// mount, which would keep the file system without power. Removing the mount point detaches all copies.
+    void mountAgain() throws IOException {
         run("umount", root.toString()).expectSuccess();
+        Files.delete(root);
+        Awaitility.await("the release of the loop device")
+                .dontCatchUncaughtExceptions()
+                .until(() -> run("losetup", "--associated", image.toString())
+                        .expectSuccess()
+                        .out()
+                        .isBlank());
+        Files.createDirectory(root);
         run("mount", "-o", "loop", image.toString(), root.toString()).expectSuccess();
     }
 
