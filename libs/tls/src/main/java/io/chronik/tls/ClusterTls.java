@@ -106,12 +106,12 @@ public final class ClusterTls {
     ///
     /// @throws InvalidKeysException if the node's `ssl.*` settings do not work with its certificate
     public synchronized void restore() throws InvalidKeysException {
-        if (!Files.exists(directory)) return;
+        if (Files.notExists(directory)) return;
         Settings kept;
         KeyMaterial keys;
         try {
             stored.recover();
-            if (!Files.exists(file(CERTIFICATE))) return;
+            if (Files.notExists(file(CERTIFICATE))) return;
             kept = new Settings(stored.read(SECURITY).strip(), stored.read(CERTIFICATE), stored.read(AUTHORITIES));
             renewal.restore(NodeKey.issuer(stored.read(KEY)));
             keys = keys(kept);

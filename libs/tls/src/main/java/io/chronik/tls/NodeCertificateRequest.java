@@ -46,7 +46,7 @@ public final class NodeCertificateRequest {
     public synchronized Optional<String> text(boolean wanted) {
         if (wanted && !issuerKey.get().equals(offered)) {
             try {
-                KeyPair keys = Files.exists(keyFile) ? NodeKey.read(keyFile) : NodeKey.make(keyFile);
+                KeyPair keys = Files.notExists(keyFile) ? NodeKey.make(keyFile) : NodeKey.read(keyFile);
                 PublicKey issuer = issuerKey.get();
                 made = CertificateRequest.of(keys, issuer, name, hosts.get());
                 offered = issuer;

@@ -45,6 +45,7 @@ public interface Disk {
     /// Names in `directory`, sorted; empty when it does not exist.
     List<String> list(Path directory) throws IOException;
 
+    /// Throws if it cannot tell, since callers take an absent file for a deleted one.
     boolean exists(Path path) throws IOException;
 
     /// The size of an existing file.

@@ -4,12 +4,15 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -80,13 +83,33 @@ public final class FileDisk implements Disk {
         try (Stream<Path> entries = Files.list(directory)) {
             return entries.map(entry -> entry.getFileName().toString()).sorted().toList();
         } catch (NoSuchFileException missing) {
+            attributes(directory); // Throws for a symbolic link without a target.
             return List.of();
         }
     }
 
     @Override
-    public boolean exists(Path path) {
-        return Files.exists(path);
+    public boolean exists(Path path) throws IOException {
+        return attributes(path).isPresent();
+    }
+
+    /// Empty only if `path` is known to be absent, whereas `Files.exists` and `Files.isDirectory` return false on any
+    /// error. A symbolic link without a target is an error too, because its volume may not be mounted.
+    public static Optional<BasicFileAttributes> attributes(Path path) throws IOException {
+        try {
+            var found = path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
+            if (found != null) return Optional.of(found);
+        } catch (AccessDeniedException withoutReason) {
+            throw new AccessDeniedException(withoutReason.getFile(), null, "Permission denied");
+        }
+        if (Files.isSymbolicLink(path))
+            throw new FileSystemException(
+                    path.toString(),
+                    Files.readSymbolicLink(path).toString(),
+                    "the target of this symbolic link is missing");
+        Path parent = path.getParent();
+        if (parent != null) attributes(parent);
+        return Optional.empty();
     }
 
     @Override

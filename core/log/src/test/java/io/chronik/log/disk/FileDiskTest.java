@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.ByteBuffer;
 import java.nio.channels.NonWritableChannelException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -78,5 +80,19 @@ class FileDiskTest {
 
         // Then
         assertThat(new FileDisk().modifiedMs(path)).isBetween(beforeMs - 1_000, System.currentTimeMillis() + 1_000);
+    }
+
+    @Test
+    void aPathThatCannotBeResolvedIsAnErrorAndNotAbsent() throws Exception {
+        Disk disk = new FileDisk();
+        Path loop = Files.createSymbolicLink(directory.resolve("loop"), Path.of("loop"));
+        Path unmounted = Files.createSymbolicLink(directory.resolve("unmounted"), Path.of("volume"));
+
+        for (Path path : List.of(loop, unmounted, unmounted.resolve("a/b")))
+            assertThatThrownBy(() -> disk.exists(path)).isInstanceOf(FileSystemException.class);
+
+        Files.createDirectory(directory.resolve("volume"));
+        assertThat(disk.exists(unmounted)).isTrue();
+        assertThat(disk.exists(unmounted.resolve("a/b"))).isFalse();
     }
 }

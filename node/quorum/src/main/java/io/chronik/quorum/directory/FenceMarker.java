@@ -2,7 +2,6 @@ package io.chronik.quorum.directory;
 
 import io.chronik.host.config.HostPort;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The file `fenced` in a data directory. A node writes it when it learns that its cluster was recovered without it.
@@ -28,7 +27,7 @@ public final class FenceMarker {
 
     /// @throws UnusableDataDirectory if the directory is fenced
     public static void check(Path dataDir) {
-        if (Files.exists(dataDir.resolve(FILE_NAME))) throw explanation(dataDir);
+        if (NodeProperties.exists(dataDir.resolve(FILE_NAME))) throw explanation(dataDir);
     }
 
     private static UnusableDataDirectory explanation(Path dataDir) {

@@ -101,7 +101,7 @@ public final class MetadataDirectory {
     public synchronized void replaceLogWith(MetadataDirectory fetched) throws IOException {
         write(known().asJoined());
         damaged().keep(log());
-        if (Files.exists(log())) Files.move(log(), fetched.dataDir.resolve("replaced"));
+        if (NodeProperties.exists(log())) Files.move(log(), fetched.dataDir.resolve("replaced"));
         Files.move(fetched.log(), log());
         NodeProperties.syncDirectory(dataDir.resolve("metadata"));
     }
@@ -134,7 +134,7 @@ public final class MetadataDirectory {
         if (pendingId != null) return pendingId;
         Path file = dataDir.resolve(PENDING_ID_FILE);
         try {
-            if (!Files.exists(file)) {
+            if (!NodeProperties.exists(file)) {
                 Files.createDirectories(dataDir);
                 NodeProperties.write(file, Uuid.randomUuid().toString());
             }
@@ -173,7 +173,7 @@ public final class MetadataDirectory {
             // In this order, so that after a crash in between, the old log belongs to a directory without a
             // vote.
             write(NodeProperties.ofJoining(identity).with(known().addresses()));
-            if (Files.exists(log()))
+            if (NodeProperties.exists(log()))
                 Files.move(log(), log().resolveSibling(log().getFileName() + "." + old.directoryId()));
             Files.createDirectories(log());
             NodeProperties.syncDirectory(dataDir.resolve("metadata"));
@@ -281,7 +281,7 @@ public final class MetadataDirectory {
 
     /// Removes only what a first start writes. Anything else is real metadata and must be kept.
     private void removeInterruptedInitialization() throws IOException {
-        if (!Files.isDirectory(log())) return;
+        if (!NodeProperties.exists(log())) return;
         try (DirectoryStream<Path> files = Files.newDirectoryStream(log())) {
             for (Path file : files) {
                 if (!file.getFileName().toString().startsWith(BOOTSTRAP_SNAPSHOT)) {

@@ -112,7 +112,7 @@ public record NodeProperties(
     /// @throws UnusableDataDirectory if the file cannot be parsed
     public static Optional<NodeProperties> readAny(Path dataDir) {
         Path file = PropertiesCopies.in(dataDir).best();
-        return Files.exists(file) ? Optional.of(parse(file, load(file))) : Optional.empty();
+        return exists(file) ? Optional.of(parse(file, load(file))) : Optional.empty();
     }
 
     /// Reads the file in `dataDir`. Empty if the directory is new.
@@ -256,5 +256,16 @@ public record NodeProperties(
             throw new UnusableDataDirectory(file + " is damaged: " + name + " is missing; restore it from a backup");
         }
         return value.trim();
+    }
+
+    /// Whether a data directory, or a file in it, exists.
+    ///
+    /// @throws UnusableDataDirectory if that cannot be told
+    public static boolean exists(Path path) {
+        try {
+            return new FileDisk().exists(path);
+        } catch (IOException e) {
+            throw new UnusableDataDirectory("cannot access " + e.getMessage(), e);
+        }
     }
 }

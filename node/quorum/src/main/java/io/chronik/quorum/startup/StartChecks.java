@@ -64,7 +64,7 @@ public final class StartChecks {
     public static void dataDirectory(NodeConfig config) {
         Path directory = config.storage().directory();
         Path existing = directory.toAbsolutePath();
-        while (existing != null && !Files.exists(existing)) existing = existing.getParent();
+        while (existing != null && !NodeProperties.exists(existing)) existing = existing.getParent();
         if (existing == null || !Files.isDirectory(existing)) {
             throw new StartFailure(
                     "the data directory " + directory + " is not a directory; choose another with --data-dir");
@@ -74,7 +74,7 @@ public final class StartChecks {
                     + "; grant this user write permission, or choose another" + " directory with --data-dir");
         }
         var found = NodeProperties.read(directory, config.nodeId());
-        if (found.isEmpty() && Files.exists(directory.resolve("meta.properties"))) {
+        if (found.isEmpty() && NodeProperties.exists(directory.resolve("meta.properties"))) {
             throw new StartFailure("the data directory " + directory + " belongs to Apache Kafka (it has a"
                     + " meta.properties); choose another with --data-dir");
         }

@@ -41,7 +41,7 @@ record SurvivorDirectory(Path path, NodeProperties properties, StoredMetadata me
         checkIsDataDirectory(path);
         Path file = path.resolve(LOCK);
         // A backup may leave out the empty file. Any node that had started here would have created it.
-        if (!Files.exists(file)) return () -> {};
+        if (!DISK.exists(file)) return () -> {};
         FileChannel channel = FileChannel.open(file, dryRun ? StandardOpenOption.READ : StandardOpenOption.WRITE);
         try {
             if (channel.tryLock(0, Long.MAX_VALUE, dryRun) != null) return channel;
@@ -55,7 +55,7 @@ record SurvivorDirectory(Path path, NodeProperties properties, StoredMetadata me
 
     private static void checkIsDataDirectory(Path path) throws IOException {
         if (!Files.isDirectory(path))
-            throw new RecoveryRejected(path + (Files.exists(path) ? " is not a directory" : " does not exist")
+            throw new RecoveryRejected(path + (DISK.exists(path) ? " is not a directory" : " does not exist")
                     + "; pass the data directory of a surviving node");
         List<String> names = DISK.list(path);
         if (names.contains(NodeProperties.FILE_NAME)) return;
@@ -78,7 +78,7 @@ record SurvivorDirectory(Path path, NodeProperties properties, StoredMetadata me
                     path
                             + " has no partitions directory, so it is not a whole data directory; pass the data directory of a surviving node");
         Path kept = log(backup(path, properties.identity().quorum()));
-        Path log = !properties.pendingSurvivors().isEmpty() && Files.exists(kept) ? kept : log(path);
+        Path log = !properties.pendingSurvivors().isEmpty() && DISK.exists(kept) ? kept : log(path);
         if (!Files.isDirectory(log))
             throw new RecoveryRejected(
                     "the metadata log " + log + " is missing; recover from another node, or restore a backup");
@@ -129,7 +129,7 @@ record SurvivorDirectory(Path path, NodeProperties properties, StoredMetadata me
     void replaceMetadata(QuorumId recovered, StoredMetadata next) throws IOException {
         Path log = log(path);
         Path kept = log(backup(recovered));
-        if (!Files.exists(kept)) DISK.rename(log, kept);
+        if (!DISK.exists(kept)) DISK.rename(log, kept);
         DISK.syncDirectory(backup(recovered).resolve("metadata"));
         Files.createDirectories(log);
         // The metadata may hold credentials.
