@@ -1,10 +1,12 @@
 package io.chronik.cli.apply.file;
 
 import io.chronik.host.text.TextFile;
+import io.chronik.log.disk.FileDisk;
 import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -58,7 +60,10 @@ public final class ManifestFiles {
             for (Path path : listed.sorted().toList()) {
                 String name = path.getFileName().toString();
                 if (name.startsWith(".")) continue;
-                if (Files.isDirectory(path)) files.addAll(filesUnder(path));
+                // `--prune` would delete the entries of a folder that is skipped because it cannot be reached.
+                if (FileDisk.attributes(path)
+                        .filter(BasicFileAttributes::isDirectory)
+                        .isPresent()) files.addAll(filesUnder(path));
                 else if (EXTENSION.matcher(name).matches()) files.add(path);
             }
         }

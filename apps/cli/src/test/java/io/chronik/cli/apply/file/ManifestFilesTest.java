@@ -107,4 +107,16 @@ class ManifestFilesTest {
             Files.writeString(Files.createDirectory(directory.resolve(name)).resolve("c.yaml"), "- topic: a");
         assertThat(ManifestFiles.read(List.of(directory)).entries()).hasSize(2);
     }
+
+    @Test
+    void aFolderThatCannotBeReachedIsAnErrorAndNotEmpty() throws IOException {
+        Files.writeString(directory.resolve("a.yaml"), "- topic: a");
+        Path team = Files.createSymbolicLink(directory.resolve("team"), Path.of(".checkout"));
+
+        assertThatThrownBy(() -> ManifestFiles.read(List.of(directory)))
+                .hasMessageContainingAll("cannot read " + team, "symbolic link");
+
+        Files.writeString(Files.createDirectory(directory.resolve(".checkout")).resolve("b.yaml"), "- topic: b");
+        assertThat(ManifestFiles.read(List.of(directory)).entries()).hasSize(2);
+    }
 }
