@@ -29,8 +29,7 @@ public final class CarrierWatchdog implements Runnable {
             try {
                 Thread.sleep(interval);
                 if (scheduler == null) scheduler = findScheduler();
-                if (scheduler != null && (scheduler.hasQueuedSubmissions() || scheduler.getQueuedTaskCount() > 0))
-                    ensureProgress(scheduler);
+                if (scheduler != null && isStuck(scheduler)) addCarriers(scheduler);
             } catch (OutOfMemoryError _) {
                 // Reaching the system's limit on threads must not end the node's main thread.
             } catch (InterruptedException _) {
@@ -53,10 +52,16 @@ public final class CarrierWatchdog implements Runnable {
         return null;
     }
 
-    private void ensureProgress(ForkJoinPool scheduler) throws InterruptedException {
+    /// A probe alone cannot tell, because a busy worker keeps to one queue for as long as that has tasks.
+    boolean isStuck(ForkJoinPool scheduler) throws InterruptedException {
+        if (!scheduler.hasQueuedSubmissions() && scheduler.getQueuedTaskCount() == 0) return false;
+        long taken = scheduler.getStealCount();
         Future<?> probe = scheduler.submit(() -> {});
         Thread.sleep(interval);
-        if (probe.isDone()) return;
+        return !probe.isDone() && scheduler.getStealCount() == taken;
+    }
+
+    private static void addCarriers(ForkJoinPool scheduler) {
         Thread.startVirtualThread(() -> LoggerFactory.getLogger(CarrierWatchdog.class)
                 .info("all carriers of virtual threads were busy or pinned; more were started"));
         // Each runs queued tasks until there are none. A higher parallelism would not start a worker for them.

@@ -10,9 +10,12 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import jdk.management.VirtualThreadSchedulerMXBean;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -36,6 +39,24 @@ class CarrierWatchdogTest {
 
         assertThat(new String(process.getInputStream().readAllBytes(), UTF_8).lines())
                 .contains("ended: true, parallelism: 2");
+    }
+
+    @Test
+    void aSchedulerThatIsOnlyBusyIsNotStuck() throws InterruptedException {
+        try (ForkJoinPool scheduler = new ForkJoinPool(1)) {
+            CountDownLatch busy = new CountDownLatch(1000);
+            for (int i = 0; i < 40; i++) yieldUntilShutdown(scheduler, busy);
+            busy.await();
+
+            assertThat(new CarrierWatchdog(Duration.ofSeconds(1)).isStuck(scheduler))
+                    .isFalse();
+        }
+    }
+
+    private static void yieldUntilShutdown(ForkJoinPool scheduler, CountDownLatch turns) {
+        turns.countDown();
+        if (scheduler.isShutdown()) return;
+        var _ = scheduler.externalSubmit(ForkJoinTask.adapt(() -> yieldUntilShutdown(scheduler, turns)));
     }
 
     /// Virtual threads wait in class initializers for a virtual thread that is queued behind them.
