@@ -20,6 +20,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -117,6 +118,7 @@ public final class DirectoryStore implements ObjectStore {
                     Path file = fileOf(key, request);
                     boolean deleted = !Files.isDirectory(file) && Files.deleteIfExists(file);
                     if (deleted) removeEmptyParents(file);
+                    else requireNoBrokenLink(file);
                     return deleted;
                 })
                 .thenAccept(_ -> {});
@@ -164,6 +166,14 @@ public final class DirectoryStore implements ObjectStore {
         }
     }
 
+    /// What is behind a link to an unmounted volume is not absent. Garbage collection relies on that for backup points
+    /// and pins.
+    private static void requireNoBrokenLink(Path missing) throws FileSystemException {
+        for (Path path = missing; path != null && !Files.exists(path); path = path.getParent())
+            if (Files.isSymbolicLink(path))
+                throw new FileSystemException(path.toString(), null, "the target of this symbolic link is missing");
+    }
+
     private Path fileOf(String key, Request request) {
         for (String part : key.split("/", -1)) {
             if (part.isEmpty() || part.equals(".") || part.equals("..") || part.equals(INCOMPLETE)) {
@@ -177,6 +187,7 @@ public final class DirectoryStore implements ObjectStore {
         try {
             return FileChannel.open(fileOf(key, request));
         } catch (NoSuchFileException e) {
+            requireNoBrokenLink(root.resolve(key));
             String advice = Files.isDirectory(root)
                     ? ""
                     : " Neither does the directory; check the path, and that it is mounted.";
@@ -302,10 +313,11 @@ public final class DirectoryStore implements ObjectStore {
                             attributes.size(),
                             attributes.lastModifiedTime().toMillis()));
                 } catch (NoSuchFileException _) {
-                    // Deleted meanwhile.
+                    requireNoBrokenLink(file); // Otherwise it was deleted meanwhile.
                 }
             }
         } catch (NoSuchFileException _) {
+            requireNoBrokenLink(root.resolve(directory));
             return;
         }
         children.sort(Comparator.comparing(Entry::key));

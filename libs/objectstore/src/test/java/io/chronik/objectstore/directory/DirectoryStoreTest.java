@@ -21,6 +21,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DirectoryStoreTest extends StoreContract {
     private final Path parent;
@@ -86,6 +88,24 @@ class DirectoryStoreTest extends StoreContract {
         Files.delete(root);
         Files.move(away, root);
         assertThat(store.get("a").join()).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "backups", "backups/point"})
+    void aLinkWithoutATargetIsAnOutageAndNotEmpty(String linked) throws IOException {
+        create(List.of("backups/point"));
+        Path away = Files.move(root.resolve(linked), parent.resolve("away"));
+        Files.createSymbolicLink(root.resolve(linked), parent.resolve("volume"));
+
+        for (var request :
+                List.of(store.list("backups/", ""), store.get("backups/point"), store.delete("backups/point/a")))
+            assertThat(failureOf(request))
+                    .hasMessageContaining("symbolic link")
+                    .returns(Kind.SERVER_ERROR, StoreFailure::kind);
+
+        Files.move(away, parent.resolve("volume"));
+        assertThat(store.list("backups/", "").join().entries()).hasSize(1);
+        assertThat(failureOf(store.get("backups/other")).kind()).isEqualTo(Kind.NO_SUCH_OBJECT);
     }
 
     @Test
