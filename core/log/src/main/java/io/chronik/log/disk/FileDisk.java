@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -75,7 +75,12 @@ public final class FileDisk implements Disk {
 
     @Override
     public void createDirectories(Path path) throws IOException {
-        Files.createDirectories(path);
+        try {
+            Files.createDirectories(path);
+        } catch (FileAlreadyExistsException e) {
+            attributes(path); // Names a symbolic link without a target.
+            throw e;
+        }
     }
 
     @Override
@@ -96,12 +101,8 @@ public final class FileDisk implements Disk {
     /// Empty only if `path` is known to be absent, whereas `Files.exists` and `Files.isDirectory` return false on any
     /// error. A symbolic link without a target is an error too, because its volume may not be mounted.
     public static Optional<BasicFileAttributes> attributes(Path path) throws IOException {
-        try {
-            var found = path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
-            if (found != null) return Optional.of(found);
-        } catch (AccessDeniedException withoutReason) {
-            throw new AccessDeniedException(withoutReason.getFile(), null, "Permission denied");
-        }
+        var found = path.getFileSystem().provider().readAttributesIfExists(path, BasicFileAttributes.class);
+        if (found != null) return Optional.of(found);
         if (Files.isSymbolicLink(path))
             throw new FileSystemException(
                     path.toString(),

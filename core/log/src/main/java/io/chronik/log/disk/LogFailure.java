@@ -14,7 +14,7 @@ public class LogFailure extends RuntimeException {
     }
 
     public static LogFailure of(String what, Exception cause) {
-        return new LogFailure(what + ": " + cause.getMessage(), cause, isDiskFull(cause));
+        return new LogFailure(what + ": " + SystemError.describe(cause), cause, isDiskFull(cause));
     }
 
     private static boolean isDiskFull(Exception cause) {

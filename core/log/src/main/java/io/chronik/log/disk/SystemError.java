@@ -1,5 +1,6 @@
 package io.chronik.log.disk;
 
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.function.IntFunction;
 
@@ -38,6 +39,11 @@ public enum SystemError {
                 thrown,
                 number ->
                         LinuxCalls.here().map(calls -> calls.errorText(number)).orElse(""));
+    }
+
+    /// The message of `thrown`, with the cause where Java gives only a path.
+    public static String describe(Exception thrown) {
+        return thrown.getMessage() + (thrown instanceof AccessDeniedException ? ": " + PERMISSION_DENIED.english : "");
     }
 
     /// Whether the disk or the user's quota is full.

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.disk.SystemError;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.QuorumId;
 import io.chronik.quorum.address.AddressHistory;
@@ -265,7 +266,7 @@ public record NodeProperties(
         try {
             return new FileDisk().exists(path);
         } catch (IOException e) {
-            throw new UnusableDataDirectory("cannot access " + e.getMessage(), e);
+            throw new UnusableDataDirectory("cannot access " + SystemError.describe(e), e);
         }
     }
 }

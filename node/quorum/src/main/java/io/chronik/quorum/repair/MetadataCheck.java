@@ -2,6 +2,7 @@ package io.chronik.quorum.repair;
 
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.disk.SystemError;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.RaftSettings;
@@ -9,11 +10,13 @@ import io.chronik.quorum.directory.MetadataDirectory;
 import io.chronik.quorum.directory.RaftLogs;
 import io.chronik.quorum.directory.RaftProgress;
 import io.chronik.quorum.directory.RecoveredLog;
+import io.chronik.quorum.directory.UnusableDataDirectory;
 import io.chronik.quorum.host.QuorumStateFile;
 import io.chronik.quorum.raft.ChronikRaftLog;
 import io.chronik.quorum.raft.RaftFileScan;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.apache.kafka.server.common.OffsetAndEpoch;
@@ -31,6 +34,7 @@ public record MetadataCheck(NodeIdentity identity, MetadataDirectory directory, 
         RaftProgress progress = recorded.orElse(RaftProgress.NONE);
         long voteRank = new QuorumStateFile(DISK, directory.quorumState()).rank();
         try {
+            requirePermissions();
             Optional<String> loss = checkLog(progress);
             if (loss.isPresent()) return loss;
             boolean mustHaveVote = directory.wasVoter() && !directory.bootstrapped();
@@ -40,6 +44,30 @@ public record MetadataCheck(NodeIdentity identity, MetadataDirectory directory, 
         } catch (IOException e) {
             throw new UncheckedIOException("cannot repair the metadata log in " + directory.log() + ": " + e, e);
         }
+    }
+
+    /// A file that this user may not read is not damaged, and must not be replaced.
+    private void requirePermissions() throws IOException {
+        requirePermission(directory.progress());
+        for (String name : DISK.list(directory.log())) {
+            Path file = directory.log().resolve(name);
+            if (!isDerived(file)) requirePermission(file);
+        }
+    }
+
+    private static void requirePermission(Path file) {
+        try {
+            DISK.openToRead(file).close();
+        } catch (AccessDeniedException e) {
+            throw new UnusableDataDirectory("cannot read " + SystemError.describe(e), e);
+        } catch (IOException _) {
+            // The checks that follow handle a missing or damaged file.
+        }
+    }
+
+    private boolean isDerived(Path file) {
+        String name = file.getFileName().toString();
+        return !name.endsWith(".log") && !name.endsWith(Snapshots.SUFFIX) && !file.equals(directory.quorumState());
     }
 
     private Optional<String> checkLog(RaftProgress progress) throws IOException {
@@ -61,9 +89,7 @@ public record MetadataCheck(NodeIdentity identity, MetadataDirectory directory, 
         if (opensAt(end)) return Optional.empty();
         for (String name : DISK.list(directory.log())) {
             Path file = directory.log().resolve(name);
-            boolean isDerived =
-                    !name.endsWith(".log") && !name.endsWith(Snapshots.SUFFIX) && !file.equals(directory.quorumState());
-            if (isDerived) setAside(file);
+            if (isDerived(file)) setAside(file);
         }
         return opensAt(end)
                 ? Optional.empty()

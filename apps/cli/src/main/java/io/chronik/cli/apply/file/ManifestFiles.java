@@ -2,6 +2,7 @@ package io.chronik.cli.apply.file;
 
 import io.chronik.host.text.TextFile;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.disk.SystemError;
 import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -43,7 +44,7 @@ public final class ManifestFiles {
             });
             return reader.manifest();
         } catch (IOException e) {
-            throw new Failure("cannot read " + e.getMessage(), e);
+            throw new Failure("cannot read " + SystemError.describe(e), e);
         }
     }
 
