@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -82,6 +83,7 @@ class PowerCutTest {
             }
 
             // When: unless the route is fixed, large commits go to the files, small ones to the commit journal.
+            List<String> ends = new ArrayList<>();
             for (int cut = 0; cut < CUTS; cut++) {
                 boolean ofPower = cut % ROUTES.size() != 2;
                 String route = ROUTES.get(cut % ROUTES.size());
@@ -89,6 +91,7 @@ class PowerCutTest {
                     if (ofPower) disk.cutPower();
                     node.kill();
                 });
+                ends.add(route + (ofPower ? " cut at " : " killed at ") + lastAcknowledged());
                 if (ofPower) disk.mountAgain();
                 node.set("chronik.commit.route", ROUTES.get((cut + 1) % ROUTES.size()));
                 node.start();
@@ -105,12 +108,16 @@ class PowerCutTest {
                 });
             }
             assertThat(acknowledged.keySet())
-                    .as("lost or changed, seed " + SEED)
+                    .as("lost or changed, seed %d, %s", SEED, ends)
                     .isEmpty();
             assertThat(consumed.keySet())
-                    .as("consumed, then lost or changed, seed " + SEED)
+                    .as("consumed, then lost or changed, seed %d, %s", SEED, ends)
                     .isEmpty();
         }
+    }
+
+    private Map<Integer, Long> lastAcknowledged() {
+        return acknowledged.keySet().stream().collect(Collectors.toMap(Place::partition, Place::offset, Math::max));
     }
 
     private void endUnderLoad(NodeProcess node, String topic, String route, int inFlight, Runnable end)
