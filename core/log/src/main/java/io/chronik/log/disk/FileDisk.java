@@ -142,6 +142,7 @@ public final class FileDisk implements Disk {
         } catch (IOException e) {
             if (!SystemError.INVALID_ARGUMENT.isCauseOf(e)) throw e;
         }
+        Ext4Abort.check(directory);
     }
 
     @Override
@@ -236,6 +237,7 @@ public final class FileDisk implements Disk {
         @Override
         public void sync() throws IOException {
             file.force(false);
+            Ext4Abort.checkParentOf(path);
         }
 
         @Override

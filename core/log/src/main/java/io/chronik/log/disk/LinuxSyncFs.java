@@ -62,6 +62,7 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
     public void sync() throws IOException {
         calls.syncFileSystem(descriptor, directory);
         calls.syncData(descriptor, directory);
+        Ext4Abort.check(directory);
     }
 
     @Override

@@ -1,7 +1,6 @@
 package io.chronik.log.sync;
 
 import io.chronik.base.Wakeups;
-import io.chronik.log.disk.CpuWait;
 import io.chronik.log.disk.ShortTimeSlice;
 import java.io.IOException;
 import java.util.ArrayList;

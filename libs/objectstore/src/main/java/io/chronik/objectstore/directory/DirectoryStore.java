@@ -3,6 +3,7 @@ package io.chronik.objectstore.directory;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.base.Cap;
+import io.chronik.log.disk.Ext4Abort;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreFailure.Kind;
@@ -220,6 +221,7 @@ public final class DirectoryStore implements ObjectStore {
                 directory = directory.getParent()) {
             sync(directory);
         }
+        Ext4Abort.check(incomplete);
         return file;
     }
 

@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.sync;
 
 import java.io.FileInputStream;
 import java.io.IOException;
@@ -6,11 +6,11 @@ import java.nio.charset.StandardCharsets;
 
 /// How long a thread has been ready to run without a CPU, which includes the time that a container's limit held it
 /// back.
-public final class CpuWait {
+final class CpuWait {
     private CpuWait() {}
 
     /// Since the calling thread began. 0 where Linux's scheduler statistics are not there.
-    public static long ofThisThreadNs() {
+    static long ofThisThreadNs() {
         try (FileInputStream in = new FileInputStream("/proc/thread-self/schedstat")) {
             // RUNNING-NS WAITING-NS TIME-SLICES
             String[] fields = new String(in.readNBytes(128), StandardCharsets.US_ASCII).split(" ", -1);
