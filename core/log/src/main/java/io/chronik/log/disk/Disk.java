@@ -19,9 +19,8 @@ public interface Disk {
     /// Opens for reading and writing; creates the file when it is missing and `create` is set.
     DiskFile open(Path path, boolean create) throws IOException;
 
-    /// Opens an existing file to overwrite bytes that are durable, with direct I/O where that is available. The
-    /// position and length of each write must be multiples of [DiskFile#alignmentBytes], and it must come from a
-    /// page-aligned direct buffer.
+    /// Opens an existing file for direct I/O where that is available. The position and length of each write
+    /// must be multiples of [DiskFile#alignmentBytes], and it must come from a page-aligned direct buffer.
     default DiskFile openUncached(Path path) throws IOException {
         return open(path, false);
     }

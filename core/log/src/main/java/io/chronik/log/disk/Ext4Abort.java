@@ -4,63 +4,54 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.attribute.UserDefinedFileAttributeView;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Detects that ext4 has aborted its journal. An fsync returns success if the transaction that it needs has already
-/// ended, even if an abort ended it, and the data is then gone at the next mount (`docs/design/log.md`).
-///
-/// Only a call that joins a new transaction notices the abort. Removing an extended attribute that does not exist is
-/// such a call, and it changes nothing. Thread-safe.
+/// Makes an fsync fail if ext4 has aborted its journal. By itself, it returns success if the transaction that it needs
+/// has already ended, even if an abort ended it (`docs/design/log.md`). Thread-safe.
 public final class Ext4Abort {
+    private static final Logger LOG = LoggerFactory.getLogger(Ext4Abort.class);
     private static final boolean IS_LINUX = System.getProperty("os.name", "").equals("Linux");
 
-    /// An overlay passes the call on to the file system below it.
-    private static final Set<String> AFFECTED = Set.of("ext4", "ext3", "overlay");
+    /// The last two may have ext4 below them.
+    private static final Set<String> AFFECTED = Set.of("ext4", "ext3", "overlay", MountTable.UNKNOWN);
 
-    private static final String ABSENT_ATTRIBUTE = "chronik.absent";
+    private static final int SAME_OWNER = -1;
     private static final Map<Object, Boolean> AFFECTED_BY_DEVICE = new ConcurrentHashMap<>();
+    private static final AtomicBoolean WARNED = new AtomicBoolean();
 
     private Ext4Abort() {}
 
-    /// Call after a successful fsync of `directory`, or of a file in it. Throws if that fsync cannot be trusted.
-    public static void check(Path directory) throws IOException {
-        if (!IS_LINUX) return;
+    /// Runs `sync`, an fsync of `directory` or of a file in it, once or twice.
+    public static void detectIn(Path directory, FsyncFailure.Sync sync) throws IOException {
+        sync.run();
         try {
-            var _ = DescriptorWait.around(() -> {
-                joinTransaction(directory);
-                return directory;
-            });
-        } catch (NoSuchFileException renamed) {
-            checkParentOf(directory);
-        } catch (IOException e) {
-            // Other errors, such as a missing permission, say nothing about the journal.
-            if (SystemError.IO_ERROR.isCauseOf(e) || SystemError.READ_ONLY.isCauseOf(e))
-                throw new IOException(
-                        "the file system of " + directory + " has failed, so recent writes may not be durable;"
-                                + " see the kernel log",
-                        e);
+            if (IS_LINUX) probe(directory);
+        } catch (IOException suspicion) {
+            // The cause may be harmless, such as a read-only bind mount. An abort that ext4 has noticed fails this too.
+            sync.run();
+            if (!WARNED.getAndSet(true))
+                LOG.atWarn()
+                        .addKeyValue("cause", SystemError.describe(suspicion))
+                        .log("cannot check that the file system's journal is intact; each fsync is repeated instead");
         }
     }
 
-    /// The call locks its inode, which on the file itself would delay appends.
-    static void checkParentOf(Path path) throws IOException {
-        Path parent = path.toAbsolutePath().getParent();
-        if (parent != null) check(parent);
-    }
-
-    private static void joinTransaction(Path directory) throws IOException {
+    /// The first `chown` joins a transaction, so that ext4 notices an abort, and the second then fails. They need
+    /// neither a descriptor nor ownership. They lock the inode, which on the file itself would delay appends.
+    private static void probe(Path directory) throws IOException {
         try {
-            if (isAffected(directory))
-                Files.getFileAttributeView(directory, UserDefinedFileAttributeView.class)
-                        .delete(ABSENT_ATTRIBUTE);
-        } catch (IOException e) {
-            if (SystemError.NO_DATA.isCauseOf(e)) return;
-            if (!SystemError.isOutOfDescriptors(e)) throw e;
-            // This needs no descriptor. It is the second choice because linking it would delay each start.
-            LinuxCalls.here().orElseThrow(() -> e).removeAttribute(directory, "user." + ABSENT_ATTRIBUTE);
+            if (!isAffected(directory)) return;
+            Files.setAttribute(directory, "unix:uid", SAME_OWNER);
+            Files.setAttribute(directory, "unix:uid", SAME_OWNER);
+        } catch (NoSuchFileException renamed) {
+            Path parent = directory.toAbsolutePath().getParent();
+            if (parent == null) throw renamed;
+            probe(parent);
         }
     }
 

@@ -138,11 +138,10 @@ public final class FileDisk implements Disk {
     @Override
     public void syncDirectory(Path directory) throws IOException {
         try (FileChannel channel = DescriptorWait.around(() -> FileChannel.open(directory, StandardOpenOption.READ))) {
-            channel.force(true);
+            Ext4Abort.detectIn(directory, () -> channel.force(true));
         } catch (IOException e) {
             if (!SystemError.INVALID_ARGUMENT.isCauseOf(e)) throw e;
         }
-        Ext4Abort.check(directory);
     }
 
     @Override
@@ -236,8 +235,7 @@ public final class FileDisk implements Disk {
 
         @Override
         public void sync() throws IOException {
-            file.force(false);
-            Ext4Abort.checkParentOf(path);
+            Ext4Abort.detectIn(path.resolveSibling(""), () -> file.force(false));
         }
 
         @Override

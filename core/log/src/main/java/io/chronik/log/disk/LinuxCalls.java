@@ -50,7 +50,6 @@ final class LinuxCalls {
         SYNCFS,
         FDATASYNC,
         POSIX_FADVISE,
-        REMOVEXATTR,
         OPEN,
         CLOSE,
         STRERROR,
@@ -189,14 +188,6 @@ final class LinuxCalls {
         call(Function.FDATASYNC, descriptor, path);
     }
 
-    void removeAttribute(Path path, String name) throws IOException {
-        try (Arena arena = Arena.ofConfined()) {
-            long file = arena.allocateFrom(path.toString(), TEXT).address();
-            long attribute = arena.allocateFrom(name, TEXT).address();
-            var _ = call(Function.REMOVEXATTR, Function.REMOVEXATTR, path, file, attribute, 0, 0, 0);
-        }
-    }
-
     void close(int descriptor, Path path) throws IOException {
         call(Function.CLOSE, descriptor, path);
     }
@@ -227,8 +218,8 @@ final class LinuxCalls {
                 int error = state.get(JAVA_INT, AnyFunction.ERRNO_AT);
                 // Retry after EINTR, except for close, which has closed the descriptor anyway.
                 if (error != EINTR)
-                    throw new IOException(name.name().toLowerCase(Locale.ROOT) + " of " + path + " failed: errno "
-                            + error + " (" + errorText(error) + ")");
+                    throw new IOException(
+                            name.name().toLowerCase(Locale.ROOT) + " of " + path + " failed: errno " + error);
                 if (function == Function.CLOSE) return 0;
             }
         }

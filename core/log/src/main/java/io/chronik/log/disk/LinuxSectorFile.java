@@ -83,10 +83,9 @@ final class LinuxSectorFile implements DiskFile {
         plain.truncate(sizeBytes);
     }
 
-    /// Needs no [Ext4Abort] check, because an overwrite of durable blocks does not depend on the file system's journal.
     @Override
     public void sync() throws IOException {
-        plain.channel().orElseThrow().force(false);
+        plain.sync();
     }
 
     @Override

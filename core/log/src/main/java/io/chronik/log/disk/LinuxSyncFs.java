@@ -61,8 +61,7 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
     @Override
     public void sync() throws IOException {
         calls.syncFileSystem(descriptor, directory);
-        calls.syncData(descriptor, directory);
-        Ext4Abort.check(directory);
+        Ext4Abort.detectIn(directory, () -> calls.syncData(descriptor, directory));
     }
 
     @Override

@@ -15,6 +15,8 @@ import java.util.regex.Pattern;
 /// Names are compared as bytes. A mount anywhere on the machine can have a name that is not valid in the JVM's
 /// encoding of file names, or in any encoding, so none is decoded or made into a [Path].
 final class MountTable {
+    static final String UNKNOWN = "an unknown file system";
+
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([0-7]{3})");
     private static final int MOUNT_POINT = 4;
@@ -30,7 +32,7 @@ final class MountTable {
     /// `path` must be absolute and free of symbolic links.
     static String fileSystem(byte[] table, byte[] path) {
         String wanted = withSlash(new String(path, ISO_8859_1));
-        String found = "an unknown file system";
+        String found = UNKNOWN;
         int longest = 0;
         for (String mount : new String(table, ISO_8859_1).split("\n", -1)) {
             int separator = mount.indexOf(" - ");

@@ -15,7 +15,6 @@ public enum SystemError {
     NO_DESCRIPTORS(24, "Too many open files"),
     NO_SPACE(28, "No space left on device"),
     READ_ONLY(30, "Read-only file system"),
-    NO_DATA(61, "No data available"),
     ADDRESS_IN_USE(98, "Address already in use"),
     ADDRESS_NOT_HERE(99, "Cannot assign requested address"),
     CONNECTION_REFUSED(111, "Connection refused"),

@@ -221,7 +221,6 @@ public final class DirectoryStore implements ObjectStore {
                 directory = directory.getParent()) {
             sync(directory);
         }
-        Ext4Abort.check(incomplete);
         return file;
     }
 
@@ -271,7 +270,7 @@ public final class DirectoryStore implements ObjectStore {
 
     private static void sync(Path directory) throws IOException {
         try (FileChannel channel = FileChannel.open(directory)) {
-            channel.force(true);
+            Ext4Abort.detectIn(directory, () -> channel.force(true));
         }
     }
 
