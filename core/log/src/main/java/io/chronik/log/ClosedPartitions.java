@@ -79,7 +79,7 @@ public final class ClosedPartitions {
             for (int partition : partitions) {
                 highWatermarks.rename(formerId, topicId, partition);
                 Path from = directory(formerId, partition);
-                if (disk.exists(from)) {
+                if (disk.hasEntry(from)) {
                     disk.rename(from, directory(topicId, partition));
                     services.closedLogs().rename(formerId, topicId, partition);
                 } else {
@@ -99,7 +99,7 @@ public final class ClosedPartitions {
         services.closedLogs().take(topicId, partition);
         highWatermarks.drop(topicId, partition);
         try {
-            if (!disk.exists(directory)) return;
+            if (!disk.hasEntry(directory)) return;
             disk.rename(directory, doomed);
         } catch (IOException e) {
             throw LogFailure.of("deletion of " + directory, e);

@@ -15,6 +15,7 @@ import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
+import io.chronik.log.file.PartitionsVolume;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.TailLimits;
 import io.chronik.log.file.Tails;
@@ -53,12 +54,12 @@ import org.slf4j.LoggerFactory;
 ///     <dataDir>/closed-logs              what the last clean stop knew about the logs
 ///     <dataDir>/high-watermarks          how far each partition was committed
 ///     <dataDir>/commit-journal           small appends of many logs, see CommitJournal
+///     <dataDir>/partitions-volume        present if the next is on another file system
 ///     <dataDir>/partitions/<topic uuid>-<partition>/
 ///     <dataDir>/quarantine/<since ms>-<topic uuid>-<partition>/
 public final class FileLogStore implements LogStore {
     private static final Logger LOG = LoggerFactory.getLogger(FileLogStore.class);
     private static final String DIRECTORY_METADATA = "directory.metadata";
-    private static final String PARTITIONS = "partitions";
     private static final String QUARANTINE = "quarantine";
 
     private final Disk disk;
@@ -89,8 +90,9 @@ public final class FileLogStore implements LogStore {
         this.lock = lock;
         this.cleanShutdown = new CleanShutdown(disk, dataDir);
         this.directoryId = readOrCreateId();
-        Path partitions = dataDir.resolve(PARTITIONS);
+        Path partitions = dataDir.resolve(PartitionDirectory.PARENT);
         disk.createDirectories(partitions);
+        PartitionsVolume.check(disk, dataDir, partitions);
         disk.createDirectories(dataDir.resolve(QUARANTINE));
         disk.syncDirectory(dataDir);
         this.background = threads.background("log-background");
@@ -132,7 +134,7 @@ public final class FileLogStore implements LogStore {
                         journal,
                         new AdaptiveSync(
                                 disk,
-                                dataDir,
+                                partitions,
                                 new ParallelSync(
                                         options.syncThreads(),
                                         Thread.ofPlatform()
@@ -182,9 +184,9 @@ public final class FileLogStore implements LogStore {
     /// with one `syncfs`. Returns false if there is no `syncfs`, in which case each log's recovery fsyncs its own
     /// files.
     private boolean recoverFiles(CommitJournal journal) throws IOException {
-        Path partitions = dataDir.resolve(PARTITIONS);
+        Path partitions = dataDir.resolve(PartitionDirectory.PARENT);
         boolean empty = disk.list(partitions).isEmpty();
-        Optional<Disk.FileSystemSync> fileSystem = empty ? Optional.empty() : disk.fileSystemSync(dataDir);
+        Optional<Disk.FileSystemSync> fileSystem = empty ? Optional.empty() : disk.fileSystemSync(partitions);
         JournalReplay.End end =
                 JournalReplay.run(disk, dataDir.resolve(CommitJournal.FILE), partitions, fileSystem.isEmpty());
         if (fileSystem.isPresent()) {
@@ -260,7 +262,7 @@ public final class FileLogStore implements LogStore {
         try {
             services.closedLogs().take(topicId, partition);
             highWatermarks.forget(topicId, partition);
-            if (!disk.exists(from)) return;
+            if (!disk.hasEntry(from)) return;
             disk.rename(from, to);
             disk.syncDirectory(services.partitions().directory());
             LOG.atWarn().addKeyValue("from", from).addKeyValue("to", to).log("partition quarantined");

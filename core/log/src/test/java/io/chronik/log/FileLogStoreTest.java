@@ -62,6 +62,23 @@ class FileLogStoreTest {
     }
 
     @Test
+    void aLinkWithoutATargetIsQuarantinedRenamedAndDeleted() throws IOException {
+        Uuid topicId = TestLogs.ID.topicId();
+        Uuid restoredId = new Uuid(7, 7);
+        try (FileLogStore store = open()) {
+            for (int partition = 0; partition < 3; partition++)
+                Files.createSymbolicLink(
+                        dataDir.resolve("partitions/" + topicId + "-" + partition), dataDir.resolve("unmounted"));
+
+            store.quarantine(topicId, 0, 1000);
+            store.closed().delete(topicId, 1);
+            store.closed().rename(topicId, restoredId, List.of(2));
+
+            assertThat(store.stored()).containsExactly(new StoredPartition(restoredId, 2));
+        }
+    }
+
+    @Test
     void closesTheFilesOfIdleLogsByItself() {
         // Given
         LogStoreOptions soon = TestLogs.options(LogStoreOptions.defaults().checkpointBytes(), 1);

@@ -48,6 +48,16 @@ public interface Disk {
     /// Throws if it cannot tell, since callers take an absent file for a deleted one.
     boolean exists(Path path) throws IOException;
 
+    /// Like [#exists], but a symbolic link counts even without a target. That is enough to rename it.
+    default boolean hasEntry(Path path) throws IOException {
+        return exists(path);
+    }
+
+    /// Both must exist. Follows symbolic links.
+    default boolean areOnOneFileSystem(Path first, Path second) throws IOException {
+        return true;
+    }
+
     /// The size of an existing file.
     long size(Path path) throws IOException;
 
@@ -74,7 +84,8 @@ public interface Disk {
     /// Size in bytes of the file system that holds `path`.
     long totalBytes(Path path) throws IOException;
 
-    /// `syncfs` for the file system that holds `directory`. Empty where it is unavailable.
+    /// `syncfs` for the file system that holds `directory`. Empty where it is unavailable, or if an entry of
+    /// `directory` is on another file system.
     default Optional<FileSystemSync> fileSystemSync(Path directory) throws IOException {
         return Optional.empty();
     }

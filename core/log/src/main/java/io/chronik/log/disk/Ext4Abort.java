@@ -37,7 +37,8 @@ public final class Ext4Abort {
             if (!WARNED.getAndSet(true))
                 LOG.atWarn()
                         .addKeyValue("cause", SystemError.describe(suspicion))
-                        .log("cannot check that the file system's journal is intact; each fsync is repeated instead");
+                        .log("cannot check for an aborted ext4 journal, so a device error could lose acknowledged"
+                                + " records; allow the chown system call in the data directory");
         }
     }
 
@@ -56,7 +57,7 @@ public final class Ext4Abort {
     }
 
     private static boolean isAffected(Path directory) throws IOException {
-        Object device = Files.getAttribute(directory, "unix:dev");
+        Object device = MountTable.deviceOf(directory);
         Boolean affected = AFFECTED_BY_DEVICE.get(device);
         if (affected == null) {
             affected = AFFECTED.contains(MountTable.fileSystemOf(directory));

@@ -98,6 +98,17 @@ public final class FileDisk implements Disk {
         return attributes(path).isPresent();
     }
 
+    @Override
+    public boolean hasEntry(Path path) throws IOException {
+        return Files.isSymbolicLink(path) || exists(path);
+    }
+
+    @Override
+    public boolean areOnOneFileSystem(Path first, Path second) throws IOException {
+        return !first.getFileSystem().supportedFileAttributeViews().contains("unix")
+                || MountTable.deviceOf(first).equals(MountTable.deviceOf(second));
+    }
+
     /// Empty only if `path` is known to be absent, whereas `Files.exists` and `Files.isDirectory` return false on any
     /// error. A symbolic link without a target is an error too, because its volume may not be mounted.
     public static Optional<BasicFileAttributes> attributes(Path path) throws IOException {

@@ -1,6 +1,9 @@
 package io.chronik.log.disk;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -27,7 +30,7 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
         this.descriptor = calls.open(directory);
     }
 
-    /// Empty where `syncfs` is unavailable or forbidden, or would not report failed writes.
+    /// Empty where `syncfs` is unavailable or forbidden, would not report failed writes, or would miss an entry.
     static Optional<Disk.FileSystemSync> of(Path directory) {
         try {
             Optional<String> unreliable = whyNot(directory);
@@ -44,7 +47,25 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
 
     private static Optional<String> whyNot(Path directory) throws IOException {
         if (!System.getProperty("os.name", "").equals("Linux")) return Optional.of("there is no syncfs");
-        return SyncfsSupport.whyNot(System.getProperty("os.version", ""), MountTable.fileSystemOf(directory));
+        Optional<String> unreliable =
+                SyncfsSupport.whyNot(System.getProperty("os.version", ""), MountTable.fileSystemOf(directory));
+        if (unreliable.isPresent()) return unreliable;
+        return foreignEntry(directory).map(entry -> entry + " is on another file system");
+    }
+
+    /// A mount point, or a symbolic link that leaves the file system or has no target yet.
+    private static Optional<Path> foreignEntry(Path directory) throws IOException {
+        Object device = MountTable.deviceOf(directory);
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(directory)) {
+            for (Path entry : entries) {
+                try {
+                    if (!MountTable.deviceOf(entry).equals(device)) return Optional.of(entry);
+                } catch (NoSuchFileException deleted) {
+                    if (Files.isSymbolicLink(entry)) return Optional.of(entry);
+                }
+            }
+        }
+        return Optional.empty();
     }
 
     /// Logs the reason once per directory, although several components ask.

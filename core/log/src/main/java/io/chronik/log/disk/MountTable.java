@@ -29,6 +29,11 @@ final class MountTable {
                 Files.readAllBytes(MOUNTS), directory.toRealPath().toString().getBytes(LinuxCalls.TEXT));
     }
 
+    /// Equal for the directories of one file system. Follows symbolic links.
+    static Object deviceOf(Path path) throws IOException {
+        return Files.getAttribute(path, "unix:dev");
+    }
+
     /// `path` must be absolute and free of symbolic links.
     static String fileSystem(byte[] table, byte[] path) {
         String wanted = withSlash(new String(path, ISO_8859_1));

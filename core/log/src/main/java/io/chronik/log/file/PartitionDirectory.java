@@ -24,6 +24,9 @@ import org.slf4j.LoggerFactory;
 public final class PartitionDirectory {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionDirectory.class);
 
+    /// The folder of the data directory that holds all of them.
+    public static final String PARENT = "partitions";
+
     public static final String DELETED_SUFFIX = ".deleted";
     static final String METADATA = "partition.metadata";
     public static final String LOG_SUFFIX = ".log";

@@ -37,7 +37,11 @@ public final class AdaptiveSync implements SyncStrategy {
     public void sync(List<SyncTask> tasks) throws IOException {
         long bytes = SyncTask.bytesOf(tasks);
         boolean together = wantsSyncfs(tasks.size()) && fileSystem().isPresent();
-        if (!together) setting.onImpossible(SyncRoute.SYNCFS, "Linux 5.8 with ext4, XFS or btrfs", SyncRoute.SEGMENTS);
+        if (!together)
+            setting.onImpossible(
+                    SyncRoute.SYNCFS,
+                    "Linux 5.8 with ext4, XFS or btrfs, and all partitions on one file system",
+                    SyncRoute.SEGMENTS);
         setting.onTaken(together ? SyncRoute.SYNCFS : SyncRoute.SEGMENTS);
         long beginNs = System.nanoTime();
         if (together) {

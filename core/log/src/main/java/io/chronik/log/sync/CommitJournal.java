@@ -4,6 +4,7 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DescriptorWait;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailWriter;
 import io.chronik.log.sync.JournalState.Closed;
 import io.chronik.log.sync.JournalState.Creating;
@@ -130,7 +131,7 @@ public final class CommitJournal implements AutoCloseable {
         this.sessionIds = sessionIds;
         this.failure = failure;
         this.onSyncFailed = onSyncFailed;
-        this.segmentSync = new SegmentSync(disk, dataDir, failure);
+        this.segmentSync = new SegmentSync(disk, dataDir.resolve(PartitionDirectory.PARENT), failure);
         this.state = initialHalfBytes == 0 ? new Unavailable() : new NotCreated();
     }
 

@@ -56,7 +56,10 @@ final class TrashFiles {
         measured.remove(id.get());
         return trash.topic(id.get()).stream()
                 .map(topic -> measure(topic, failure -> {
-                    throw new KafkaStorageException(failure.getMessage(), failure);
+                    throw new KafkaStorageException(
+                            failure.getMessage() + ". Make it readable, or give up this replica's records: move it out"
+                                    + " of its folder, and restore with --force.",
+                            failure);
                 }))
                 .toList();
     }

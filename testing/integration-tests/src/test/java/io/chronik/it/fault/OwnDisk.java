@@ -38,9 +38,14 @@ record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseabl
         run("python3", "-c", POWER_CUT, root.toString(), image.toString()).expectSuccess();
     }
 
+    void mountAgain() throws IOException {
+        unmount();
+        mountImage();
+    }
+
     /// When nobody uses it. A mount namespace that was created meanwhile, as by `ip netns exec`, has a copy of the
     /// mount, which would keep the file system without power. Removing the mount point detaches all copies.
-    void mountAgain() throws IOException {
+    void unmount() throws IOException {
         run("umount", root.toString()).expectSuccess();
         Files.delete(root);
         Awaitility.await("the release of the loop device")
@@ -50,6 +55,9 @@ record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseabl
                         .out()
                         .isBlank());
         Files.createDirectory(root);
+    }
+
+    void mountImage() {
         run("mount", "-o", "loop", image.toString(), root.toString()).expectSuccess();
     }
 

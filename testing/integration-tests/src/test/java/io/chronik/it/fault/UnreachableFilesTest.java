@@ -30,7 +30,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/// A file that the node cannot reach is not taken for a deleted one.
+/// A file that the node cannot reach is not taken for a deleted one, and one on another file system is synced there.
 @Tag("fault")
 @Tag("safety")
 class UnreachableFilesTest {
@@ -45,11 +45,8 @@ class UnreachableFilesTest {
                 NodeProcess node = nodeOn(disk, directory)) {
             // Given records that only the commit journal has
             node.set("chronik.commit.route", "journal").start();
-            String topic;
-            try (RawKafka kafka = new RawKafka(node.port())) {
-                topic = kafka.createTopic("journaled", 1, Map.of()).name();
-            }
-            List<String> written = writeUntilJournaled(node, topic);
+            String topic = createTopic(node);
+            List<String> written = writeUntilRouted(node, topic, "journal");
             disk.cutPower();
             node.kill();
             disk.mountAgain();
@@ -70,14 +67,68 @@ class UnreachableFilesTest {
             node.start();
 
             // Then
-            List<String> read = new ArrayList<>();
-            try (var consumer = Clients.byteConsumer(node)) {
-                Clients.readAll(
-                        consumer, topic, record -> read.add(new String(record.value(), StandardCharsets.UTF_8)));
-            }
-            assertThat(read).hasSameSizeAs(written).isEqualTo(written);
+            assertThat(read(node, topic)).hasSameSizeAs(written).isEqualTo(written);
             assertThat(hasStarted).isFalse();
             assertThat(lastLine).contains(partition.toString(), cause);
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"syncfs, false, syncfs", "syncfs, true, segments", "journal, false, journal", "journal, true, journal"})
+    void partitionsOnAnotherFileSystemSurviveItsPowerCut(
+            String route, boolean isOnePartition, String takenRoute, @TempDir Path directory) throws IOException {
+        OwnDisk disk = OwnDisk.mount(directory, "ext4", 2048);
+        assumeTrue(disk.isMounted(), "needs root");
+        try (disk;
+                NodeProcess node = nodeOfAUser(Files.createDirectory(directory.resolve("node")))) {
+            // Given
+            String topic = createTopic(node.start());
+            List<String> written = writeUntilRouted(node, topic, "segments");
+            node.terminate();
+            moveAndLink(isOnePartition ? onlyPartition(node) : node.dataDir().resolve("partitions"), disk.root());
+            node.set("chronik.commit.route", route).start();
+            written.addAll(writeUntilRouted(node, topic, takenRoute));
+
+            // When the power fails after a start has replayed the journal
+            if (route.equals("journal")) {
+                node.kill();
+                node.start();
+            }
+            disk.cutPower();
+            node.kill();
+            disk.mountAgain();
+            node.start();
+
+            // Then
+            assertThat(read(node, topic)).hasSameSizeAs(written).isEqualTo(written);
+        }
+    }
+
+    @Test
+    void aStartWithoutTheVolumeOfThePartitionsFails(@TempDir Path directory) throws IOException {
+        OwnDisk disk = OwnDisk.mount(directory, "ext4", 2048);
+        assumeTrue(disk.isMounted(), "needs root");
+        try (disk;
+                NodeProcess node = nodeOfAUser(Files.createDirectory(directory.resolve("node")))) {
+            // Given records that only the commit journal has
+            Path partitions = Files.createDirectories(node.dataDir()).resolve("partitions");
+            Files.createSymbolicLink(partitions, disk.root());
+            String topic =
+                    createTopic(node.set("chronik.commit.route", "journal").start());
+            List<String> written = writeUntilRouted(node, topic, "journal");
+            disk.cutPower();
+            node.kill();
+
+            // When
+            disk.unmount();
+            assertThatThrownBy(node::start).hasMessageContaining("the volume of " + partitions + " is not mounted");
+            disk.mountImage();
+            node.start();
+
+            // Then
+            assertThat(read(node, topic)).hasSameSizeAs(written).isEqualTo(written);
+            assertThat(node.hasLogged("the partitions are on another file system"))
+                    .isTrue();
         }
     }
 
@@ -137,17 +188,40 @@ class UnreachableFilesTest {
             // Then
             assertThat(topic(node, "trash").expectSuccess().out()).contains("closed", "other");
             assertThat(node.hasLogged("cannot read a partition in the trash")).isTrue();
-            assertThat(topic(node, "restore", "closed").err()).contains(partition + ": Permission denied");
+            assertThat(topic(node, "restore", "closed").err()).contains(partition + ": Permission denied", "--force");
             Files.setPosixFilePermissions(partition, PosixFilePermissions.fromString("rwx------"));
             topic(node, "restore", "closed").expectSuccess();
         }
     }
 
+    private static String createTopic(NodeProcess node) {
+        try (RawKafka kafka = new RawKafka(node.port())) {
+            return kafka.createTopic("written", 1, Map.of()).name();
+        }
+    }
+
+    private static List<String> read(NodeProcess node, String topic) {
+        List<String> read = new ArrayList<>();
+        try (var consumer = Clients.byteConsumer(node)) {
+            Clients.readAll(consumer, topic, record -> read.add(new String(record.value(), StandardCharsets.UTF_8)));
+        }
+        return read;
+    }
+
+    private static void moveAndLink(Path folder, Path volume) throws IOException {
+        Path target = volume.resolve("moved");
+        Command.run(Deadline.get(), List.of("mv", folder.toString(), target.toString()))
+                .expectSuccess();
+        Command.run(Deadline.get(), List.of("sync", "--file-system", target.toString()))
+                .expectSuccess();
+        Files.createSymbolicLink(folder, target);
+    }
+
     /// The first commits bypass the journal, which is created in the background.
-    private static List<String> writeUntilJournaled(NodeProcess node, String topic) {
+    private static List<String> writeUntilRouted(NodeProcess node, String topic, String route) {
         List<String> written = new ArrayList<>();
         try (var producer = Clients.byteProducer(node, "acks", "all", "linger.ms", 0)) {
-            Awaitility.await("a journaled commit")
+            Awaitility.await("a commit by the route " + route)
                     .pollInSameThread()
                     .dontCatchUncaughtExceptions()
                     .until(() -> {
@@ -160,7 +234,7 @@ class UnreachableFilesTest {
                                 .body()
                                 .lines()
                                 .anyMatch(line ->
-                                        line.matches("chronik_group_commits_total\\{route=\"journal\"} [1-9].*"));
+                                        line.matches("chronik_group_commits_total\\{route=\"" + route + "\"} [1-9].*"));
                     });
         }
         return written;
