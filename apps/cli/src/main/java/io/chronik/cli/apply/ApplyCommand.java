@@ -208,7 +208,7 @@ public final class ApplyCommand extends AdministratorCommand {
         for (Risk risk : risks)
             if (!risk.flag().equals(Risk.PRUNE)
                     && !matches(risk.flag().equals(Risk.DATA_LOSS) ? mayLose : mayRepartition, risk.topic()))
-                missing.add("the change of topic " + risk.topic() + " needs " + risk.flag() + " " + risk.topic());
+                missing.add("the change of " + risk.subject() + " needs " + risk.flag() + " " + risk.topic());
         for (Change.SetPassword change : plan.all(Change.SetPassword.class)) {
             try {
                 passwords.check(change);

@@ -1,10 +1,14 @@
 package io.chronik.cli.apply;
 
+import io.chronik.admin.cluster.Topics;
 import io.chronik.commands.output.Counted;
+import io.chronik.metadata.share.DelaySettings;
 import io.chronik.protocol.AdminResults;
-import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.protocol.holds.HoldsRequest;
 import io.chronik.protocol.holds.TopicHolds;
+import io.chronik.protocol.identity.IdentityResponse.Identity;
+import io.chronik.protocol.identity.IdentityResponse.Rule;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -13,67 +17,118 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.SharePartitionOffsetInfo;
+import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.GroupIdNotFoundException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
 
-/// Counts the jobs that a share group no longer keeps from retention after a change of its settings. Nodes hold jobs
-/// only for a group that has a dead-letter topic or a `chronik.share.` setting.
-record EndedHolds(ClusterClients clients, Change.Configure change) {
-    List<Risk> risks() {
+/// Counts the jobs that a share group no longer keeps from retention after a change of its settings.
+record EndedHolds(ClusterClients clients, String group, Set<JobHold> ended, boolean hadDelays) {
+    private static final Set<AclOperation> IMPLY_DESCRIBE = Set.of(
+            AclOperation.ALL,
+            AclOperation.DESCRIBE,
+            AclOperation.READ,
+            AclOperation.WRITE,
+            AclOperation.DELETE,
+            AclOperation.ALTER);
+
+    static List<Risk> risks(ClusterClients clients, Change.Configure change) {
         if (change.resource().type() != ConfigResource.Type.GROUP) return List.of();
-        Map<String, String> after = OwnSettings.after(change.before(), change.values());
-        boolean endsAll = holdsJobs(change.before()) && !holdsJobs(after);
-        boolean endsFailed = hasDeadLetters(change.before()) && !hasDeadLetters(after);
-        if (!endsAll && !endsFailed) return List.of();
-        return topics().stream().flatMap(topic -> risk(topic, endsAll).stream()).toList();
+        Set<JobHold> ended = JobHold.ended(change.before(), OwnSettings.after(change.before(), change.values()));
+        if (ended.isEmpty()) return List.of();
+        boolean hadDelays = DelaySettings.dueHeader(change.before()).isPresent();
+        return new EndedHolds(clients, change.resource().name(), ended, hadDelays).risks();
     }
 
-    private Set<String> topics() {
-        String group = change.resource().name();
-        var offsets = clients.admin()
+    private List<Risk> risks() {
+        var listed = clients.admin()
                 .listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()))
                 .partitionsToOffsetInfo(group);
-        if (AdminResults.errorOf(offsets)
+        if (AdminResults.errorOf(listed)
                 .filter(GroupIdNotFoundException.class::isInstance)
-                .isPresent()) return Set.of();
-        return AdminResults.await(offsets).keySet().stream()
-                .map(TopicPartition::topic)
-                .collect(Collectors.toSet());
+                .isPresent()) return List.of();
+        Map<TopicPartition, SharePartitionOffsetInfo> offsets = AdminResults.await(listed);
+        Set<String> topics =
+                offsets.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+        List<Risk> risks = new ArrayList<>();
+        for (TopicDescription topic : Topics.existing(clients.admin(), topics)) {
+            long records = recordsFrom(firstHeld(topic, offsets));
+            if (records > 0) risks.add(risk(topic.name(), records, "up to " + Counted.of(records, "record")));
+        }
+        // The offsets silently leave out the topics that the caller may not describe.
+        if (!clients.identities()
+                .findIdentity(Optional.empty())
+                .map(EndedHolds::describesAllTopics)
+                .orElse(true))
+            risks.add(risk(Risk.OF_GROUP + group, Risk.UNKNOWN, "records in any topic that you may not describe"));
+        return risks;
     }
 
-    private Optional<Risk> risk(String topic, boolean endsAll) {
-        String group = change.resource().name();
-        TopicHolds holds = StateReader.ifAvailable(
-                        () -> clients.extensions().send(HoldsRequest.extension(), new HoldsRequest(topic)))
-                .orElse(new TopicHolds(List.of(), List.of()));
-        Map<TopicPartition, Long> starts = new HashMap<>();
-        holds.silentPartitions().forEach(partition -> starts.put(new TopicPartition(topic, partition), 0L));
-        for (TopicHolds.HeldRecords held : holds.holds())
-            if (held.holder().equals(group) && (endsAll || held.kind().equals("failed_jobs")))
-                starts.merge(new TopicPartition(topic, held.partition()), held.fromOffset(), Math::min);
-        if (starts.isEmpty()) return Optional.empty();
-        var ends = clients.admin()
-                .listOffsets(
-                        starts.keySet().stream().collect(Collectors.toMap(each -> each, _ -> OffsetSpec.latest())));
-        long records = starts.entrySet().stream()
-                .mapToLong(start ->
-                        AdminResults.await(ends.partitionResult(start.getKey())).offset() - start.getValue())
-                .sum();
-        return Optional.of(new Risk(
+    private Risk risk(String topic, long records, String what) {
+        return new Risk(
                 topic,
                 records,
-                "changing group " + group + " ends the hold on its unfinished jobs, so retention can delete up to "
-                        + Counted.of(records, "record"),
-                Risk.DATA_LOSS));
+                "changing group " + group + " ends the hold on its unfinished jobs, so retention can delete " + what,
+                Risk.DATA_LOSS);
     }
 
-    private static boolean holdsJobs(Map<String, String> settings) {
-        return hasDeadLetters(settings)
-                || settings.keySet().stream().anyMatch(name -> name.startsWith("chronik.share."));
+    private Map<TopicPartition, Long> firstHeld(
+            TopicDescription topic, Map<TopicPartition, SharePartitionOffsetInfo> offsets) {
+        Map<TopicPartition, Long> firsts = new HashMap<>();
+        TopicHolds holds = StateReader.ifAvailable(
+                        () -> clients.extensions().send(HoldsRequest.extension(), new HoldsRequest(topic.name())))
+                .orElse(new TopicHolds(List.of(), List.of()));
+        holds.silentPartitions().forEach(partition -> firsts.put(new TopicPartition(topic.name(), partition), 0L));
+        for (TopicHolds.HeldRecords held : holds.holds())
+            if (held.holder().equals(group)
+                    && ended.stream().anyMatch(kind -> kind.label().equals(held.kind())))
+                firsts.merge(new TopicPartition(topic.name(), held.partition()), held.fromOffset(), Math::min);
+        // A node lists only the delayed jobs that are near the group's start offset.
+        if (hadDelays && ended.contains(JobHold.DELAYED_JOBS))
+            for (int index = 0; index < topic.partitions().size(); index++) {
+                TopicPartition partition = new TopicPartition(topic.name(), index);
+                SharePartitionOffsetInfo start = offsets.get(partition);
+                firsts.merge(partition, start == null ? 0 : start.startOffset(), Math::min);
+            }
+        return firsts;
     }
 
-    private static boolean hasDeadLetters(Map<String, String> settings) {
-        return !settings.getOrDefault(DeadLetter.TOPIC_SETTING, "").isBlank();
+    private long recordsFrom(Map<TopicPartition, Long> firsts) {
+        Map<TopicPartition, Long> starts = offsets(firsts.keySet(), OffsetSpec.earliest());
+        firsts.forEach((partition, first) -> starts.merge(partition, first, Math::max));
+        return offsets(firsts.keySet(), OffsetSpec.latest()).entrySet().stream()
+                .mapToLong(end -> Math.max(0, end.getValue() - starts.getOrDefault(end.getKey(), 0L)))
+                .sum();
+    }
+
+    private Map<TopicPartition, Long> offsets(Set<TopicPartition> partitions, OffsetSpec spec) {
+        Map<TopicPartition, Long> offsets = new HashMap<>();
+        if (partitions.isEmpty()) return offsets;
+        var request = partitions.stream().collect(Collectors.toMap(each -> each, _ -> spec));
+        AdminResults.await(clients.admin().listOffsets(request).all())
+                .forEach((partition, found) -> offsets.put(partition, found.offset()));
+        return offsets;
+    }
+
+    /// False if in doubt.
+    private static boolean describesAllTopics(Identity caller) {
+        if (!caller.isAuthorizationEnabled() || caller.superUserAs().isPresent()) return true;
+        boolean isAllowed = false;
+        for (Rule rule : caller.acls()) {
+            if (rule.resourceType() != ResourceType.TOPIC) continue;
+            if (rule.permission() == AclPermissionType.DENY) {
+                if (rule.operation() == AclOperation.ALL || rule.operation() == AclOperation.DESCRIBE) return false;
+            } else
+                isAllowed |= IMPLY_DESCRIBE.contains(rule.operation())
+                        && rule.patternType() == PatternType.LITERAL
+                        && rule.resourceName().equals("*")
+                        && rule.host().equals("*");
+        }
+        return isAllowed;
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.cli.apply;
 
+import io.chronik.admin.security.PrincipalNames;
 import io.chronik.admin.security.Team;
 import io.chronik.cli.apply.file.AclEntries;
 import io.chronik.cli.security.quota.QuotaOwner;
@@ -48,7 +49,7 @@ final class ExportedEntries {
     static List<Map<String, Object>> access(AccessState state) {
         List<Map<String, Object>> entries = new ArrayList<>();
         state.users()
-                .forEach((name, mechanisms) -> add(entries, "user", name)
+                .forEach((name, mechanisms) -> add(entries, "user", PrincipalNames.written(name))
                         .put(
                                 "mechanisms",
                                 mechanisms.stream()

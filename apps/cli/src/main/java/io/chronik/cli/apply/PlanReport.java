@@ -19,7 +19,7 @@ record PlanReport(Output output, Plan plan, List<Risk> risks) {
         if (output.isJson()) return;
         List<String> lines = new ArrayList<>();
         listed(plan.all(Change.class)).forEach(change -> lines.add(change.text()));
-        risks.forEach(risk -> lines.add("warning: topic " + risk.topic() + ": " + risk.text()));
+        risks.forEach(risk -> lines.add("warning: " + risk.subject() + ": " + risk.text()));
         plan.notes().forEach(note -> lines.add("note: " + note));
         lines.forEach(line -> output.out().print(OneLine.of(line) + "\n"));
         output.out().flush();

@@ -64,7 +64,7 @@ record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long 
                         range.records(),
                         "goes to the trash with " + Counted.of(range.records(), "record"),
                         Risk.PRUNE)));
-        plan.all(Change.Configure.class).forEach(change -> risks.addAll(new EndedHolds(clients, change).risks()));
+        plan.all(Change.Configure.class).forEach(change -> risks.addAll(EndedHolds.risks(clients, change)));
         risks.sort(Comparator.comparing(Risk::topic).thenComparing(Risk::text));
         return risks;
     }

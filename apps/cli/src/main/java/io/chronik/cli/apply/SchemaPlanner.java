@@ -125,6 +125,14 @@ final class SchemaPlanner {
         values.keySet()
                 .removeIf(name -> CopiedConfig.isSame(before.getOrDefault(name, ""), after.getOrDefault(name, "")));
         if (values.isEmpty()) return;
+        // A reset deletes the whole config and writes the rest again, which a second run can do only from the file.
+        List<String> unlisted = after.keySet().stream()
+                .filter(name -> !wanted.containsKey(name))
+                .map(name -> name.equals(CopiedConfig.LEVEL) ? "compatibility" : name)
+                .toList();
+        if (values.containsValue(Optional.empty()) && !unlisted.isEmpty())
+            throw new Failure("the registry resets only a whole config, so list the settings that stay too: "
+                    + String.join(", ", unlisted));
         plan.step(List.of(new Change.ConfigureSubject(entry.place(), entry.subject(), before, values)));
         draft.configure(entry.subject(), after);
     }

@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
@@ -46,6 +47,8 @@ class ApplyTest {
         - {subject: broken, schema: '"int"', metadata: {properties: {owner: me}}}
         - {subject: broken, compatibility: null}
         - {subject: ":.test:a", configs: {normalize: true}, schema: {type: object, additionalProperties: false}}
+        - {user: User:Group:a}
+        - {principal: b, unchecked: true, acls: {deny: read, resource: ["group:a,b", "topic:a b"]}}
         - {user: ../1e3, mechanisms: SCRAM-SHA-512}
         - {team: Data Science, prefix: [ds., payments-ds-], allowOverlap: true, sqlGrant: true, members: ["CN=a,O=b"]}
         - {principal: Role:x, unchecked: true, acls: {allow: write, resource: group:a*, host: "::1"}}
@@ -381,6 +384,74 @@ class ApplyTest {
                 });
             }
             node.run("apply -y --reset-unlisted", file("group: unused")).ok();
+
+            // Switching delays off ends the hold too, also for a caller who cannot see the topic.
+            Path off = file("{group: workers, configs: {chronik.share.delay.enable: false}}");
+            assertThat(node.run("apply -y", off).failed()).contains("up to 1 record", "--allow-data-loss jobs");
+            node.addUser("ops");
+            node.run("acl add ops all group:workers").ok();
+            eventually(() -> assertThat(node.runAs("ops", "apply -y", off).failed())
+                    .contains("the change of group workers needs --allow-data-loss group:workers"));
+            node.run("acl add ops describe topic:*").ok();
+            eventually(() -> assertThat(node.runAs("ops", "apply -y", off).failed())
+                    .contains("--allow-data-loss jobs")
+                    .doesNotContain("group:workers"));
+            node.run("acl add --deny ops describe topic:jobs").ok();
+            eventually(() -> assertThat(node.runAs("ops", "apply -y", off).failed())
+                    .contains("--allow-data-loss group:workers"));
+            node.runAs("ops", "apply -y --allow-data-loss group:workers", off).ok();
+        }
+    }
+
+    @Test
+    void aDelayedJobFarBehindTheStartOffsetIsCounted() throws IOException {
+        try (SecuredNode node = node()) {
+            // Given a job that the node's list of holds does not reach
+            node.run("topic create jobs --partitions 1").ok();
+            node.run("group config workers -c chronik.share.delay.enable=true -c share.auto.offset.reset=earliest")
+                    .ok();
+            Map<String, Object> properties = new HashMap<>(node.cluster.properties());
+            properties.put("group.id", "workers");
+            try (var consumer =
+                    new KafkaShareConsumer<>(properties, new StringDeserializer(), new StringDeserializer())) {
+                consumer.subscribe(List.of("jobs"));
+                eventually(() -> {
+                    consumer.poll(Duration.ofMillis(100));
+                    assertThat(AdminResults.await(node.cluster
+                                    .admin()
+                                    .listShareGroupOffsets(Map.of("workers", new ListShareGroupOffsetsSpec()))
+                                    .partitionsToOffsetInfo("workers")))
+                            .isNotEmpty();
+                });
+            }
+            var job = new ProducerRecord<>("jobs", "key", "value");
+            job.headers().add("chronik.due", Utils.utf8(Long.toString(System.currentTimeMillis() + 3_600_000)));
+            try (var producer = node.cluster.producer(Map.of())) {
+                for (int i = 0; i < 9; i++)
+                    AdminResults.await(producer.send(new ProducerRecord<>("jobs", "x".repeat(500_000))));
+                AdminResults.await(producer.send(job));
+            }
+
+            // Then
+            assertThat(node.run("apply -y", file("{group: workers, configs: {chronik.share.delay.header: due}}"))
+                            .failed())
+                    .contains("up to 10 records");
+        }
+    }
+
+    @Test
+    void aResetOfASubjectsSettingNeedsTheOthersInTheFile() throws IOException {
+        try (SecuredNode node = node()) {
+            node.run("apply -y", file("{subject: a, compatibility: FULL, configs: {normalize: true}}"))
+                    .ok();
+
+            assertThat(node.run("apply -y", file("{subject: a, configs: {normalize: null}}"))
+                            .failed())
+                    .contains("list the settings that stay too: compatibility");
+
+            Path whole = file("{subject: a, compatibility: FULL, configs: {normalize: null}}");
+            assertThat(node.run("apply -y", whole).ok()).contains("1 change applied");
+            node.run("apply --check", whole).ok();
         }
     }
 

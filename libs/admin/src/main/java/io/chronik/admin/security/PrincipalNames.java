@@ -19,6 +19,11 @@ public final class PrincipalNames {
         return without(USER, written);
     }
 
+    /// The text that [#user] reads as `name`. Kafka's tools create SCRAM users whose names look like principals.
+    public static String written(String name) {
+        return name.startsWith(USER) || name.startsWith(Principals.GROUP) ? USER + name : name;
+    }
+
     public static List<String> users(List<String> written) {
         return written.stream().map(PrincipalNames::user).distinct().toList();
     }

@@ -19,6 +19,7 @@ import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /// Reads and writes the entry of a principal, in the words of `chronik acl add`. Kafka's tools also store ACLs that
 /// this command would reject or rewrite; those are written with `unchecked: true`.
@@ -67,6 +68,9 @@ public final class AclEntries {
         if (target.name().length() > 1 && target.name().endsWith("*"))
             throw new IllegalArgumentException(
                     "only a whole name can be *; for a prefix, write `pattern: prefixed` without the *");
+        if (target.type() == ResourceType.TOPIC && !target.name().matches("\\*|[\\w.-]+"))
+            throw new IllegalArgumentException("this ACL would match no topic: '" + target.name()
+                    + "' has characters that a topic's name cannot have");
         return AclSyntax.acl(target, pattern, access);
     }
 
@@ -100,10 +104,15 @@ public final class AclEntries {
                         .sorted()
                         .map(AclSyntax::lower)
                         .toList());
-        item.put("resource", kind.equals("cluster") ? kind : kind + ":" + acl.name());
+        item.put("resource", listOfOne(kind.equals("cluster") ? kind : kind + ":" + acl.name()));
         if (acl.pattern().equals(PatternType.PREFIXED.name())) item.put("pattern", "prefixed");
-        if (!acl.host().equals(AclHost.ANY)) item.put("host", acl.host());
+        if (!acl.host().equals(AclHost.ANY)) item.put("host", listOfOne(acl.host()));
         return item;
+    }
+
+    /// Only a text with a comma needs the brackets.
+    private static Object listOfOne(String text) {
+        return text.contains(",") ? List.of(text) : text;
     }
 
     private static boolean passesChecks(AclBinding acl) {

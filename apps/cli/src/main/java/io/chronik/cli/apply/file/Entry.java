@@ -69,6 +69,9 @@ record Entry(Place place, Map<String, Tree> fields) {
     }
 
     <T> List<T> list(String name, Function<String, T> parser) {
+        if (fields.get(name) instanceof Tree.Scalar one && one.text().contains(","))
+            throw one.place()
+                    .failure(name + " has a comma; write a list as [a, b], and one name with a comma as [\"a,b\"]");
         Set<T> values = new LinkedHashSet<>();
         for (Tree item : items(name))
             if (!values.add(parse(name, item, parser))) throw item.place().failure(item.text(name) + " is given twice");

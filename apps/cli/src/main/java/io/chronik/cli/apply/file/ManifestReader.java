@@ -146,9 +146,25 @@ final class ManifestReader {
 
     private void members(Entry entry, String group) {
         if (!entry.has("members")) throw entry.place().failure("members is missing; write [] for none");
+        // In brackets, YAML splits a distinguished name at its commas.
+        Tree previous = null;
+        for (Tree member : entry.items("members")) {
+            if (previous != null
+                    && isUnquotedAttribute(previous)
+                    && isUnquotedAttribute(member)
+                    && previous.place().line() == member.place().line())
+                throw member.place().failure("put each distinguished name in quotes, as in [\"CN=a,O=b\"]");
+            previous = member;
+        }
         declare(
                 "userGroup " + group,
                 new MembersEntry(entry.place(), group, entry.list("members", PrincipalNames::user)));
+    }
+
+    private static boolean isUnquotedAttribute(Tree member) {
+        return member instanceof Tree.Scalar name
+                && !name.isQuoted()
+                && name.text().contains("=");
     }
 
     private void team(Entry entry) {

@@ -46,6 +46,11 @@ class ManifestFilesTest {
         - topic: __consumer_offsets                     | 1: __consumer_offsets is an internal topic
         topics:~  - name: a                             | 1: a file is a list of entries
         - userGroup: a~  members:                       | 2: members has no value
+        - userGroup: a~  members: bob, eve              | 2: members has a comma
+        - userGroup: a~  members: [CN=bob,O=shop]       | 2: put each distinguished name in quotes
+        - team: a~  prefix: a-, b-                      | 2: prefix has a comma
+        - principal: a~  acls:~  - deny: all~    resource: group:a, group:b | 4: resource has a comma
+        - principal: a~  acls:~  - {deny: all, resource: topic:a topic:b}   | 3: this ACL would match no topic
         - principal: *~  acls: []                       | 1: invalid YAML
         - principal: a~  acls:~  - {allow: reed, resource: cluster} | 3: unknown operation reed
         - principal: a~  acls:~  - {deny: all, resource: group:a*}  | 3: only a whole name
