@@ -5,6 +5,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.security.DelegationToken;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.protocol.DidYouMean;
 import io.chronik.protocol.identity.IdentityResponse.RevokedUser;
 import io.chronik.security.acl.AuthorizationState;
 import io.chronik.server.api.configs.DeadLetterOwner;
@@ -30,7 +31,13 @@ record LeavingNotes(
         boolean hasOtherTokens) {
     List<String> all() {
         List<String> notes = new ArrayList<>();
-        addWaysIn(notes);
+        Set<String> known = knownNames();
+        if (!known.contains(user)
+                && !isInJaas
+                && !image.security().accounts().revocationOf(user).isBlocked())
+            notes.add("The cluster has no password, login, group or ACL for this name. Check its spelling"
+                    + suggestion(known));
+        addWaysIn(notes, known);
         addWaysBack(notes);
         for (String group : DeadLetterOwner.ownedBy(image, user).keySet())
             notes.add(
@@ -39,7 +46,12 @@ record LeavingNotes(
         return notes;
     }
 
-    private void addWaysIn(List<String> notes) {
+    private String suggestion(Set<String> known) {
+        String near = DidYouMean.among(known, user);
+        return near.isEmpty() ? "." : near;
+    }
+
+    private void addWaysIn(List<String> notes, Set<String> known) {
         if (!state.enabled())
             notes.add("Authorization is not enabled, so any client that can connect may do everything.");
         else if (state.exemptsAnonymous())
@@ -47,7 +59,7 @@ record LeavingNotes(
         if (hasOtherTokens)
             notes.add(
                     "Tokens for sasl.oauthbearer.* name their user by its subject claim. If this person gets them under another name, revoke that too.");
-        for (String other : similarNames()) notes.add(RevokedUser.similarNameNote(other));
+        for (String other : similarNames(known)) notes.add(RevokedUser.similarNameNote(other));
         for (DelegationToken token : image.security().tokens().values()) {
             if (token.renewers().stream().anyMatch(this::isUser)
                     && !isUser(token.owner())
@@ -77,8 +89,7 @@ record LeavingNotes(
                 "A cluster that is restored from an earlier backup has the user again, and so does one to which an old file is applied. Other clusters, such as mirrors, have their own users.");
     }
 
-    /// A person's password, certificate and provider account have different names.
-    private List<String> similarNames() {
+    private Set<String> knownNames() {
         SecurityImage security = image.security();
         Set<String> known = new TreeSet<>(security.credentials().keySet());
         security.accounts().groups().values().forEach(known::addAll);
@@ -89,11 +100,16 @@ record LeavingNotes(
                         state.policy().superUsers().stream())
                 .filter(principal -> principal.startsWith(type))
                 .forEach(principal -> known.add(principal.substring(type.length())));
+        return known;
+    }
+
+    /// A person's password, certificate and provider account have different names.
+    private List<String> similarNames(Set<String> known) {
         String own = personOf(user);
         return known.stream()
                 .filter(name -> !name.equals(user)
                         && personOf(name).equalsIgnoreCase(own)
-                        && !security.accounts().revocationOf(name).isBlocked())
+                        && !image.security().accounts().revocationOf(name).isBlocked())
                 .toList();
     }
 

@@ -221,6 +221,24 @@ class TeamCommandsTest {
     }
 
     @Test
+    void revokingAnUnknownNameSaysSo() {
+        assertThat(node.run("security user revoke anne --dry-run").ok())
+                .contains("no password, login, group or ACL", "did you mean ann");
+        assertThat(node.run("security user revoke ann --dry-run").ok()).doesNotContain("Check its spelling");
+    }
+
+    @Test
+    void aUserWhoseNameLooksLikeAPrincipalCanBeRevoked() {
+        node.addUser("User:zed");
+        eventually(() -> node.runAs("User:zed", "whoami").ok());
+
+        node.run("security user revoke User:User:zed").ok();
+
+        eventually(() -> node.runAs("User:zed", "whoami").failed());
+        node.run("security user reinstate User:User:zed").ok();
+    }
+
+    @Test
     void allNamesOfAPersonAreRevokedTogether() {
         assertThat(node.run("security user revoke ann ANONYMOUS").failed()).contains("your own user");
         node.runAs("ann", "whoami").ok();

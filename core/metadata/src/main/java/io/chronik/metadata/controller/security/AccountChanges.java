@@ -54,7 +54,8 @@ public final class AccountChanges {
     /// DENY ACLs stay. A token that the user has requested for someone else ends too, since the user knows its
     /// password.
     public static List<Command> revoke(SecurityImage image, String user, long nowMs) {
-        checkUser(user);
+        // Kafka's tools create SCRAM users with names such as `User:ann`.
+        if (!user.contains(":") || image.credentialsOf(user).isEmpty()) checkUser(user);
         KafkaPrincipal principal = Principals.user(user);
         Revocation before = image.accounts().revocationOf(user);
         List<Command> commands = new ArrayList<>();
