@@ -22,6 +22,8 @@ final class DirectFile implements DiskFile {
     /// Stays open after a failure, because another thread may be writing to it.
     private final DiskFile direct;
 
+    private final WrittenSectors written = new WrittenSectors();
+
     private volatile DiskFile file;
     private volatile boolean isDirect = true;
 
@@ -40,6 +42,7 @@ final class DirectFile implements DiskFile {
         if (isDirect) {
             try {
                 direct.write(source, position);
+                written.onWritten(position, position + source.position() - begin);
                 return;
             } catch (IOException e) {
                 fallBackToPageCache(e);
@@ -86,12 +89,23 @@ final class DirectFile implements DiskFile {
     @Override
     public void truncate(long sizeBytes) throws IOException {
         file.truncate(sizeBytes);
+        written.onTruncated();
     }
 
     @Override
     public void sync() throws IOException {
-        if (isDirect) direct.sync();
+        if (isDirect) syncDirect();
         else syncCached();
+    }
+
+    private void syncDirect() throws IOException {
+        long changes = written.changes();
+        if (written.isSynced(changes)) {
+            direct.syncOverwrites();
+        } else {
+            direct.sync();
+            written.onSynced(changes);
+        }
     }
 
     private synchronized void syncCached() throws IOException {

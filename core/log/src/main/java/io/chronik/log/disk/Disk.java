@@ -177,6 +177,11 @@ public interface Disk {
         /// earlier writes.
         void sync() throws IOException;
 
+        /// A cheaper [#sync], for when the writes since the last one have only replaced durable bytes.
+        default void syncOverwrites() throws IOException {
+            sync();
+        }
+
         /// The channel behind this file, when there is one, for sendfile.
         default Optional<FileChannel> channel() {
             return Optional.empty();

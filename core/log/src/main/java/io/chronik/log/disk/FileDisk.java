@@ -249,6 +249,12 @@ public final class FileDisk implements Disk {
             Ext4Abort.detectIn(path.resolveSibling(""), () -> file.force(false));
         }
 
+        /// They do not depend on the file system's journal.
+        @Override
+        public void syncOverwrites() throws IOException {
+            file.force(false);
+        }
+
         @Override
         public Optional<FileChannel> channel() {
             return Optional.of(file);

@@ -89,6 +89,11 @@ final class LinuxSectorFile implements DiskFile {
     }
 
     @Override
+    public void syncOverwrites() throws IOException {
+        plain.syncOverwrites();
+    }
+
+    @Override
     public void close() throws IOException {
         try (plain) {
             calls.close(descriptor, path());
