@@ -7,6 +7,8 @@
 /// The newest bytes of a growing file are in its [Tail] (`docs/design/log.md`). [Tails] starts and ends them,
 /// [TailMemory] is their shared memory, [TailWriter] writes them to their files, and [TailActivity] decides
 /// what each may use.
+///
+/// [Ballast] and [PartitionsVolume] are files of the data directory as a whole.
 @NullMarked
 package io.chronik.log.file;
 

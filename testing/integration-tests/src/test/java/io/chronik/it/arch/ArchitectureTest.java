@@ -113,7 +113,7 @@ class ArchitectureTest {
         mayUse("replication", "base", "log");
         mayUse("coordinators", "base", "metadata");
         mayUse("schemas", "base");
-        mayUse("objectstore", "base");
+        mayUse("objectstore", "base", "log.disk");
         mayUse("protocol", "base");
         mayUse("admin", "base", "protocol", "schemas");
         mayUse("host", "base", "log", "metadata");

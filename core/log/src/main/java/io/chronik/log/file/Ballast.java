@@ -1,5 +1,7 @@
-package io.chronik.log.disk;
+package io.chronik.log.file;
 
+import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
