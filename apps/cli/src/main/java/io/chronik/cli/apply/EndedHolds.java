@@ -8,6 +8,7 @@ import io.chronik.protocol.holds.HoldsRequest;
 import io.chronik.protocol.holds.TopicHolds;
 import io.chronik.protocol.identity.IdentityResponse.Identity;
 import io.chronik.protocol.identity.IdentityResponse.Rule;
+import io.chronik.security.acl.AclPolicy;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -29,14 +30,6 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// Counts the jobs that a share group no longer keeps from retention after a change of its settings.
 record EndedHolds(ClusterClients clients, String group, Set<JobHold> ended, boolean hadDelays) {
-    private static final Set<AclOperation> IMPLY_DESCRIBE = Set.of(
-            AclOperation.ALL,
-            AclOperation.DESCRIBE,
-            AclOperation.READ,
-            AclOperation.WRITE,
-            AclOperation.DELETE,
-            AclOperation.ALTER);
-
     static List<Risk> risks(ClusterClients clients, Change.Configure change) {
         if (change.resource().type() != ConfigResource.Type.GROUP) return List.of();
         Set<JobHold> ended = JobHold.ended(change.before(), OwnSettings.after(change.before(), change.values()));
@@ -118,17 +111,14 @@ record EndedHolds(ClusterClients clients, String group, Set<JobHold> ended, bool
     /// False if in doubt.
     private static boolean describesAllTopics(Identity caller) {
         if (!caller.isAuthorizationEnabled() || caller.superUserAs().isPresent()) return true;
-        boolean isAllowed = false;
-        for (Rule rule : caller.acls()) {
-            if (rule.resourceType() != ResourceType.TOPIC) continue;
-            if (rule.permission() == AclPermissionType.DENY) {
-                if (rule.operation() == AclOperation.ALL || rule.operation() == AclOperation.DESCRIBE) return false;
-            } else
-                isAllowed |= IMPLY_DESCRIBE.contains(rule.operation())
-                        && rule.patternType() == PatternType.LITERAL
-                        && rule.resourceName().equals("*")
-                        && rule.host().equals("*");
-        }
-        return isAllowed;
+        List<Rule> rules = caller.acls().stream()
+                .filter(rule -> rule.resourceType() == ResourceType.TOPIC
+                        && AclPolicy.covers(rule.binding().entry(), AclOperation.DESCRIBE))
+                .toList();
+        return rules.stream().allMatch(rule -> rule.permission() == AclPermissionType.ALLOW)
+                && rules.stream()
+                        .anyMatch(rule -> rule.patternType() == PatternType.LITERAL
+                                && rule.resourceName().equals("*")
+                                && rule.host().equals("*"));
     }
 }

@@ -176,7 +176,7 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
     }
 
     /// Allowing READ, WRITE, DELETE or ALTER implies DESCRIBE. Denying an operation implies nothing else.
-    private static boolean covers(AccessControlEntry entry, AclOperation operation) {
+    public static boolean covers(AccessControlEntry entry, AclOperation operation) {
         if (entry.operation() == AclOperation.ALL || entry.operation() == operation) return true;
         if (entry.permissionType() == AclPermissionType.DENY) return false;
         return (operation == AclOperation.DESCRIBE && IMPLY_DESCRIBE.contains(entry.operation()))
