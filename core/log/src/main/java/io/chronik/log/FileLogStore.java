@@ -54,7 +54,7 @@ import org.slf4j.LoggerFactory;
 ///     <dataDir>/closed-logs              what the last clean stop knew about the logs
 ///     <dataDir>/high-watermarks          how far each partition was committed
 ///     <dataDir>/commit-journal           small appends of many logs, see CommitJournal
-///     <dataDir>/partitions-volume        present if the next is on another file system
+///     <dataDir>/partitions-volume        present if partitions/ is on another file system
 ///     <dataDir>/partitions/<topic uuid>-<partition>/
 ///     <dataDir>/quarantine/<since ms>-<topic uuid>-<partition>/
 public final class FileLogStore implements LogStore {

@@ -249,7 +249,7 @@ public final class FileDisk implements Disk {
             Ext4Abort.detectIn(path.resolveSibling(""), () -> file.force(false));
         }
 
-        /// They do not depend on the file system's journal.
+        /// An overwrite does not depend on the file system's journal, so it needs no [Ext4Abort] check.
         @Override
         public void syncOverwrites() throws IOException {
             file.force(false);
