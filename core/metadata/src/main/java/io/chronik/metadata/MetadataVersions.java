@@ -50,8 +50,12 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// revocations, which it would not enforce.
     public static final short LONG_ABSENCES = 9;
 
+    /// Adds no command, but formats in which a copy of a log has all that its source knew. An older node could not
+    /// read them.
+    public static final short WHOLE_COPIES = 10;
+
     public static final MetadataVersions OF_THIS_RELEASE =
-            new MetadataVersions(new Supported(FIRST, LONG_ABSENCES), MetadataVersions::requiredBy);
+            new MetadataVersions(new Supported(FIRST, WHOLE_COPIES), MetadataVersions::requiredBy);
 
     /// A release that adds a command, or a version of one, assigns it the next metadata version here.
     private static int requiredBy(Command command) {
@@ -128,6 +132,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case LONG_ABSENCES ->
                         "data directories that return, certificates that nodes renew, new Iceberg formats, user groups"
                                 + " and logins";
+                    case WHOLE_COPIES -> "a new format of producer snapshots";
                     default -> null;
                 });
     }
