@@ -42,8 +42,8 @@ public final class DamageRepair {
         log.context.damage().repairWith(listener);
     }
 
-    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right after
-    /// opening, if another replica can supply the batch.
+    /// Treats the last batch as damaged if recovery has found it after a gap that nothing confirms. Call it right
+    /// after opening, if another replica can supply the batch.
     public void doubtUnconfirmedEnd() {
         if (unconfirmed.isEmpty() || unconfirmed.get().toOffset() != log.extent.end()) return;
         log.context.damage().report(unconfirmed.get());
@@ -147,8 +147,10 @@ public final class DamageRepair {
         forgetMissedProducers();
         // An uncommitted batch has no response yet. If it is skipped, its retry must not pass for a duplicate.
         if (done.skips(0, Long.MAX_VALUE)) {
-            log.producers.forget(batch ->
-                    batch.baseOffset() >= committedOffset && done.skips(batch.baseOffset(), batch.lastOffset() + 1));
+            log.producers
+                    .rebuild()
+                    .forget(batch -> batch.baseOffset() >= committedOffset
+                            && done.skips(batch.baseOffset(), batch.lastOffset() + 1));
         }
         log.mirror().closeDeletedTransactions();
         log.publish();
@@ -221,13 +223,13 @@ public final class DamageRepair {
         log.checkpoints.onSwapped(0);
         log.segments.deleteReplaced(sources, old);
         if (missed.isEmpty()) return;
-        log.producers.onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
+        log.producers.rebuild().onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
     }
 
     void forgetMissedProducers() {
         long endOffset = log.context.damage().takeForgottenEndOffset();
         if (endOffset == 0) return;
-        log.producers.onMissedBelow(endOffset);
+        log.producers.rebuild().onMissedBelow(endOffset);
         log.tiering().keepProducersBelow(log.extent.start());
     }
 }

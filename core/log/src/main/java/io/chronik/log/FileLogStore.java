@@ -5,6 +5,7 @@ import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.CheckpointFile.Sync;
@@ -119,6 +120,7 @@ public final class FileLogStore implements LogStore {
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, partitions),
                 ClosedLogs.open(disk, dataDir),
+                new AtomicReference<>(StateFormat.LEGACY),
                 background,
                 options,
                 foundDurable,
@@ -403,6 +405,11 @@ public final class FileLogStore implements LogStore {
     @Override
     public void allowOverlappedCommits() {
         services.journal().allowOverlap();
+    }
+
+    @Override
+    public void useCurrentStateFormat() {
+        services.format().set(StateFormat.CURRENT);
     }
 
     public RouteSetting commitRoute() {

@@ -50,6 +50,7 @@ final class LogOpener {
                 damage,
                 new UnconfirmedEpochs(services.disk(), directory),
                 services.pacer(),
+                services.format()::get,
                 new Object());
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());
         LogRecovery recovery = new LogRecovery(files, settings, producers, services.foundDurable(), nowMs);

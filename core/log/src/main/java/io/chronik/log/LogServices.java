@@ -2,6 +2,7 @@ package io.chronik.log;
 
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskPacer;
@@ -19,6 +20,7 @@ import java.util.function.Consumer;
 ///
 /// @param space is asked before records are written
 /// @param closedLogs the logs' state at the last clean shutdown
+/// @param format the newest format that the metadata version allows
 /// @param background runs the work that no lane may wait for, such as deleting files and writing checkpoints
 /// @param foundDurable whether everything that the previous process wrote was made durable before any log was
 ///     opened
@@ -32,6 +34,7 @@ record LogServices(
         IndexCache indexes,
         DirectorySync partitions,
         ClosedLogs closedLogs,
+        AtomicReference<StateFormat> format,
         RoutineExecutor background,
         LogStoreOptions options,
         boolean foundDurable,

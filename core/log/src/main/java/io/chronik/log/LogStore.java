@@ -79,8 +79,11 @@ public interface LogStore extends AutoCloseable {
     /// Allows formats that earlier releases cannot read. Call it once the cluster can no longer be rolled back.
     void useNewestFormats();
 
-    /// The same for the journal format that lets group commits overlap, which is newer still.
+    /// Allows the journal format that lets group commits overlap.
     default void allowOverlappedCommits() {}
+
+    /// Makes all logs write [io.chronik.log.config.StateFormat#CURRENT].
+    default void useCurrentStateFormat() {}
 
     /// Call after all logs are closed. Writes the clean-shutdown marker and unlocks the directory.
     @Override

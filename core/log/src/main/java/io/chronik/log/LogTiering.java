@@ -101,8 +101,8 @@ public final class LogTiering {
         return new StartSnapshot(log.context.files());
     }
 
-    /// Appends the abort markers that the log lacks after a restore or an unclean election has cut it off: one for each
-    /// of `open` that has no marker from `fromOffset` on. Reads all batch headers from there.
+    /// Appends the abort markers that the log lacks after a restore or an unclean election has cut it off: one for
+    /// each of `open` that has no marker from `fromOffset` on. Reads all batch headers from there.
     public void abortCutTransactions(List<CutTransaction> open, long fromOffset, int leaderEpoch, long nowMs) {
         log.checkWritable();
         try {
@@ -125,7 +125,7 @@ public final class LogTiering {
 
     /// The batches below `endOffset` were restored from another log, so a producer with one of their ids starts anew.
     public void setRestoredEnd(long endOffset) {
-        log.producers.setRestoredEnd(endOffset);
+        log.producers.eviction().setRestoredEnd(endOffset);
     }
 
     /// The caller fills the result on a background thread, passes it to [#prepend], and closes it.
@@ -150,7 +150,7 @@ public final class LogTiering {
             throw log.broken("adding restored records to " + log.id(), e);
         }
         log.compaction().onPrepended(startOffset);
-        log.producers.admitFormer();
+        log.producers.eviction().admitFormer();
         log.publish();
         log.requestCheckpoint();
         return true;

@@ -171,7 +171,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     private void stopCounting() {
-        producers.stopCounting();
+        producers.eviction().stopCounting();
         if (indexMemory != null) indexMemory.onChanged(null);
         indexMemory = null;
     }
@@ -227,7 +227,7 @@ final class SegmentedLog implements PartitionLog {
     private boolean knowsAllProducers(long nowMs) {
         boolean hasAll = extent.start() == 0 && compaction.cleanEndOffset() == 0 && !view.damaged();
         long expirationMs = context.services().options().producerIdExpirationMs();
-        return hasAll && producers.mayBeAll() && segments.areYoungerThan(expirationMs, nowMs);
+        return hasAll && producers.eviction().hasForgottenNone() && segments.areYoungerThan(expirationMs, nowMs);
     }
 
     @Override
@@ -340,12 +340,12 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void admitFormerProducers() {
-        producers.admitFormer();
+        producers.eviction().admitFormer();
     }
 
     @Override
     public void countProducersIn(MemoryPool pool) {
-        producers.countIn(pool);
+        producers.eviction().countIn(pool);
     }
 
     @Override
@@ -356,7 +356,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void forgetIdleProducers(long olderThanMs) {
-        producers.forgetIdle(olderThanMs);
+        producers.eviction().forgetIdle(olderThanMs);
     }
 
     // ---- Durability ----
@@ -466,7 +466,7 @@ final class SegmentedLog implements PartitionLog {
         compaction.forgetFrom(newEndOffset);
         try {
             if (newEndOffset < extent.start()) tiering.startSnapshot().delete();
-            producers.beforeTruncation(newEndOffset, headers());
+            producers.rebuild().beforeTruncation(newEndOffset, headers());
             beforeTruncation();
             extent.onTruncated(segments.truncateTo(newEndOffset));
             afterTruncation();
@@ -489,7 +489,9 @@ final class SegmentedLog implements PartitionLog {
         synced.onTruncated(extent.end());
         compaction.forgetFrom(extent.end());
         // Producers expire from this time on, so it must not be before any of their appends.
-        producers.onTruncated(extent.end(), compaction.cleanEndOffset(), headers(), Math.max(openedMs, lastAppendMs));
+        producers
+                .rebuild()
+                .onTruncated(extent.end(), compaction.cleanEndOffset(), headers(), Math.max(openedMs, lastAppendMs));
         mirror.closeDeletedTransactions();
         repair.forgetMissedProducers();
         publish();

@@ -3,6 +3,7 @@ package io.chronik.log;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
@@ -69,6 +70,7 @@ public final class SingleLog {
                     indexes,
                     new DirectorySync(disk, directory.resolveSibling("")),
                     ClosedLogs.none(disk, directory),
+                    new AtomicReference<>(StateFormat.LEGACY),
                     background,
                     options,
                     false,

@@ -6,6 +6,7 @@ import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.checkpoint.HighWatermarks;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.DiskPacer;
@@ -96,6 +97,7 @@ public final class SimulatedLogs {
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, partitions),
                 ClosedLogs.open(disk, dataDir),
+                new AtomicReference<>(StateFormat.LEGACY),
                 background::execute,
                 options,
                 true,
@@ -246,5 +248,9 @@ public final class SimulatedLogs {
     /// Where the segments of a partition are.
     public static Path directory(Path dataDir, TopicIdPartition id) {
         return dataDir.resolve(PARTITIONS).resolve(PartitionDirectory.name(id.topicId(), id.partition()));
+    }
+
+    public void useCurrentStateFormat() {
+        services.format().set(StateFormat.CURRENT);
     }
 }

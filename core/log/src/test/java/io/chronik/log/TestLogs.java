@@ -5,6 +5,7 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.ClosedLogs;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
@@ -71,6 +72,7 @@ public final class TestLogs {
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, dataDir.resolve("partitions")),
                 readClosedLogs(),
+                new AtomicReference<>(StateFormat.CURRENT),
                 task -> background.execute(task),
                 options,
                 foundDurable,

@@ -1,6 +1,7 @@
 package io.chronik.tiers.read;
 
 import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
@@ -325,5 +326,10 @@ final class TieredLog implements LogView {
     @Override
     public boolean isInTransaction(long producerId, short producerEpoch) {
         return local.isInTransaction(producerId, producerEpoch);
+    }
+
+    @Override
+    public StateFormat stateFormat() {
+        return local.stateFormat();
     }
 }

@@ -4,7 +4,6 @@ import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.disk.RoutineExecutor;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.PartitionDirectory;
-import io.chronik.log.producer.ProducerEntry;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogFiles;
@@ -55,7 +54,7 @@ public final class CheckpointWriter {
                 List<Segment> segments,
                 List<DamagedRange> damage,
                 LeaderEpochHistory epochs) {
-            boolean keepsProducers = !producers.entries().isEmpty();
+            boolean keepsProducers = !producers.isEmpty();
             List<Segment.Metadata> metadata =
                     segments.stream().map(Segment::metadata).toList();
             return new Image(
@@ -121,8 +120,8 @@ public final class CheckpointWriter {
     }
 
     private static ClosedLog closed(Image image) {
-        List<ProducerEntry> producers =
-                image.producers.map(ProducerSnapshot::entries).orElse(List.of());
+        ProducerSnapshot producers =
+                image.producers.orElse(new ProducerSnapshot(image.checkpoint.recoveryPoint(), List.of()));
         return new ClosedLog(image.checkpoint, image.epochs, producers);
     }
 
@@ -142,7 +141,14 @@ public final class CheckpointWriter {
     private void writeFiles(Image image, Sync sync) throws IOException {
         writeGrowingIndex(image);
         if (image.producers.isPresent())
-            image.producers.get().write(files.disk(), files.directory(), image.checkpoint.lastEpoch(), sync);
+            image.producers
+                    .get()
+                    .write(
+                            files.disk(),
+                            files.directory(),
+                            image.checkpoint.lastEpoch(),
+                            files.format().get(),
+                            sync);
         files.unconfirmedEpochs().store();
         OffsetCheckpoints.of(files).writeEpochs(image.epochs, image.checkpoint.recoveryPoint(), sync);
         image.checkpoint.write(files.disk(), files.directory(), sync);

@@ -3,17 +3,15 @@ package io.chronik.log.checkpoint;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ProducerEntry;
 import io.chronik.log.producer.ProducerEntry.Batch;
+import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.producer.ProducerSnapshotCodec;
 import java.util.ArrayList;
 import java.util.List;
 
 /// The state of a log when it was closed. Its recovery point is its end offset, and everything below is durable.
-public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, List<ProducerEntry> producers) {
+public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, ProducerSnapshot producers) {
     private static final String EPOCH = "epoch";
     private static final String PRODUCER = "producer";
-
-    public ClosedLog {
-        producers = List.copyOf(producers);
-    }
 
     /// The first line belongs to the checkpoint; see [LogCheckpoint#lines()].
     List<String> lines() {
@@ -21,7 +19,7 @@ public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, Lis
         for (LeaderEpochHistory.Start start : epochs.starts()) {
             lines.add(EPOCH + " " + start.epoch() + " " + start.startOffset());
         }
-        for (ProducerEntry producer : producers) lines.add(line(producer));
+        for (ProducerEntry producer : producers.entries()) lines.add(line(producer));
         return lines;
     }
 
@@ -53,7 +51,11 @@ public record ClosedLog(LogCheckpoint checkpoint, LeaderEpochHistory epochs, Lis
                 default -> ofCheckpoint.add(line);
             }
         }
-        return new ClosedLog(LogCheckpoint.parse(ofCheckpoint), new LeaderEpochHistory(epochs), producers);
+        LogCheckpoint checkpoint = LogCheckpoint.parse(ofCheckpoint);
+        return new ClosedLog(
+                checkpoint,
+                new LeaderEpochHistory(epochs),
+                ProducerSnapshotCodec.fromLegacyEntries(checkpoint.recoveryPoint(), producers));
     }
 
     private static ProducerEntry producer(String[] words) {

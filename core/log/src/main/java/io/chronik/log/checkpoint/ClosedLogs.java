@@ -82,16 +82,16 @@ public final class ClosedLogs {
         take(formerId, partition).ifPresent(log -> logs.put(PartitionDirectory.name(topicId, partition), log));
     }
 
-    /// Keeps `closed` for [#write()]. Returns false if it is too large, or has transaction state, which this format
-    /// cannot hold.
+    /// Keeps `closed` for [#write()]. Returns false if it is too large, or has what this format cannot hold:
+    /// transaction state, skipped gaps or evicted producers.
     synchronized boolean add(Uuid topicId, int partition, ClosedLog closed) {
         int lines = closed.checkpoint().segments().size()
                 + closed.checkpoint().damage().size()
                 + closed.epochs().starts().size()
-                + closed.producers().size();
-        boolean hadTransactions = closed.producers().stream()
+                + closed.producers().entries().size();
+        boolean hadTransactions = closed.producers().entries().stream()
                 .anyMatch(producer -> !producer.transactions().equals(ProducerEntry.Transactions.NONE));
-        if (lines > maxLines || hadTransactions) return false;
+        if (lines > maxLines || hadTransactions || !closed.producers().hasOnlyEntries()) return false;
         logs.put(PartitionDirectory.name(topicId, partition), closed);
         return true;
     }

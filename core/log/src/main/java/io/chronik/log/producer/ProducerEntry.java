@@ -112,6 +112,10 @@ public record ProducerEntry(
         return batches.stream().anyMatch(batch -> batch.firstSequence == sequence && hasEnded(batch));
     }
 
+    boolean hasSkippedBatch() {
+        return batches.stream().anyMatch(Batch::isSkipped);
+    }
+
     /// Whether the batch with `sequence` is skipped, and its producer may still await it.
     boolean hasSkippedBatchAt(int sequence) {
         return batches.stream().anyMatch(batch -> batch.isSkipped() && batch.contains(sequence) && !hasEnded(batch));
@@ -156,12 +160,17 @@ public record ProducerEntry(
         return batches.isEmpty() ? RecordBatch.NO_SEQUENCE : batches.getLast().lastSequence;
     }
 
-    /// -1 without batches.
+    /// The sequence number with which the producer's next batch of `batchEpoch` should begin.
+    int nextSequence(short batchEpoch) {
+        return batchEpoch == epoch ? BatchHeader.sequenceAfter(lastSequence(), 1) : 0;
+    }
+
+    /// The last offset of the last batch, or -1.
     long lastBatchOffset() {
         return batches.isEmpty() ? -1 : batches.getLast().lastOffset;
     }
 
-    /// Of its last batch or marker, or -1.
+    /// The last offset of the last batch or marker, or -1.
     long lastOffset() {
         return Math.max(transactions.endedAt, lastBatchOffset());
     }

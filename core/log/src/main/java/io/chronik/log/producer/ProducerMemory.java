@@ -43,7 +43,7 @@ final class ProducerMemory {
         return !pool.fitsInReserve(1, 1);
     }
 
-    /// The same for a log that is being recovered, and has no pool yet.
+    /// Whether `producers` are too many for a log that is being recovered, and has no pool yet.
     static boolean isOverdrawnBy(int producers) {
         return bytesOf(producers) > Runtime.getRuntime().maxMemory() / 4;
     }

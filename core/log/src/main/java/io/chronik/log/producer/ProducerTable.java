@@ -6,8 +6,8 @@ import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// The producers of one log, by id. All are [packed][PackedProducers] but the one that was used last, so a log with one
-/// busy producer pays nothing for that. Thread-safe.
+/// The producers of one log, by id. All are [packed][PackedProducers] but the one that was used last, so a log with
+/// one busy producer pays nothing for that. Thread-safe.
 final class ProducerTable {
     /// Adding or removing a producer copies one page.
     private static final int PAGE_PRODUCERS = 128;
@@ -81,13 +81,6 @@ final class ProducerTable {
     /// A copy, sorted by producer id.
     synchronized List<ProducerEntry> all() {
         return new PackedProducers(packed());
-    }
-
-    /// `first`, followed by [#all].
-    synchronized List<ProducerEntry> allAfter(List<ProducerEntry> first) {
-        List<byte[]> all = packed();
-        for (ProducerEntry entry : first.reversed()) all.addFirst(PackedProducers.pack(entry));
-        return new PackedProducers(all);
     }
 
     /// Those of [#all] that were last updated before `timeMs`. The others are not unpacked.

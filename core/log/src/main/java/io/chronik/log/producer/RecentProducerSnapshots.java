@@ -35,7 +35,10 @@ final class RecentProducerSnapshots {
         for (int left = snapshots.size(); left > 0; left--) {
             ProducerSnapshot oldest = snapshots.removeFirst();
             snapshots.addLast(new ProducerSnapshot(
-                    oldest.offset(), oldest.entries().stream().map(change).toList()));
+                    oldest.offset(),
+                    oldest.entries().stream().map(change).toList(),
+                    oldest.skippedGaps(),
+                    oldest.evictedProducers()));
         }
     }
 

@@ -16,7 +16,8 @@ public record StartSnapshot(LogFiles files) {
 
     /// Durable once the directory is synced.
     public void write(ProducerSnapshot snapshot) throws IOException {
-        CheckpointFile.replace(files.disk(), path(), snapshot.encode(), CheckpointFile.Sync.BEFORE_RENAME);
+        CheckpointFile.replace(
+                files.disk(), path(), snapshot.encode(files.format().get()), CheckpointFile.Sync.BEFORE_RENAME);
     }
 
     /// `known`, unless this snapshot is newer. Segments below the log start may have gaps.

@@ -2,8 +2,9 @@
 /// stable offset. It relies on `batch`, and on `segment` to rebuild its state from the log.
 ///
 /// Start reading at [ClientAppend], which decides whether a client's batch is written, and then at
-/// [ProducerStates]. [UnstableTransactions] computes the [LastStableOffset], and [ProducerSnapshot] is the stored
-/// form of the state.
+/// [SequenceCheck]. [ProducerStates] follows the appends, [ProducerRebuild] all other changes of the log, and
+/// [ProducerEviction] forgets producers. [UnstableTransactions] computes the [LastStableOffset], and
+/// [ProducerSnapshot] is the stored form of the state.
 @NullMarked
 package io.chronik.log.producer;
 

@@ -1,6 +1,7 @@
 package io.chronik.log.read;
 
 import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
@@ -421,5 +422,10 @@ public record LogState(
                 throw files.damage().failure(range);
             }
         }
+    }
+
+    @Override
+    public StateFormat stateFormat() {
+        return files.format().get();
     }
 }

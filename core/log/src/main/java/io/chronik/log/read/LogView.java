@@ -1,6 +1,7 @@
 package io.chronik.log.read;
 
 import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ActiveProducer;
@@ -196,4 +197,7 @@ public interface LogView {
     default List<AbortedTransaction> aborted(LogSlice slice, long fromOffset, long toOffset) {
         return aborted(fromOffset, toOffset);
     }
+
+    /// The format in which this log's state may be sent to other nodes.
+    StateFormat stateFormat();
 }

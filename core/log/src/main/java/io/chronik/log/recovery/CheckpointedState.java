@@ -147,9 +147,7 @@ final class CheckpointedState {
     }
 
     Optional<ProducerSnapshot> producers() {
-        if (closed != null) {
-            return Optional.of(new ProducerSnapshot(closed.checkpoint().recoveryPoint(), closed.producers()));
-        }
+        if (closed != null) return Optional.of(closed.producers());
         return storedProducers.map(ProducerSnapshot.Stored::snapshot);
     }
 

@@ -147,8 +147,8 @@ public final class LogRecovery {
         ProducerSnapshot snapshot = known.producersAtStart()
                 .filter(stored -> stored.offset() > checkpointed.offset() && stored.offset() <= endOffset)
                 .orElse(checkpointed);
-        producers.restore(snapshot, log, endOffset);
-        if (!files.damage().ranges().isEmpty()) producers.remember(snapshot);
+        producers.rebuild().restore(snapshot, log, endOffset);
+        if (!files.damage().ranges().isEmpty()) producers.rebuild().remember(snapshot);
         long producersFrom = snapshot.offset();
         Optional<LogCheckpoint> checkpoint = known.checkpoint();
         StoredEpochs stored = known.epochs().orElse(new StoredEpochs(LeaderEpochHistory.EMPTY, startOffset));

@@ -1,5 +1,6 @@
 package io.chronik.log.segment;
 
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.epoch.LeaderEpochHistory;
@@ -7,6 +8,7 @@ import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.SegmentFile;
 import java.io.IOException;
+import java.util.function.Supplier;
 
 /// The files of one log: its directory, its indexes, and the ranges that are known to be damaged. This is all that
 /// reads, recovery, checkpoints and compaction need to reach the disk. Thread-safe.
@@ -20,6 +22,7 @@ public record LogFiles(
         DamagedRanges damage,
         UnconfirmedEpochs unconfirmedEpochs,
         DiskPacer pacer,
+        Supplier<StateFormat> format,
         Object swapLock) {
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.
     public SegmentFile segmentFile(long baseOffset) {

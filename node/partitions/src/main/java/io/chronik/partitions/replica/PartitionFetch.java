@@ -115,7 +115,12 @@ final class PartitionFetch {
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
             case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) ->
                 Optional.of(LogStartField.addRetainedBytes(
-                        LogStartField.add(ProducerStateField.add(outOfRange(endOffset), producers), start),
+                        LogStartField.add(
+                                ProducerStateField.add(
+                                        outOfRange(endOffset),
+                                        producers,
+                                        watched.partition().view().log().stateFormat()),
+                                start),
                         watched.partition().view()));
             case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
         };

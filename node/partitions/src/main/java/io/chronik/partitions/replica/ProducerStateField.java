@@ -1,6 +1,7 @@
 package io.chronik.partitions.replica;
 
 import io.chronik.base.Tags;
+import io.chronik.log.config.StateFormat;
 import io.chronik.log.producer.ProducerSnapshot;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -13,9 +14,10 @@ import org.apache.kafka.common.protocol.types.RawTaggedField;
 final class ProducerStateField {
     private ProducerStateField() {}
 
-    static PartitionData add(PartitionData response, Optional<ProducerSnapshot> producers) {
+    static PartitionData add(PartitionData response, Optional<ProducerSnapshot> producers, StateFormat format) {
         producers.ifPresent(snapshot -> response.unknownTaggedFields()
-                .add(new RawTaggedField(Tags.PRODUCER_STATE, snapshot.encode().array())));
+                .add(new RawTaggedField(
+                        Tags.PRODUCER_STATE, snapshot.encode(format).array())));
         return response;
     }
 

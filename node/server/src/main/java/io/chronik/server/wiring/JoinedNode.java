@@ -71,8 +71,10 @@ public record JoinedNode(
         metadata.addListener(memory);
         metadata.addListener(
                 new HeapReport(memory.limits(), metadata, resources.lanes().lane("heap report")));
-        metadata.addListener(
-                new JournalFormatGate(resources.store()::useNewestFormats, resources.store()::allowOverlappedCommits));
+        metadata.addListener(new LogFormatGate(
+                resources.store()::useNewestFormats,
+                resources.store()::allowOverlappedCommits,
+                resources.store()::useCurrentStateFormat));
         metadata.addListener(delta -> {
             if (delta.after().nodes().size() > 1) resources.store().syncer().allowSpacing();
         });

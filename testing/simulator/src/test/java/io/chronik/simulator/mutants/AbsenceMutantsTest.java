@@ -199,22 +199,22 @@ class AbsenceMutantsTest {
                 Arguments.of(
                         mutant(
                                 "a rejection outlives its producer",
-                                "ProducerStates",
+                                "ProducerEviction",
                                 "rejectedBatches.remove(entry.producerId());",
                                 ""),
                         PRODUCERS + "aRejectionIsForgottenWithItsProducer"),
                 Arguments.of(
                         mutant(
                                 "a producer of a deleted topic is never accepted",
-                                "ProducerStates",
-                                "rejectedBatches.hasAny(buffer, at) || ",
-                                ""),
+                                "SequenceCheck",
+                                "Round _ -> APPEND",
+                                "Round _ -> RetryLater.UNKNOWN_PREDECESSOR"),
                         PRODUCERS + "aProducerOfADeletedTopicGoesOnWithItsRetry"),
                 Arguments.of(
                         mutant(
                                 "a compacted log knows each last batch",
-                                "ProducerStates",
-                                "return skips && ",
+                                "SequenceCheck",
+                                "return leavesGap && ",
                                 "return false && "),
                         PRODUCERS + "anIdleProducerWhoseLastBatchesMayHaveBeenCompactedGoesOn"),
                 Arguments.of(
@@ -228,7 +228,7 @@ class AbsenceMutantsTest {
                         mutant(
                                 "a marker is forgotten with its producer",
                                 "ProducerStates",
-                                "forgottenMarkerOffset >= askedAt",
+                                "eviction.hasForgottenMarkerFrom(askedAt)",
                                 "false"),
                         PRODUCERS + "aVerificationFromBeforeAMarkerOpensNoTransactionAlthoughItsProducerIsForgotten"),
                 Arguments.of(

@@ -109,8 +109,8 @@ final class Mutants {
                         "reply.on(outcome);"),
                 mutant(
                         "a cut forgets producers",
-                        "ProducerStates",
-                        "log.run(before.offset(), (buffer, at) -> onAppended(buffer, at, nowMs));",
+                        "ProducerRebuild",
+                        "log.run(before.offset(), (buffer, at) -> states.onAppended(buffer, at, nowMs));",
                         "",
                         79L),
                 mutant(

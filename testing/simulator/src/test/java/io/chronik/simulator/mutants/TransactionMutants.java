@@ -104,7 +104,7 @@ final class TransactionMutants {
                     "new AbortedIndex()));"),
             mutant(
                     "a restart forgets what is open",
-                    "ProducerSnapshot",
+                    "ProducerSnapshotCodec",
                     "open.firstOffset() < 0 ? null : open);",
                     "null);"));
 }

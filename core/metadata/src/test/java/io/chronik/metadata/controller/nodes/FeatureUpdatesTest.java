@@ -35,8 +35,8 @@ class FeatureUpdatesTest {
         "chronik.metadata.version, 4, UPGRADE, NONE, 4",
         "chronik.metadata.version, 5, UPGRADE, NONE, 5",
         "chronik.metadata.version, 7, UPGRADE, NONE, 7",
-        "chronik.metadata.version, 9, UPGRADE, NONE, 9",
-        "chronik.metadata.version, 10, UPGRADE, INVALID_UPDATE_VERSION, 1",
+        "chronik.metadata.version, 10, UPGRADE, NONE, 10",
+        "chronik.metadata.version, 11, UPGRADE, INVALID_UPDATE_VERSION, 1",
         "chronik.metadata.version, 0, UNSAFE_DOWNGRADE, INVALID_UPDATE_VERSION, 1",
         "moon.version, 1, UPGRADE, INVALID_UPDATE_VERSION, 0",
     })

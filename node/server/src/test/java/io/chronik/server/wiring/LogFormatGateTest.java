@@ -11,13 +11,22 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class JournalFormatGateTest {
+class LogFormatGateTest {
     @ParameterizedTest
-    @CsvSource({"1, ''", "4, ''", "5, chronJr3", "7, chronJr3", "8, chronJr3 chronJr4"})
+    @CsvSource({
+        "1, ''",
+        "4, ''",
+        "5, chronJr3",
+        "7, chronJr3",
+        "8, chronJr3 chronJr4",
+        "9, chronJr3 chronJr4",
+        "10, chronJr3 chronJr4 state"
+    })
     void aFormatIsAllowedOnlyFromItsMetadataVersionOn(short version, String expected) {
         // Given
         List<String> allowed = new ArrayList<>();
-        var gate = new JournalFormatGate(() -> allowed.add("chronJr3"), () -> allowed.add("chronJr4"));
+        var gate = new LogFormatGate(
+                () -> allowed.add("chronJr3"), () -> allowed.add("chronJr4"), () -> allowed.add("state"));
         ClusterImage image = ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, version));
 
         // When
