@@ -145,13 +145,8 @@ public final class DamageRepair {
             throw log.broken("repair of " + log.id(), e);
         }
         forgetMissedProducers();
-        // An uncommitted batch has no response yet. If it is skipped, its retry must not pass for a duplicate.
-        if (done.skips(0, Long.MAX_VALUE)) {
-            log.producers
-                    .rebuild()
-                    .forget(batch -> batch.baseOffset() >= committedOffset
-                            && done.skips(batch.baseOffset(), batch.lastOffset() + 1));
-        }
+        // A source may have skipped a batch before the high watermark passed it.
+        log.producers.rebuild().onSkipped(done.gaps(), done.skips(0, Long.MAX_VALUE) ? committedOffset : 0, nowMs);
         log.mirror().closeDeletedTransactions();
         log.publish();
         log.requestCheckpoint();
@@ -202,7 +197,7 @@ public final class DamageRepair {
         CompactionSwap swap = done.swap(log.compaction().state());
         log.beforeSwap();
         // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
-        if (missed.isPresent() || !done.left().isEmpty() || done.skips(0, Long.MAX_VALUE))
+        if (missed.isPresent() || !done.left().isEmpty() || !done.gaps().isEmpty())
             context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
         // The commit journal goes on from the old file's size.
         boolean staysActive = done.source().equals(log.segments.last())

@@ -9,7 +9,7 @@ public record EvictedProducers(long highestId, long atMs) {
     static final long RETRYING_MS = ProducerEviction.MIN_IDLE_MS + 5_000;
 
     static boolean looksIdle(ProducerEntry entry, long nowMs) {
-        return entry.batches().stream().allMatch(batch -> isOld(batch.timestampMs(), nowMs));
+        return entry.batches().stream().allMatch(batch -> batch.isSkipped() || isOld(batch.timestampMs(), nowMs));
     }
 
     private static boolean isOld(long timestampMs, long nowMs) {

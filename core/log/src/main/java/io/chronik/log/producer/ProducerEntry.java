@@ -24,6 +24,10 @@ public record ProducerEntry(
             return new Batch(firstSequence, lastSequence, lastOffset + 1, lastOffset, timestampMs);
         }
 
+        private Batch at(long otherTimestampMs) {
+            return new Batch(firstSequence, lastSequence, baseOffset, lastOffset, otherTimestampMs);
+        }
+
         boolean contains(int sequence) {
             return !BatchHeader.precedes(sequence, firstSequence) && !BatchHeader.precedes(lastSequence, sequence);
         }
@@ -112,8 +116,19 @@ public record ProducerEntry(
         return batches.stream().anyMatch(batch -> batch.firstSequence == sequence && hasEnded(batch));
     }
 
+    /// This entry after a batch whose header may not show the highest timestamp that the producer gave its
+    /// records. Skipped batches then stand for all timestamps.
+    ProducerEntry withUnknownTimestamps() {
+        if (!hasSkippedBatch()) return this;
+        List<Batch> marked = batches.stream()
+                .map(batch -> batch.isSkipped() ? batch.at(Long.MAX_VALUE) : batch)
+                .toList();
+        return new ProducerEntry(producerId, epoch, updatedMs, marked, transactions);
+    }
+
     boolean hasSkippedBatch() {
-        return batches.stream().anyMatch(Batch::isSkipped);
+        for (Batch batch : batches) if (batch.isSkipped()) return true;
+        return false;
     }
 
     /// Whether the batch with `sequence` is skipped, and its producer may still await it.

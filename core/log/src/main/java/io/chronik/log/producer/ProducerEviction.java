@@ -5,7 +5,7 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.MirroredProducerIds;
 import java.util.List;
 import java.util.Optional;
-import org.apache.kafka.common.record.internal.RecordBatch;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Forgets the producers of one log when they expire or memory is short, and remembers what may be missing as a
@@ -13,6 +13,10 @@ import org.jspecify.annotations.Nullable;
 public final class ProducerEviction {
     /// How long a producer is idle before a node that is short of memory forgets it.
     static final long MIN_IDLE_MS = 300_000;
+
+    /// How much longer a producer with a skipped batch is kept. It is not idle but rejected, for up to the
+    /// largest `delivery.timeout.ms`, and followers do not see its retries.
+    private static final long BLOCKED_MS = Integer.MAX_VALUE;
 
     private final int limit;
     private final ProducerTable entries;
@@ -73,7 +77,11 @@ public final class ProducerEviction {
     public void forgetIdle(long olderThanMs) {
         int before = entries.size();
         if (before <= 1) return;
-        expire(olderThanMs, entries.lastUpdatedId());
+        long lastId = entries.lastUpdatedId();
+        expire(
+                olderThanMs,
+                entry -> entry.producerId() == lastId
+                        || (entry.hasSkippedBatch() && rejectedBatches.contains(entry.producerId())));
         if (entries.size() == before) return;
         admitsFormer = true; // They may return with any sequence number.
         earlier.clear();
@@ -127,12 +135,12 @@ public final class ProducerEviction {
     void expire(long olderThanMs) {
         rejectedBatches.dropExcess();
         if (evicted.atMs() < olderThanMs) evicted = EvictedProducers.NONE;
-        expire(olderThanMs, RecordBatch.NO_PRODUCER_ID);
+        expire(olderThanMs, entry -> entry.hasSkippedBatch() && entry.updatedMs() + BLOCKED_MS >= olderThanMs);
     }
 
-    private void expire(long olderThanMs, long keptId) {
+    private void expire(long olderThanMs, Predicate<ProducerEntry> kept) {
         for (ProducerEntry entry : entries.updatedBefore(olderThanMs)) {
-            if (entry.open() != null || entry.producerId() == keptId) continue;
+            if (entry.open() != null || kept.test(entry)) continue;
             remove(entry);
             rejectedBatches.remove(entry.producerId());
         }

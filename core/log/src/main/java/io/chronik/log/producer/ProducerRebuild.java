@@ -5,6 +5,8 @@ import io.chronik.log.producer.ProducerEntry.Batch;
 import io.chronik.log.segment.HeaderReplay;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +65,8 @@ public final class ProducerRebuild {
     public void onTruncated(long endOffset, long cleanEndOffset, HeaderReplay log, long nowMs) throws IOException {
         ProducerSnapshot before = new StartSnapshot(log.files()).orElse(earlier.upTo(endOffset), endOffset);
         unstable.clear();
-        states.forgetAdmitted();
         boolean losesMarker = states.eviction().hasForgottenMarkerFrom(endOffset);
-        states.eviction().onTruncated(endOffset);
+        states.forgetFrom(endOffset);
         if (entries.isEmpty() && before.isEmpty() && !losesMarker) return;
         long completeOffset = Math.max(cleanEndOffset, log.firstOffset().orElse(endOffset));
         List<ProducerEntry> known = before.offset() < completeOffset ? entries.all() : List.of();
@@ -117,9 +118,17 @@ public final class ProducerRebuild {
         }
     }
 
-    /// Lets producers write their last batches again if those are `lost`. An earlier one gets a retriable error until
-    /// it times out, because after any other error a producer sends its later batches a second time.
-    public void forget(Predicate<Batch> lost) {
+    /// A repair has replaced records with gaps, whose end offsets `gaps` has by their base offsets. The retry of
+    /// such a batch must not pass for a duplicate, unless it was committed below `committedOffset` before. A
+    /// producer may write its last batches again. For an earlier one it gets a retriable error until that times
+    /// out, because after any other error it would send its later batches a second time.
+    public void onSkipped(NavigableMap<Long, Long> gaps, long committedOffset, long nowMs) {
+        if (gaps.isEmpty()) return;
+        gaps.forEach((baseOffset, endOffset) -> states.onGap(baseOffset, endOffset - 1, nowMs));
+        Predicate<Batch> lost = batch -> {
+            Map.Entry<Long, Long> gap = gaps.floorEntry(batch.lastOffset());
+            return batch.baseOffset() >= committedOffset && gap != null && gap.getValue() > batch.baseOffset();
+        };
         for (ProducerEntry entry : entries.all()) states.keep(entry.without(lost));
         earlier.replaceEntries(entry -> entry.without(lost));
     }

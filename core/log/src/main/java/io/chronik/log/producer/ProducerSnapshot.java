@@ -1,5 +1,6 @@
 package io.chronik.log.producer;
 
+import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.config.StateFormat;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.Disk;
@@ -31,6 +32,13 @@ public record ProducerSnapshot(
 
     public boolean hasOnlyEntries() {
         return skippedGaps.equals(SkippedGaps.NONE) && evictedProducers.equals(EvictedProducers.NONE);
+    }
+
+    /// Whether a copy of the log needs its gap batches to judge a producer's sequence numbers.
+    public boolean needsGapBatches() {
+        return entries.stream()
+                .filter(entry -> !MirroredProducerIds.contains(entry.producerId()))
+                .anyMatch(entry -> entry.hasSkippedBatch() || entry.lastOffset() <= skippedGaps.lastOffset());
     }
 
     public ByteBuffer encode(StateFormat format) {

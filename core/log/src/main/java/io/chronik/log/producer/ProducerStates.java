@@ -63,7 +63,7 @@ public final class ProducerStates {
             ByteBuffer buffer, int at, LogSettings settings, BooleanSupplier allKnown, long nowMs) {
         SentBatch sent = SentBatch.at(buffer, at);
         ProducerEntry known = entries.get(sent.producerId());
-        var log = new SequenceCheck.LogFacts(settings, eviction.evicted(), allKnown, nowMs);
+        var log = new SequenceCheck.LogFacts(settings, gaps, eviction.evicted(), allKnown, nowMs);
         var check = new SequenceCheck(sent, rejectedBatches.of(sent), verified.of(sent.producerId()), log);
         return switch (check.decide(known)) {
             case Append _ -> known == null ? checkMemory(sent) : Optional.empty();
@@ -186,7 +186,7 @@ public final class ProducerStates {
     public void onAppended(ByteBuffer buffer, int at, long nowMs) {
         if (!BatchHeader.hasProducerId(buffer, at)) {
             if (GapBatch.isAt(buffer, at))
-                gaps = gaps.with(BatchHeader.baseOffset(buffer, at), BatchHeader.lastOffset(buffer, at), nowMs);
+                onGap(BatchHeader.baseOffset(buffer, at), BatchHeader.lastOffset(buffer, at), nowMs);
             return;
         }
         long producerId = BatchHeader.producerId(buffer, at);
@@ -215,8 +215,21 @@ public final class ProducerStates {
         // Compaction empties only batches of ended transactions, whose markers another replica may have removed.
         boolean mayBegin = BatchHeader.isTransactional(buffer, at) && BatchHeader.recordCount(buffer, at) > 0;
         ProducerEntry next = known.with(epoch, batch, mayBegin, nowMs);
+        boolean isThinned = BatchHeader.recordCount(buffer, at) <= batch.lastOffset() - batch.baseOffset();
+        if (isThinned || BatchHeader.isLogAppendTime(buffer, at)) next = next.withUnknownTimestamps();
         if (known.open() == null) put(next);
         else keep(next);
+    }
+
+    void onGap(long baseOffset, long lastOffset, long nowMs) {
+        gaps = gaps.with(baseOffset, lastOffset, nowMs);
+    }
+
+    /// Drops what refers to offsets from `endOffset` on, apart from the entries.
+    void forgetFrom(long endOffset) {
+        verified.clear();
+        gaps = gaps.before(endOffset);
+        eviction.onTruncated(endOffset);
     }
 
     private void onEnded(ProducerEntry known, EndMarker.Written marker, long nowMs) {
@@ -251,7 +264,7 @@ public final class ProducerStates {
 
     /// Takes over what `known` says about skipped batches and evicted producers.
     void loadSummaries(ProducerSnapshot known) {
-        gaps = known.skippedGaps().equals(SkippedGaps.NONE) ? gaps.before(known.offset()) : known.skippedGaps();
+        gaps = gaps.before(known.offset()).union(known.skippedGaps());
         eviction.add(known.evictedProducers());
     }
 

@@ -73,6 +73,10 @@ final class RejectedBatches {
         if (!isEarlier) remove(BatchHeader.producerId(buffer, at));
     }
 
+    boolean contains(long producerId) {
+        return byProducer.containsKey(producerId);
+    }
+
     void remove(long producerId) {
         byProducer.remove(producerId);
     }

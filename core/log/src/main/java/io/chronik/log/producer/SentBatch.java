@@ -12,6 +12,7 @@ record SentBatch(
         int firstSequence,
         int lastSequence,
         boolean isTransactional,
+        long firstTimestampMs,
         long maxTimestampMs) {
     static SentBatch at(ByteBuffer buffer, int at) {
         return new SentBatch(
@@ -20,6 +21,7 @@ record SentBatch(
                 BatchHeader.baseSequence(buffer, at),
                 BatchHeader.lastSequence(buffer, at),
                 BatchHeader.isTransactional(buffer, at),
+                BatchHeader.baseTimestamp(buffer, at),
                 BatchHeader.maxTimestamp(buffer, at));
     }
 

@@ -25,7 +25,12 @@ record SequenceCheck(
     private static final SequenceVerdict APPEND = new Append();
 
     /// @param knowsAllProducers whether the log has the state of every producer that has ever appended
-    record LogFacts(LogSettings settings, EvictedProducers evicted, BooleanSupplier knowsAllProducers, long nowMs) {}
+    record LogFacts(
+            LogSettings settings,
+            SkippedGaps gaps,
+            EvictedProducers evicted,
+            BooleanSupplier knowsAllProducers,
+            long nowMs) {}
 
     /// `known` is the state of the batch's producer.
     SequenceVerdict decide(@Nullable ProducerEntry known) {
@@ -73,12 +78,15 @@ record SequenceCheck(
         return known.batches().isEmpty() ? withoutPredecessor(log.knowsAllProducers) : after(known);
     }
 
-    /// Whether this batch of a new epoch may repeat records that follow a skipped batch. librdkafka sends them again
-    /// when that batch times out, until they time out too. A transaction is aborted instead.
+    /// Whether this batch of a new epoch may repeat records that follow a skipped batch. librdkafka sends them
+    /// again when that batch times out, however long that takes. They keep their order and timestamps, so a batch
+    /// that begins with a later timestamp has none of them. The minimum wait is for clients that stamp them anew.
+    /// A transaction is aborted instead.
     private boolean mayRepeatRecords(ProducerEntry known) {
-        return !sent.isTransactional()
-                && log.nowMs < known.updatedMs() + EvictedProducers.RETRYING_MS
-                && known.hasSkippedBatch();
+        if (sent.isTransactional() || !known.hasSkippedBatch()) return false;
+        return log.nowMs < known.updatedMs() + EvictedProducers.RETRYING_MS
+                || log.settings.message().stampsAppendTime()
+                || known.batches().stream().anyMatch(batch -> sent.firstTimestampMs() <= batch.timestampMs());
     }
 
     /// The verdict if the log knows which sequence number comes next.
@@ -100,11 +108,13 @@ record SequenceCheck(
         return leavesGap && mayLackLaterBatches(known) ? withoutPredecessor(() -> true) : new OutOfOrder(expected);
     }
 
-    /// Compaction can remove the last batches of a forgotten producer, and keep an earlier one. A replica that
-    /// copies the log afterwards takes that for the last.
+    /// Whether the producer may have written batches after those of `known`. An operator can have skipped them.
+    /// Compaction can remove them once the producer is forgotten, and keep an earlier one, which a replica that
+    /// copies the log afterwards takes for the last.
     private boolean mayLackLaterBatches(ProducerEntry known) {
+        if (known.open() != null) return false;
+        if (!sent.isTransactional() && log.gaps.explain(known, sent.epoch(), sent.firstSequence())) return true;
         return log.settings.compaction().enabled()
-                && known.open() == null
                 && known.lastTimestampMs() < log.nowMs - ProducerEviction.MIN_IDLE_MS;
     }
 

@@ -22,7 +22,7 @@ sealed interface SequenceVerdict {
         UNKNOWN_PREDECESSOR("the partition lacks the batch before it; it accepts a retry"),
         MAY_BE_EVICTED("the node lacked the memory to tell whether this is a retry"
                 + " (chronik.memory.producers.percent); it accepts such old timestamps again within 5 minutes"),
-        AWAITS_SKIPPED("an unacknowledged batch was damaged and skipped; it has to time out"),
+        AWAITS_SKIPPED("an unacknowledged batch was damaged and skipped; let it time out, or restart the producer"),
         MAY_REPEAT_RECORDS("a batch of its last epoch was damaged and skipped, and this one may repeat the records"
                 + " after that batch; if this error lasts, restart the producer");
 

@@ -12,7 +12,16 @@ public record SkippedGaps(long lastOffset, long offsetCount, long updatedMs) {
     public static final SkippedGaps NONE = new SkippedGaps(-1, 0, 0);
 
     SkippedGaps with(long gapBaseOffset, long gapLastOffset, long nowMs) {
-        return new SkippedGaps(gapLastOffset, offsetCount + gapLastOffset - gapBaseOffset + 1, nowMs);
+        return new SkippedGaps(
+                Math.max(lastOffset, gapLastOffset), offsetCount + gapLastOffset - gapBaseOffset + 1, nowMs);
+    }
+
+    /// Covers this summary and `other`, which was taken of the same log at another time.
+    SkippedGaps union(SkippedGaps other) {
+        return new SkippedGaps(
+                Math.max(lastOffset, other.lastOffset),
+                Math.max(offsetCount, other.offsetCount),
+                Math.max(updatedMs, other.updatedMs));
     }
 
     /// The gaps below `endOffset`. A later gap may hide an earlier one, so it counts as the last one below.

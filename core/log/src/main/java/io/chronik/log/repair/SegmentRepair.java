@@ -19,13 +19,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.apache.kafka.common.utils.internals.ByteBufferOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,7 @@ public final class SegmentRepair implements AutoCloseable {
 
     /// By first offset, the ends of the ranges that are given up.
     private final Map<Long, Long> skipped = new HashMap<>();
+    private final NavigableMap<Long, Long> gaps = new TreeMap<>();
 
     private final Set<PatchSource> sources = new LinkedHashSet<>();
     private CompactionLevel patchLevel = CompactionLevel.NEUTRAL;
@@ -102,12 +106,20 @@ public final class SegmentRepair implements AutoCloseable {
     public void skip(long fromOffset, long toOffset) throws IOException {
         skipped.put(fromOffset, toOffset);
         add(new SkippedRange(log, fromOffset, toOffset).patch());
+        // The markers among those batches replace records too.
+        gaps.subMap(fromOffset, toOffset).clear();
+        gaps.put(fromOffset, toOffset);
     }
 
     /// Whether a record in [fromOffset, toOffset) is given up.
     public boolean skips(long fromOffset, long toOffset) {
         return skipped.entrySet().stream()
                 .anyMatch(range -> range.getKey() < toOffset && range.getValue() > fromOffset);
+    }
+
+    /// The end offsets of the gaps among the new batches, by their base offsets. A source may have skipped them.
+    public NavigableMap<Long, Long> gaps() {
+        return Collections.unmodifiableNavigableMap(gaps);
     }
 
     /// Patches must ascend, and lie within [#ranges()].
@@ -131,6 +143,7 @@ public final class SegmentRepair implements AutoCloseable {
             if (from >= to) continue;
             int epoch = BatchHeader.leaderEpoch(batch, 0);
             found = found.begin(epoch, from);
+            if (GapBatch.isAt(batch, 0) && !BatchHeader.hasProducerId(batch, 0)) gaps.put(from, to);
             if (from == BatchHeader.baseOffset(batch, 0) && to > BatchHeader.lastOffset(batch, 0)) out.add(batch);
             else if (BatchHeader.recordCount(batch, 0) == 0
                     || settings.compaction().enabled()) out.add(GapBatch.of(from, to, epoch));

@@ -61,6 +61,12 @@ class SequenceCheckTest {
             bumped     | 2 | 5 | txn verified             | UNKNOWN_PREDECESSOR
             bumped     | 2 | 5 | txn verified own-epoch   | OutOfOrder[expectedSequence=0]
             # Batches that an operator has skipped
+            idempotent | 1 | 6 | gap                      | UNKNOWN_PREDECESSOR
+            idempotent | 1 | 6 | gap rejected-6           | Append[]
+            idempotent | 1 | 7 | gap                      | OutOfOrder[expectedSequence=5]
+            skipped-3  | 2 | 0 | newer                    | MAY_REPEAT_RECORDS
+            skipped-3  | 2 | 0 | next-day                 | MAY_REPEAT_RECORDS
+            skipped-3  | 2 | 0 | next-day newer           | Append[]
             skipped-3  | 1 | 3 |                          | AWAITS_SKIPPED
             skipped-3  | 1 | 4 | rejected-3               | AWAITS_SKIPPED
             skipped-3  | 1 | 5 | rejected-3               | AWAITS_SKIPPED
@@ -71,7 +77,8 @@ class SequenceCheckTest {
     void aBatchGetsItsVerdict(String producer, short epoch, int sequence, @Nullable String others, String expected) {
         // Given
         List<String> facts = others == null ? List.of() : List.of(others.split(" "));
-        var sent = new SentBatch(ID, epoch, sequence, sequence, facts.contains("txn"), WRITTEN_MS);
+        long timestampMs = facts.contains("newer") ? WRITTEN_MS + 1 : WRITTEN_MS;
+        var sent = new SentBatch(ID, epoch, sequence, sequence, facts.contains("txn"), timestampMs, timestampMs);
         var verification = facts.contains("verified") ? new Verification(epoch, facts.contains("own-epoch")) : null;
 
         // When
@@ -116,8 +123,9 @@ class SequenceCheckTest {
                 facts.contains("compacted") ? TestSettings.compacted(2_000) : TestSettings.segmentBytes(2_000);
         return new SequenceCheck.LogFacts(
                 settings,
+                facts.contains("gap") ? SkippedGaps.NONE.with(5, 5, NOW_MS) : SkippedGaps.NONE,
                 facts.contains("evicted") ? new EvictedProducers(ID, NOW_MS) : EvictedProducers.NONE,
                 () -> !facts.contains("incomplete"),
-                NOW_MS);
+                facts.contains("next-day") ? NOW_MS + 86_400_000 : NOW_MS);
     }
 }

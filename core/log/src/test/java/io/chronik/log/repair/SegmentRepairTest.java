@@ -43,7 +43,9 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -938,8 +940,8 @@ class SegmentRepairTest {
         AppendResult retried = retry(leader, skipped);
         AppendResult resent = leader.log.appendAsLeader(
                 Batches.idempotent(7, 1, 0, "successor"), 5, PartitionLog.Origin.CLIENT, NOW_MS + 300_000);
-        AppendResult later = leader.log.appendAsLeader(
-                Batches.idempotent(7, 2, 0, "new"), 5, PartitionLog.Origin.CLIENT, NOW_MS + 310_000);
+        AppendResult later =
+                leader.log.appendAsLeader(sent(2, 0, 2_000), 5, PartitionLog.Origin.CLIENT, NOW_MS + 310_000);
 
         // Then
         assertThat(List.of(retried, resent))
@@ -1019,6 +1021,108 @@ class SegmentRepairTest {
         to.log.appendAsFollower(
                 MemoryRecords.readableRecords(batch), to.log.view().compactionLevel(), NOW_MS);
         TestLogs.sync(to.log);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"nothing", "restart", "fresh copy", "repaired follower", "memory shortage", "LogAppendTime"})
+    void theSuccessorOfASkippedBatchIsNotWrittenTwiceAfterALongTimeout(String event) throws IOException {
+        // Given: the producer's clock is ahead.
+        LogSettings settings = event.equals("LogAppendTime") ? TestSettings.logAppendTime("producer") : PLAIN;
+        Replica own = new Replica(settings);
+        for (int sequence = 0; sequence < 3; sequence++) own.append(sent(0, sequence, NOW_MS + sequence));
+        Replica leader = skipSecondBatchBefore(event, own);
+        long laterMs = NOW_MS + 3 * 86_400_000L;
+        assertRetriable(retry(leader, 1));
+        leader.log.appendAsLeader(Batches.idempotent(9, 0, 0, "other"), 5, PartitionLog.Origin.CLIENT, laterMs);
+
+        // When
+        leader.log.retention().deleteOldSegments(0, laterMs);
+        if (event.equals("memory shortage"))
+            ((LogState) leader.log.view()).producerStates().eviction().forgetIdle(laterMs);
+
+        // Then
+        assertRetriable(leader.log.appendAsLeader(sent(1, 0, NOW_MS + 2), 5, PartitionLog.Origin.CLIENT, laterMs));
+        assertThat(leader.log.appendAsLeader(sent(2, 0, NOW_MS + 3), 5, PartitionLog.Origin.CLIENT, laterMs))
+                .isInstanceOf(
+                        event.equals("LogAppendTime") ? AppendResult.Rejected.class : AppendResult.Appended.class);
+    }
+
+    @Test
+    void aCopyDoesNotTrustTheTimestampsOfASuccessorThatCompactionHasThinned() throws IOException {
+        // Given
+        Replica added = new Replica(COMPACTED);
+        copy(added, GapBatch.of(0, 1, 5));
+        var thinned = MemoryRecords.builder(
+                ByteBuffer.allocate(200),
+                RecordBatch.MAGIC_VALUE_V2,
+                Compression.NONE,
+                TimestampType.CREATE_TIME,
+                1,
+                -1,
+                7,
+                (short) 0,
+                1,
+                false,
+                5);
+        thinned.append(Batches.record(1_000, "kept", "v"));
+        thinned.overrideLastOffset(2);
+
+        // When
+        copy(added, thinned.build().buffer());
+
+        // Then
+        assertRetriable(added.log.appendAsLeader(sent(1, 0, 1_001), 5, PartitionLog.Origin.CLIENT, NOW_MS + 600_000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"nothing", "restart", "fresh copy", "repaired follower"})
+    void aProducerGoesOnAfterItsAcknowledgedLastBatchWasSkipped(String event) throws IOException {
+        // Given: an earlier leader has acknowledged both batches.
+        Replica own = new Replica(PLAIN);
+        for (int sequence = 0; sequence < 2; sequence++) own.append(sent(0, sequence, NOW_MS));
+        own.append(Batches.of(1, "later"));
+
+        // When
+        Replica leader = skipSecondBatchBefore(event, own);
+
+        // Then: its retry shows that the skipped batch will not come again.
+        assertRetriable(retry(leader, 2));
+        assertThat(retry(leader, 2)).isInstanceOf(AppendResult.Appended.class);
+    }
+
+    /// Skips the second of three batches, and returns the replica that leads after `event`.
+    private static Replica skipSecondBatchBefore(String event, Replica own) throws IOException {
+        TestLogs.sync(own.log);
+        ByteBuffer original = Patch.read(own.log.view(), 0, 3, 1_000).batches();
+        skipTheUncommittedSecondBatch(own);
+        Replica other = new Replica(own.settings);
+        switch (event) {
+            case "fresh copy" ->
+                copy(other, Patch.read(own.log.view(), 0, 3, 1_000).batches());
+            case "repaired follower" -> {
+                copy(other, original);
+                other.flipAt(1);
+                other.repairFrom(own, NOW_MS);
+            }
+            default -> {
+                if (event.equals("restart")) own.restart();
+                return own;
+            }
+        }
+        return other;
+    }
+
+    private static MemoryRecords sent(int epoch, int sequence, long timestampMs) {
+        return MemoryRecords.withIdempotentRecords(
+                Compression.NONE, 7, (short) epoch, sequence, Batches.record(timestampMs, "k", "v"));
+    }
+
+    private static void assertRetriable(AppendResult result) {
+        assertThat(result)
+                .isInstanceOfSatisfying(
+                        AppendResult.Rejected.class,
+                        rejected -> assertThat(rejected.error()).isEqualTo(Errors.NOT_ENOUGH_REPLICAS));
     }
 
     /// Its sequence number is its offset.
