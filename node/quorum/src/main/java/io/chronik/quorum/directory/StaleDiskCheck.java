@@ -11,8 +11,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /// Detects that this node's data directory has been rolled back, for instance by restoring a disk snapshot.
 ///
@@ -25,8 +23,6 @@ import org.slf4j.LoggerFactory;
 public final class StaleDiskCheck {
     static final long TIMEOUT_MS = 1_000;
 
-    private static final Logger LOG = LoggerFactory.getLogger(StaleDiskCheck.class);
-
     private StaleDiskCheck() {}
 
     /// Sends DescribeQuorum to an address. A node that is not the leader responds with an error.
@@ -34,33 +30,25 @@ public final class StaleDiskCheck {
         CompletionStage<DescribeQuorumResponseData> send(HostPort voter);
     }
 
-    /// Returns the identity to continue with: `identity`, or a new one if the directory is stale. Call it before
+    /// How many offsets the local log lacks that this directory had acknowledged, or 0. Call it before
     /// the node joins the quorum. Blocks on the disk, and for up to a second on other nodes.
-    public static NodeIdentity check(
+    public static long forgottenOffsets(
             NodeIdentity identity,
             MetadataDirectory directory,
             RaftSettings settings,
             AddressBook addresses,
             QuorumQuery query) {
         boolean knownAlone = directory.bootstrapped() && settings.bootstrap().isEmpty();
-        if (knownAlone || !directory.wasVoter()) return identity;
+        if (knownAlone || !directory.wasVoter()) return 0;
         RecoveredLog log = RecoveredLog.read(identity, directory, settings);
         List<HostPort> voters = log.otherVoters().stream()
                 .flatMap(voter -> addresses.route(voter).stream())
                 .toList();
-        long once = once(identity, voters, query);
-        if (once <= log.endOffset()) return identity;
-        LOG.atError()
-                .addKeyValue("end", log.endOffset())
-                .addKeyValue("once", once)
-                .log("the data directory is stale, perhaps restored from a backup: it lacks metadata that"
-                        + " this node had acknowledged. The node rejoins with a new directory id and copies the"
-                        + " missing data from the other nodes");
-        return directory.reset();
+        return Math.max(0, rememberedEnd(identity, voters, query) - log.endOffset());
     }
 
     /// This directory's log end offset as a leader remembers it, or -1 if no node knows it.
-    private static long once(NodeIdentity identity, List<HostPort> voters, QuorumQuery query) {
+    private static long rememberedEnd(NodeIdentity identity, List<HostPort> voters, QuorumQuery query) {
         List<CompletableFuture<Long>> asked = new ArrayList<>();
         for (HostPort voter : voters) {
             asked.add(query.send(voter)

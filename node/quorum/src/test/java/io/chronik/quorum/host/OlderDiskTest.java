@@ -44,7 +44,7 @@ class OlderDiskTest {
             Member voter = setBack(cluster);
 
             // When
-            NodeIdentity identity = StaleDiskCheck.check(
+            long forgottenOffsets = StaleDiskCheck.forgottenOffsets(
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),
@@ -52,6 +52,8 @@ class OlderDiskTest {
                     address -> ask(cluster, address));
 
             // Then
+            assertThat(forgottenOffsets).isPositive();
+            NodeIdentity identity = opened(voter).reset();
             assertThat(identity.directoryId()).isNotEqualTo(voter.identity.directoryId());
             Member fresh = cluster.start(voter.id, false);
             await().until(fresh.directory::wasVoter);
@@ -70,7 +72,7 @@ class OlderDiskTest {
             cluster.stop(voter.id);
 
             // When
-            NodeIdentity identity = StaleDiskCheck.check(
+            long forgottenOffsets = StaleDiskCheck.forgottenOffsets(
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),
@@ -78,7 +80,7 @@ class OlderDiskTest {
                     address -> ask(cluster, address));
 
             // Then
-            assertThat(identity).isEqualTo(voter.identity);
+            assertThat(forgottenOffsets).isZero();
         }
     }
 
@@ -89,7 +91,7 @@ class OlderDiskTest {
             Member voter = setBack(cluster);
 
             // When
-            NodeIdentity identity = StaleDiskCheck.check(
+            long forgottenOffsets = StaleDiskCheck.forgottenOffsets(
                     voter.identity,
                     opened(voter),
                     RaftCluster.settings(voter.id),
@@ -97,7 +99,7 @@ class OlderDiskTest {
                     address -> CompletableFuture.failedFuture(new DisconnectException("refused")));
 
             // Then
-            assertThat(identity).isEqualTo(voter.identity);
+            assertThat(forgottenOffsets).isZero();
         }
     }
 

@@ -27,6 +27,8 @@ import io.chronik.quorum.membership.MemberCall;
 import io.chronik.quorum.membership.PeerClusterQuery;
 import io.chronik.quorum.repair.MetadataCheck;
 import io.chronik.quorum.repair.MetadataRefetch;
+import io.chronik.quorum.startup.StartPolicy;
+import io.chronik.quorum.startup.StartPolicy.Decision;
 import io.chronik.quorum.transport.ElectionFloor;
 import io.chronik.quorum.transport.PeerRaftChannel;
 import io.chronik.quorum.transport.RaftPeers;
@@ -39,7 +41,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -57,58 +58,119 @@ public record ClusterEntry(NodeResources resources) {
         return resources.lifecycle().onStop(new ClusterEntry(resources).startQuorum());
     }
 
+    /// What a starting node has read from its configuration and its data directory.
+    ///
+    /// @param loss see [StartPolicy.Stored]
+    private record Found(
+            NodeIdentity identity,
+            boolean isNew,
+            Optional<String> loss,
+            RaftSettings configured,
+            AddressChange addressChange,
+            List<NodeAddress> storedPeers) {
+        AddressBook addresses() {
+            return addressChange.addresses();
+        }
+
+        /// The settings that name the stored peers besides the configured ones.
+        RaftSettings withAllPeers() {
+            Stream<InetSocketAddress> stored = storedPeers.stream()
+                    .flatMap(peer -> addresses().route(peer).stream())
+                    .map(ClusterEntry::unresolved);
+            return configured.withBootstrap(
+                    Stream.concat(configured.bootstrap().stream(), stored)
+                            .distinct()
+                            .toList(),
+                    configured.autoJoin());
+        }
+
+        /// A node needs the stored peers if it began its cluster alone, or has given up its metadata.
+        RaftSettings settingsFor(NodeIdentity chosen) {
+            return configured.bootstrap().isEmpty() || !chosen.equals(identity) ? withAllPeers() : configured;
+        }
+    }
+
     private MetadataQuorum startQuorum() throws BindFailure, InterruptedException {
+        Found found = readDirectory();
+        FenceWatch fence = resources.lifecycle().onStop(new FenceWatch(resources, found.identity, found.addresses()));
+        ElectionFloor floor = new ElectionFloor();
+        var stored = new StartPolicy.Stored(
+                found.loss, !found.withAllPeers().bootstrap().isEmpty());
+        NodeIdentity identity = switch (StartPolicy.decide(stored, askPeers(found, fence, floor))) {
+            case Decision.Resume _ -> found.identity;
+            case Decision.Refetch(String loss) -> refetch(loss, found, fence);
+            case Decision.Reset(long forgottenOffsets) -> reset(forgottenOffsets);
+            case Decision.StayOut _ -> {
+                stayOut(found, floor);
+                yield found.identity;
+            }
+            case Decision.Excluded _ -> throw fence.onExcluded();
+            case Decision.Unrecoverable(String loss) ->
+                throw new UnusableDataDirectory(
+                        loss + ", and this node knows no other node with a copy; restore the data"
+                                + " directory from a backup, or name a node of its cluster with --join");
+        };
+        return join(identity, found, fence, floor);
+    }
+
+    private Found readDirectory() {
         MetadataDirectory directory = resources.directory();
-        NodePeers peers = resources.peers();
-        Lanes lanes = resources.lanes();
         RaftSettings raft = raftSettings();
         Optional<NodeIdentity> known = directory.identity(config().nodeId());
-        NodeIdentity found = known.orElseGet(() -> newIdentity(directory, raft));
+        NodeIdentity identity = known.orElseGet(() -> newIdentity(directory, raft));
         resources.node().readiness().waitsFor("recovering the metadata");
-        Optional<String> loss = known.isEmpty() ? Optional.empty() : new MetadataCheck(found, directory, raft).run();
-        AddressChange addressChange = addressChange(found, known.isEmpty() || loss.isPresent(), raft);
-        FenceWatch fence = resources.lifecycle().onStop(new FenceWatch(resources, found, addressChange.addresses()));
-        List<NodeAddress> storedPeers = directory.knownPeers().read();
-        RaftSettings withPeers = withPeers(raft, storedPeers, addressChange.addresses());
-        // The node that began a cluster alone knows the others only from its disk.
-        RaftSettings usual = raft.bootstrap().isEmpty() ? withPeers : raft;
-        ElectionFloor floor = new ElectionFloor();
-        Supplier<CompletableFuture<Verdict>> history = historyCheck(found, withPeers, addressChange.addresses(), floor);
-        CompletableFuture<Verdict> verdict = history.get();
-        NodeIdentity identity = found;
-        if (loss.isPresent()) identity = refetch(loss.get(), found, withPeers, addressChange.addresses(), fence);
-        else if (known.isPresent())
-            identity = fence.checkAtStart(
-                    query -> StaleDiskCheck.check(found, directory, usual, addressChange.addresses(), query));
-        if (loss.isEmpty() && identity.equals(found) && verdict.join() == Verdict.FORGOTTEN) stayOut(history);
+        Optional<String> loss = known.flatMap(stored -> new MetadataCheck(stored, directory, raft).run());
+        AddressChange addressChange = addressChange(identity, known.isEmpty() || loss.isPresent(), raft);
+        return new Found(
+                identity,
+                known.isEmpty(),
+                loss,
+                raft,
+                addressChange,
+                directory.knownPeers().read());
+    }
+
+    /// The checks run together, so that a silent node delays the start only once.
+    private StartPolicy.Peers askPeers(Found found, FenceWatch fence, ElectionFloor floor) {
+        CompletableFuture<Verdict> history = checkHistory(found, floor);
+        if (found.isNew || found.loss.isPresent()) return new StartPolicy.Peers(false, 0, history::join);
+        long forgottenOffsets = fence.askAtStart(query -> StaleDiskCheck.forgottenOffsets(
+                found.identity, resources.directory(), found.settingsFor(found.identity), found.addresses(), query));
+        return new StartPolicy.Peers(fence.isExcluded(), forgottenOffsets, history::join);
+    }
+
+    private MetadataQuorum join(NodeIdentity identity, Found found, FenceWatch fence, ElectionFloor floor)
+            throws BindFailure, InterruptedException {
+        NodePeers peers = resources.peers();
+        Lanes lanes = resources.lanes();
+        RaftSettings raft = found.settingsFor(identity);
         if (fence.foundClusterDown()) resources.clientPorts().bindEarly(peers.clock());
         peers.join(identity.internalClusterId(), _ -> Optional.empty());
         Lane timers = lanes.lane("raft timers", peers.clock());
         MetadataQuorum quorum = MetadataQuorum.start(
                 identity,
-                directory,
-                identity.equals(found) ? usual : withPeers,
-                raftPeers(raft, addressChange.addresses(), floor),
+                resources.directory(),
+                raft,
+                raftPeers(raft, found.addresses(), floor),
                 timers,
                 config().controllerSettings().with(resources.memory().limits()),
                 new KafkaConfigCatalog(),
                 peers.clocks().sessions().on(lanes.lane("controller", peers.clock())),
                 lanes.lane("images"),
                 failure -> resources.node().fatal().fail("the metadata quorum failed", failure));
-        if (addressChange.needsAnnouncer()) announce(quorum, raft.listener());
+        if (found.addressChange.needsAnnouncer()) announce(quorum, raft.listener());
         fence.watch(quorum, raft.listener());
-        resources.lifecycle().onStop(new MemberWatch(resources, quorum, floor)).start(storedPeers);
+        resources.lifecycle().onStop(new MemberWatch(resources, quorum, floor)).start(found.storedPeers);
         return quorum;
     }
 
-    private Supplier<CompletableFuture<Verdict>> historyCheck(
-            NodeIdentity identity, RaftSettings raft, AddressBook addresses, ElectionFloor floor) {
-        List<HostPort> others = raft.bootstrap().stream()
+    private CompletableFuture<Verdict> checkHistory(Found found, ElectionFloor floor) {
+        List<HostPort> others = found.withAllPeers().bootstrap().stream()
                 .map(address -> new HostPort(address.getHostString(), address.getPort()))
-                .filter(addresses::mayContact)
+                .filter(found.addresses()::mayContact)
                 .toList();
-        HistoryCheck check = new HistoryCheck(identity, resources.peers().network(), floor);
-        return () -> resources
+        HistoryCheck check = new HistoryCheck(found.identity, resources.peers().network(), floor);
+        return resources
                 .calls()
                 .mark()
                 .map(own -> check.run(own, others))
@@ -117,7 +179,7 @@ public record ClusterEntry(NodeResources resources) {
 
     /// Blocks while a controller lacks this node's metadata. Following it would delete topics. A controller that has
     /// gone may merely have been deposed, and the next election may need this node.
-    private void stayOut(Supplier<CompletableFuture<Verdict>> history) throws InterruptedException {
+    private void stayOut(Found found, ElectionFloor floor) throws InterruptedException {
         String reason = "the controller lacks metadata that this node has committed, probably because another node was"
                 + " restored from an old disk snapshot. This node stays out of the cluster, and its data is untouched; see"
                 + " docs/operations/replace.md";
@@ -127,7 +189,7 @@ public record ClusterEntry(NodeResources resources) {
         int leaderlessCount = 0;
         while (leaderlessCount < LEADERLESS_RETRIES) {
             Thread.sleep(HISTORY_RETRY_MS);
-            Verdict verdict = history.get().join();
+            Verdict verdict = checkHistory(found, floor).join();
             if (verdict == Verdict.SHARED) break;
             leaderlessCount = verdict == Verdict.UNKNOWN ? leaderlessCount + 1 : 0;
         }
@@ -144,13 +206,8 @@ public record ClusterEntry(NodeResources resources) {
     }
 
     /// Blocks until the other nodes have a controller.
-    private NodeIdentity refetch(
-            String loss, NodeIdentity identity, RaftSettings raft, AddressBook addresses, FenceWatch fence) {
-        MetadataDirectory directory = resources.directory();
-        if (raft.bootstrap().isEmpty()) {
-            throw new UnusableDataDirectory(loss + ", and this node knows no other node with a copy; restore the data"
-                    + " directory from a backup, or name a node of its cluster with --join");
-        }
+    private NodeIdentity refetch(String loss, Found found, FenceWatch fence) {
+        RaftSettings raft = found.withAllPeers();
         LOG.atWarn()
                 .addKeyValue("reason", loss)
                 .log(
@@ -160,17 +217,26 @@ public record ClusterEntry(NodeResources resources) {
         Lane timers =
                 resources.lanes().lane("metadata refetch", resources.peers().clock());
         MetadataRefetch refetch = new MetadataRefetch(
-                identity, directory, raft, () -> raftPeers(raft, addresses, new ElectionFloor()), timers);
+                found.identity,
+                resources.directory(),
+                raft,
+                () -> raftPeers(raft, found.addresses(), new ElectionFloor()),
+                timers);
         Optional<NodeIdentity> repaired = Optional.empty();
-        while (repaired.isEmpty()) repaired = fence.checkAtStart(refetch::attempt);
+        while (repaired.isEmpty()) {
+            repaired = fence.askAtStart(refetch::attempt);
+            if (fence.isExcluded()) throw fence.onExcluded();
+        }
         return repaired.get();
     }
 
-    private static RaftSettings withPeers(RaftSettings raft, List<NodeAddress> peers, AddressBook addresses) {
-        Stream<InetSocketAddress> stored =
-                peers.stream().flatMap(peer -> addresses.route(peer).stream()).map(ClusterEntry::unresolved);
-        return raft.withBootstrap(
-                Stream.concat(raft.bootstrap().stream(), stored).distinct().toList(), raft.autoJoin());
+    private NodeIdentity reset(long forgottenOffsets) {
+        LOG.atError()
+                .addKeyValue("forgottenOffsets", forgottenOffsets)
+                .log("the data directory is stale, perhaps restored from a backup: it lacks metadata that"
+                        + " this node had acknowledged. The node rejoins with a new directory id and copies the"
+                        + " missing data from the other nodes");
+        return resources.directory().reset();
     }
 
     private AddressChange addressChange(NodeIdentity identity, boolean hasNoLog, RaftSettings raft) {

@@ -47,17 +47,24 @@ final class FenceWatch implements AutoCloseable {
 
     /// Runs `staleDiskCheck`, and meanwhile asks the same voters and the configured nodes, so that a silent node delays
     /// the start only once. A voter of another quorum has no say about this disk.
-    ///
-    /// @throws UnusableDataDirectory if the node must not start
-    <T> T checkAtStart(Function<StaleDiskCheck.QuorumQuery, T> staleDiskCheck) {
+    <T> T askAtStart(Function<StaleDiskCheck.QuorumQuery, T> staleDiskCheck) {
         PeerQuorumQuery query = new PeerQuorumQuery(resources.peers().network());
         CompletableFuture<Void> configured = fence.askAll(configured());
         T result = staleDiskCheck.apply(voter -> ask(voter, query));
         configured.join();
-        if (fence.superseded().isDone()) throw onSuperseded(fence.superseded().join());
-        if (fence.rival().isPresent())
-            throw new UnusableDataDirectory(rivalry(fence.rival().get()));
         return result;
+    }
+
+    /// Whether a response has shown that the cluster was recovered without this node, or separately from it.
+    boolean isExcluded() {
+        return fence.superseded().isDone() || fence.rival().isPresent();
+    }
+
+    /// Marks the data directory if needed, and returns the failure that ends the start of an excluded node.
+    RuntimeException onExcluded() {
+        return fence.superseded().isDone()
+                ? onSuperseded(fence.superseded().join())
+                : new UnusableDataDirectory(rivalry(fence.rival().orElseThrow()));
     }
 
     private CompletionStage<DescribeQuorumResponseData> ask(HostPort voter, PeerQuorumQuery query) {
@@ -71,7 +78,7 @@ final class FenceWatch implements AutoCloseable {
                 });
     }
 
-    /// Whether [#checkAtStart] asked other voters, and none of them was the controller.
+    /// Whether [#askAtStart] asked other voters, and none of them was the controller.
     boolean foundClusterDown() {
         return askedVoters && !foundController;
     }
