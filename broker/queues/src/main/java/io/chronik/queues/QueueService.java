@@ -71,7 +71,7 @@ record QueueService(SharePartitions partitions, ShareApis apis) implements AutoC
                                 group.delayHeader(),
                                 retentionMs(node, image, topic),
                                 !group.deadLetterTopic().isEmpty(),
-                                MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE)
+                                MetadataVersions.finalized(image) >= MetadataVersions.DUE_TIME_NOTATIONS)
                         : QueueSettings.Delay.OFF,
                 group.keyOrder(),
                 limits(node, image));

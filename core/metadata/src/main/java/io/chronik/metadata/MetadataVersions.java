@@ -54,29 +54,105 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// read them.
     public static final short WHOLE_COPIES = 10;
 
+    // A version can bring several features. Code tests the name of its own.
+    public static final short BALANCING = OPERATIONS;
+    public static final short TRASH = OPERATIONS;
+    public static final short LINKS = OPERATIONS;
+    public static final short CLUSTER_RECOVERY = OPERATIONS;
+    public static final short JOURNAL_SECTORS = OPERATIONS;
+
+    public static final short CLIENT_METRICS = QUEUES;
+
+    public static final short SEARCH = TIERS;
+    public static final short ADOPTED_PRODUCERS = TIERS;
+
+    public static final short ELIGIBLE_LEADERS = FAULT_TOLERANCE;
+    public static final short HAND_OVERS = FAULT_TOLERANCE;
+    public static final short LEASES = FAULT_TOLERANCE;
+    public static final short AWAITED_GROUPS = FAULT_TOLERANCE;
+    public static final short JOURNAL_OVERLAP = FAULT_TOLERANCE;
+    public static final short LINK_CREDENTIALS = FAULT_TOLERANCE;
+    public static final short LINK_OFFSETS = FAULT_TOLERANCE;
+    public static final short MIRROR_COMPARISON = FAULT_TOLERANCE;
+    public static final short DUE_TIME_NOTATIONS = FAULT_TOLERANCE;
+    public static final short TIERED_QUEUES = FAULT_TOLERANCE;
+    public static final short BACKFILL = FAULT_TOLERANCE;
+    public static final short BACKUP_CUTS = FAULT_TOLERANCE;
+    public static final short OBJECT_CHECKS = FAULT_TOLERANCE;
+    public static final short MERGED_OBJECTS = FAULT_TOLERANCE;
+    public static final short QUERY_CUTS = FAULT_TOLERANCE;
+
+    public static final short FORMER_DIRECTORIES = LONG_ABSENCES;
+    public static final short RAFT_EPOCHS = LONG_ABSENCES;
+    public static final short MIRROR_GAPS = LONG_ABSENCES;
+    public static final short CERTIFICATE_RENEWAL = LONG_ABSENCES;
+    public static final short IDENTITIES = LONG_ABSENCES;
+    public static final short LOGINS = LONG_ABSENCES;
+    public static final short ICEBERG_FORMAT_2 = LONG_ABSENCES;
+
     public static final MetadataVersions OF_THIS_RELEASE =
             new MetadataVersions(new Supported(FIRST, WHOLE_COPIES), MetadataVersions::requiredBy);
 
-    /// A release that adds a command, or a version of one, assigns it the next metadata version here.
+    /// A release that adds a command, or a version of one, assigns it the next metadata version here. Each
+    /// command is listed, so that a new one does not compile without its version.
     private static int requiredBy(Command command) {
-        if (Command.hasElr(command)) return FAULT_TOLERANCE;
+        if (Command.hasElr(command)) return ELIGIBLE_LEADERS;
         return switch (command) {
-            case BalancingCommand _ -> OPERATIONS;
-            case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _, Command.RaftEpoch _ -> LONG_ABSENCES;
-            case SecurityCommand.SetMembers _,
-                    SecurityCommand.SetRevocation _,
-                    SecurityCommand.AddLogin _,
-                    SecurityCommand.RemoveLogin _ -> LONG_ABSENCES;
-            case SecurityCommand.SetToken set when !set.token().groups().isEmpty() -> LONG_ABSENCES;
-            case SecurityCommand _ -> SECURITY;
-            case TierCommand _ -> TIERS;
-            case RecoveryCommand _ -> OPERATIONS;
-            case LinkCommand.SetMirrorGaps _ -> LONG_ABSENCES;
-            case LinkCommand.TrackLinkOffsets _, Command.AwaitGroups _ -> FAULT_TOLERANCE;
-            case LinkCommand.SetMirror set when set.mirror().state().hasComparison() -> FAULT_TOLERANCE;
-            case LinkCommand _, TrashCommand _ -> OPERATIONS;
-            case Command.SetConfig set when set.resource().type() == ConfigResource.Type.CLIENT_METRICS -> QUEUES;
-            default -> FIRST;
+            case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _ -> FORMER_DIRECTORIES;
+            case Command.RaftEpoch _ -> RAFT_EPOCHS;
+            case Command.AwaitGroups _ -> AWAITED_GROUPS;
+            case Command.SetConfig set ->
+                set.resource().type() == ConfigResource.Type.CLIENT_METRICS ? CLIENT_METRICS : FIRST;
+            case Command.Noop _,
+                    Command.CreateTopic _,
+                    Command.AddPartitions _,
+                    Command.DeleteTopic _,
+                    Command.AllocateProducerIds _,
+                    Command.AddNode _,
+                    Command.RemoveNode _,
+                    Command.FenceNode _,
+                    Command.UnfenceNode _,
+                    Command.BeginShutdown _,
+                    Command.DrainNode _,
+                    Command.RecordNodeIndexes _,
+                    Command.SetFeature _,
+                    Command.AssignPartition _,
+                    Command.SetPartitionLeader _,
+                    Command.UpdateIsr _ -> FIRST;
+            case SecurityCommand.SetMembers _, SecurityCommand.SetRevocation _ -> IDENTITIES;
+            case SecurityCommand.AddLogin _, SecurityCommand.RemoveLogin _ -> LOGINS;
+            case SecurityCommand.SetToken set -> set.token().groups().isEmpty() ? SECURITY : IDENTITIES;
+            case SecurityCommand.SetCredential _,
+                    SecurityCommand.RemoveCredential _,
+                    SecurityCommand.AddAcls _,
+                    SecurityCommand.RemoveAcls _,
+                    SecurityCommand.RemoveToken _,
+                    SecurityCommand.SetQuotas _ -> SECURITY;
+            case LinkCommand.SetMirrorGaps _ -> MIRROR_GAPS;
+            case LinkCommand.TrackLinkOffsets _ -> LINK_OFFSETS;
+            case LinkCommand.SetMirror set -> set.mirror().state().hasComparison() ? MIRROR_COMPARISON : LINKS;
+            case LinkCommand.SetLink _,
+                    LinkCommand.RemoveLink _,
+                    LinkCommand.SetLinkProblems _,
+                    LinkCommand.TrackLinkAcls _,
+                    LinkCommand.UntrackLinkAcls _,
+                    LinkCommand.TrackLinkQuotas _ -> LINKS;
+            case BalancingCommand.SetRebalance _, BalancingCommand.BeginResize _, BalancingCommand.EndResize _ ->
+                BALANCING;
+            case TierCommand.SetRemoteLog _,
+                    TierCommand.SetStoreClaim _,
+                    TierCommand.SetClusterRestore _,
+                    TierCommand.SetTopicOrigin _ -> TIERS;
+            case RecoveryCommand.RecordRecovery _, RecoveryCommand.BeginRegrowth _, RecoveryCommand.EndRegrowth _ ->
+                CLUSTER_RECOVERY;
+            case TrashCommand.TrashTopic _,
+                    TrashCommand.SetTrashedPartitions _,
+                    TrashCommand.RestoreTopic _,
+                    TrashCommand.PurgeTopic _,
+                    TrashCommand.DropTrashedReplicas _,
+                    TrashCommand.RecordTransactionOutcome _,
+                    TrashCommand.AddTrashedTopic _,
+                    TrashCommand.AddTopicDeletion _ -> TRASH;
         };
     }
 

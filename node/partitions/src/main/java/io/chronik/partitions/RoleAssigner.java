@@ -71,7 +71,7 @@ final class RoleAssigner {
     private static boolean followersAdoptProducers(PartitionImage state, ClusterImage image) {
         for (Integer replica : state.replicas()) {
             NodeImage node = image.nodes().get(replica);
-            if (node != null && node.metadataVersions().newest() < MetadataVersions.TIERS) return false;
+            if (node != null && node.metadataVersions().newest() < MetadataVersions.ADOPTED_PRODUCERS) return false;
         }
         return true;
     }

@@ -71,7 +71,7 @@ final class GapComparisons {
     }
 
     private boolean canStore() {
-        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.LONG_ABSENCES;
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.MIRROR_GAPS;
     }
 
     private void store(TopicIdPartition id, long dueOffset) {

@@ -140,6 +140,6 @@ public record LinkCredentials(ClusterContext cluster) {
     }
 
     private boolean isFinalized() {
-        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.FAULT_TOLERANCE;
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.LINK_CREDENTIALS;
     }
 }

@@ -33,7 +33,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
         Link link = LinkDefinitions.existing(image(), request.name());
         List<Mirror> mirrors = LinkChanges.selected(image(), link.name(), request.topics());
         if (request.skipVerify().orElse(false))
-            MetadataVersions.require(image(), MetadataVersions.FAULT_TOLERANCE, "--skip-verify");
+            MetadataVersions.require(image(), MetadataVersions.MIRROR_COMPARISON, "--skip-verify");
         boolean isWholeLink = request.topics().isEmpty();
         if (!request.force()) {
             List<SkippedTopic> obstacles = new PromotionReadiness(image(), link, progress, new LinkCredentials(cluster))

@@ -29,7 +29,7 @@ final class CopiedOffsets {
 
     void store(LinkDecisions decisions) {
         ClusterImage image = decisions.cluster().metadata().image();
-        if (MetadataVersions.finalized(image) < MetadataVersions.FAULT_TOLERANCE) return;
+        if (MetadataVersions.finalized(image) < MetadataVersions.LINK_OFFSETS) return;
         List<Command> commands = LinkCommand.TrackLinkOffsets.of(
                 decisions.link().name(), changes(stored(image, decisions), load(decisions)));
         if (!commands.isEmpty()) decisions.commit(_ -> commands);

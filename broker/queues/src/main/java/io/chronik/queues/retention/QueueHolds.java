@@ -93,7 +93,7 @@ public final class QueueHolds implements HoldSource {
     @Override
     public boolean needsLocalLog() {
         return !ports.uses.get().isEmpty()
-                && MetadataVersions.finalized(ports.image.get()) < MetadataVersions.FAULT_TOLERANCE;
+                && MetadataVersions.finalized(ports.image.get()) < MetadataVersions.TIERED_QUEUES;
     }
 
     /// Only the leader counts, so that a removal is reported once.

@@ -116,7 +116,7 @@ public record IdentityService(
 
     private IdentityResponse revoke(RevokeLogins request) {
         // Before that, other nodes have logins that this one cannot end.
-        MetadataVersions.require(cluster.metadata().image(), MetadataVersions.LONG_ABSENCES, "A revocation");
+        MetadataVersions.require(cluster.metadata().image(), MetadataVersions.IDENTITIES, "A revocation");
         for (String id : request.ids()) {
             if (logins.get(id).isEmpty())
                 throw new ResourceNotFoundException(
@@ -144,7 +144,7 @@ public record IdentityService(
     }
 
     private IdentityResponse submit(IdentityRequest request, String feature) {
-        MetadataVersions.require(cluster.metadata().image(), MetadataVersions.LONG_ABSENCES, feature);
+        MetadataVersions.require(cluster.metadata().image(), MetadataVersions.IDENTITIES, feature);
         return IdentityChange.DECISION.await(cluster.metadata(), new IdentityChange.Requested(request));
     }
 

@@ -197,7 +197,7 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     }
 
     private static boolean isFinalized(ClusterImage image) {
-        return MetadataVersions.finalized(image) >= MetadataVersions.LONG_ABSENCES;
+        return MetadataVersions.finalized(image) >= MetadataVersions.LOGINS;
     }
 
     @Override

@@ -78,8 +78,8 @@ public final class MetadataCredentialStore implements CredentialStore {
     @Override
     public Optional<String> whyNoProviderUsers() {
         return Optional.of(image.get())
-                .filter(now -> MetadataVersions.finalized(now) < MetadataVersions.LONG_ABSENCES)
-                .map(now -> MetadataVersions.notFinalized(now, MetadataVersions.LONG_ABSENCES, "Single sign-on"));
+                .filter(now -> MetadataVersions.finalized(now) < MetadataVersions.LOGINS)
+                .map(now -> MetadataVersions.notFinalized(now, MetadataVersions.LOGINS, "Single sign-on"));
     }
 
     @Override

@@ -67,8 +67,7 @@ public final class NodeBackfill implements TierPart {
                 .flatMap(replica -> cluster.replicas().loading(replica.id()).stream())
                 .toList();
         // A leader of an earlier release would stop serving the copy without asking its followers.
-        if (due.isEmpty()
-                || MetadataVersions.finalized(cluster.metadata().image()) < MetadataVersions.FAULT_TOLERANCE) {
+        if (due.isEmpty() || MetadataVersions.finalized(cluster.metadata().image()) < MetadataVersions.BACKFILL) {
             problem = Optional.empty();
             schedule();
         } else Thread.ofVirtual().name("chronik-backfill").start(() -> run(due));

@@ -136,7 +136,7 @@ public final class NodeBackup implements TierPart {
         var responses = metadata.image().nodes().values().stream()
                 .filter(node -> !node.fenced()
                         && node.id() != nodeId
-                        && node.metadataVersions().newest() >= MetadataVersions.FAULT_TOLERANCE)
+                        && node.metadataVersions().newest() >= MetadataVersions.OBJECT_CHECKS)
                 .map(node -> peers.checkObjects(node.id()).handle((_, _) -> true))
                 .toList();
         checkOwnObjects();
@@ -265,7 +265,7 @@ public final class NodeBackup implements TierPart {
 
         @Override
         public Optional<CutNodes> cutNodes() {
-            return MetadataVersions.finalized(metadata.image()) >= MetadataVersions.FAULT_TOLERANCE
+            return MetadataVersions.finalized(metadata.image()) >= MetadataVersions.BACKUP_CUTS
                     ? Optional.of(cuts)
                     : Optional.empty();
         }

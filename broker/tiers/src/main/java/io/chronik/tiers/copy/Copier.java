@@ -337,7 +337,7 @@ public final class Copier implements AutoCloseable {
 
     /// The readers of earlier releases expect that a manifest keeps the segments of its predecessor.
     boolean mayMerge() {
-        return MetadataVersions.finalized(image.get()) >= MetadataVersions.FAULT_TOLERANCE;
+        return MetadataVersions.finalized(image.get()) >= MetadataVersions.MERGED_OBJECTS;
     }
 
     CommitQueue commits() {

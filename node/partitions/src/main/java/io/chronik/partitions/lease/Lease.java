@@ -237,7 +237,7 @@ public final class Lease {
         if (reply == null) return Optional.empty();
         return reply.response()
                 .or(() -> image().node(id)
-                        .filter(node -> node.metadataVersions().newest() < MetadataVersions.FAULT_TOLERANCE)
+                        .filter(node -> node.metadataVersions().newest() < MetadataVersions.LEASES)
                         .map(_ -> new VoterStatus(-1, false)));
     }
 

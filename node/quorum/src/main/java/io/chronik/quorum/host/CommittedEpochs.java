@@ -64,7 +64,7 @@ final class CommittedEpochs {
                 .orElse(0);
         while (byFirstOffset.size() > MIN_KEPT
                 && byFirstOffset.firstEntry().getValue().lastOffset() < sharedOffset) byFirstOffset.pollFirstEntry();
-        return MetadataVersions.finalized(image) < MetadataVersions.LONG_ABSENCES
+        return MetadataVersions.finalized(image) < MetadataVersions.RAFT_EPOCHS
                 ? List.of()
                 : List.copyOf(byFirstOffset.values());
     }

@@ -77,9 +77,9 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     }
 
     private TrashStatus status(ClusterImage image) {
-        if (MetadataVersions.finalized(image) < MetadataVersions.OPERATIONS) {
+        if (MetadataVersions.finalized(image) < MetadataVersions.TRASH) {
             return new TrashStatus(
-                    0, Optional.of(MetadataVersions.notFinalized(image, MetadataVersions.OPERATIONS, "The trash")));
+                    0, Optional.of(MetadataVersions.notFinalized(image, MetadataVersions.TRASH, "The trash")));
         }
         long retentionMs = Long.parseLong(
                 nodeValue(image, TrashSettings.RETENTION_MS).orElseThrow().strip());
@@ -122,7 +122,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     }
 
     private RestoredTopic restore(RestoreFromTrash request, ClientPermissions permissions) {
-        MetadataVersions.require(metadata.image(), MetadataVersions.OPERATIONS, "The trash");
+        MetadataVersions.require(metadata.image(), MetadataVersions.TRASH, "The trash");
         TrashChange.DECISION.await(metadata, new TrashChange.CatchUp());
         ClusterImage image = metadata.image();
         List<TrashedTopic> named = image.trash().oldestFirst().stream()
@@ -163,7 +163,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     }
 
     private PurgedTopics purge(PurgeFromTrash request) {
-        List<TrashPurges.Purged> purged = MetadataVersions.finalized(metadata.image()) < MetadataVersions.OPERATIONS
+        List<TrashPurges.Purged> purged = MetadataVersions.finalized(metadata.image()) < MetadataVersions.TRASH
                 ? List.of()
                 : TrashChange.DECISION
                         .await(metadata, new TrashChange.Purge(request.topics(), request.id()))

@@ -10,8 +10,8 @@ record LogFormatGate(Runnable useSectors, Runnable allowOverlap, Runnable useCur
     @Override
     public void onImage(ImageDelta delta) {
         int version = MetadataVersions.finalized(delta.after());
-        if (version >= MetadataVersions.OPERATIONS) useSectors.run();
-        if (version >= MetadataVersions.FAULT_TOLERANCE) allowOverlap.run();
+        if (version >= MetadataVersions.JOURNAL_SECTORS) useSectors.run();
+        if (version >= MetadataVersions.JOURNAL_OVERLAP) allowOverlap.run();
         if (version >= MetadataVersions.WHOLE_COPIES) useCurrentState.run();
     }
 }

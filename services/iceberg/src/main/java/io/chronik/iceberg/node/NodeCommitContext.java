@@ -119,7 +119,7 @@ final class NodeCommitContext implements CommitContext {
 
     @Override
     public boolean allowsFormat2() {
-        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.LONG_ABSENCES;
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.ICEBERG_FORMAT_2;
     }
 
     @Override

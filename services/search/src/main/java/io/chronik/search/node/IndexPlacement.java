@@ -17,7 +17,7 @@ final class IndexPlacement {
     static List<NodeImage> ranking(Uuid topicId, Collection<NodeImage> nodes) {
         return nodes.stream()
                 // Releases that support only older metadata versions have no search.
-                .filter(node -> node.metadataVersions().newest() >= MetadataVersions.TIERS)
+                .filter(node -> node.metadataVersions().newest() >= MetadataVersions.SEARCH)
                 .sorted(Comparator.comparing(NodeImage::draining)
                         .thenComparingLong(node -> weight(topicId, node.id()))
                         .thenComparingInt(NodeImage::id))

@@ -95,8 +95,7 @@ public final class CutService implements ExtensionService<Cut.Request, Cut> {
         String silence = "a leader or a transaction coordinator did not respond";
         if (check.isSettled(topics)) return silence;
         if (cluster.metadata().image().nodes().values().stream()
-                .anyMatch(
-                        node -> !node.fenced() && node.metadataVersions().newest() < MetadataVersions.FAULT_TOLERANCE))
+                .anyMatch(node -> !node.fenced() && node.metadataVersions().newest() < MetadataVersions.QUERY_CUTS))
             return "a node runs an older release";
         throw new CoordinatorNotAvailableException(silence);
     }

@@ -163,8 +163,8 @@ final class ClusterTlsSetup implements AutoCloseable {
     /// node was first given, which may have expired by then.
     void checkCanRenewItself() {
         int version = metadataVersion();
-        if (version < MetadataVersions.LONG_ABSENCES)
-            throw new Failure("--auto-renew needs metadata version " + MetadataVersions.LONG_ABSENCES
+        if (version < MetadataVersions.CERTIFICATE_RENEWAL)
+            throw new Failure("--auto-renew needs metadata version " + MetadataVersions.CERTIFICATE_RENEWAL
                     + ", but the cluster is at " + version + "; run `chronik cluster upgrade finalize` first");
     }
 

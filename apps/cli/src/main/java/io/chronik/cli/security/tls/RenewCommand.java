@@ -150,7 +150,7 @@ public final class RenewCommand extends ConnectedCommand {
 
     /// Comes last, because it can close the connections of `admin`.
     private void endEarlierAccess(Admin admin, ClusterTlsSetup setup, AdminAccount account) {
-        boolean canRevoke = setup.metadataVersion() >= MetadataVersions.LONG_ABSENCES;
+        boolean canRevoke = setup.metadataVersion() >= MetadataVersions.IDENTITIES;
         if (newPassword) account.setPassword(admin, PasswordGenerator.password());
         else account.steps().report("administrator", "keeps its password; --new-password replaces it");
         if (newPassword && canRevoke) account.endLogins(setup.bootstrap());

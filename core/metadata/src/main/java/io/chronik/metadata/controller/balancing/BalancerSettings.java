@@ -27,7 +27,7 @@ public record BalancerSettings(
     public static BalancerSettings of(ClusterImage image, EffectiveConfig configs) {
         long throttle = image.balancing().rebalance().throttleBytesPerSecond();
         return new BalancerSettings(
-                MetadataVersions.finalized(image) >= MetadataVersions.OPERATIONS
+                MetadataVersions.finalized(image) >= MetadataVersions.BALANCING
                         && Boolean.parseBoolean(value(configs, ENABLE)),
                 throttle == Rebalance.CONFIGURED_THROTTLE ? Long.parseLong(value(configs, THROTTLE)) : throttle,
                 Integer.parseInt(value(configs, MAX_MOVES)),

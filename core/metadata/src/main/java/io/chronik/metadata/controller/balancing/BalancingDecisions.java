@@ -60,7 +60,7 @@ public final class BalancingDecisions {
     }
 
     public List<Command> start(long throttleBytesPerSecond) {
-        MetadataVersions.require(image, MetadataVersions.OPERATIONS, "Rebalancing");
+        MetadataVersions.require(image, MetadataVersions.BALANCING, "Rebalancing");
         Optional<String> inactive = Obstacles.inactiveNode(image);
         if (inactive.isPresent()) throw new InvalidRequestException("Cannot rebalance: " + inactive.get() + ".");
         return List.of(begin(Trigger.OPERATOR, throttleBytesPerSecond));
@@ -82,7 +82,7 @@ public final class BalancingDecisions {
 
     /// Changes the replication factor of all `topics` or of none. The reply estimates the moves.
     public Decision<RebalancePlan> resize(Collection<String> topics, int factor, long throttleBytesPerSecond) {
-        MetadataVersions.require(image, MetadataVersions.OPERATIONS, "Changing the replication factor");
+        MetadataVersions.require(image, MetadataVersions.BALANCING, "Changing the replication factor");
         if (factor < 1) throw new InvalidReplicationFactorException("The replication factor must be at least 1.");
         ReplicaTargets targets = new ReplicaTargets(image);
         List<Move> moves = new ArrayList<>();

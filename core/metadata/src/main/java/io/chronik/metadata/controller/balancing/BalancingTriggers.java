@@ -19,7 +19,7 @@ public final class BalancingTriggers {
     public static List<Command> onRegistration(ClusterImage image, int nodeId) {
         boolean joins = image.node(nodeId).isEmpty()
                 && !image.topicsById().isEmpty()
-                && MetadataVersions.finalized(image) >= MetadataVersions.OPERATIONS;
+                && MetadataVersions.finalized(image) >= MetadataVersions.BALANCING;
         return joins ? joinPending(image) : List.of();
     }
 
@@ -27,7 +27,7 @@ public final class BalancingTriggers {
     /// release, so automatic moves are switched off. A node that joined before, and has no data yet, gets its share
     /// once they are switched on.
     public static List<Command> onUpgrade(ClusterImage image, short level) {
-        if (level < MetadataVersions.OPERATIONS || MetadataVersions.finalized(image) >= MetadataVersions.OPERATIONS) {
+        if (level < MetadataVersions.BALANCING || MetadataVersions.finalized(image) >= MetadataVersions.BALANCING) {
             return List.of();
         }
         List<Command> commands = new ArrayList<>();

@@ -153,7 +153,7 @@ public final class ConfigAlteration {
         Optional<String> problem = ConfigValueCheck.problem(catalog, resource.type(), name, value);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
         if (resource.type() == ConfigResource.Type.GROUP) ShareGroupCheck.check(image, name, value);
-        if (BalancerSettings.NAMES.contains(name)) requireVersion(MetadataVersions.OPERATIONS, name);
+        if (BalancerSettings.NAMES.contains(name)) requireVersion(MetadataVersions.BALANCING, name);
         if (SINCE_QUEUES.contains(name)) requireVersion(MetadataVersions.QUEUES, name);
     }
 

@@ -21,9 +21,9 @@ final class SubscriptionCheck {
         if (resource.name().isEmpty()) throw new InvalidRequestException("Subscription name can't be empty");
         if (set.isEmpty()) return;
         ClientSubscription.check(set);
-        if (MetadataVersions.finalized(image) < MetadataVersions.QUEUES) {
-            throw new InvalidConfigurationException(
-                    MetadataVersions.notFinalized(image, MetadataVersions.QUEUES, "A client metrics subscription"));
+        if (MetadataVersions.finalized(image) < MetadataVersions.CLIENT_METRICS) {
+            throw new InvalidConfigurationException(MetadataVersions.notFinalized(
+                    image, MetadataVersions.CLIENT_METRICS, "A client metrics subscription"));
         }
         if (image.configOf(resource).isEmpty()
                 && ClientSubscription.allOf(image).size() >= MAX_SUBSCRIPTIONS) {

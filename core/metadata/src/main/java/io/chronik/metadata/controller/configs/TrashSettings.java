@@ -23,7 +23,7 @@ public final class TrashSettings {
     /// How long a topic that is deleted now stays in the trash. 0 if the trash is switched off, or the cluster's
     /// metadata version does not have one.
     public static long retentionMs(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
-        if (MetadataVersions.finalized(image) < MetadataVersions.OPERATIONS) return 0;
+        if (MetadataVersions.finalized(image) < MetadataVersions.TRASH) return 0;
         return settings.effective(catalog, image)
                 .nodeValue(RETENTION_MS)
                 .map(value -> Long.parseLong(value.strip()))
@@ -40,11 +40,10 @@ public final class TrashSettings {
     ///
     /// @throws InvalidConfigurationException if `names` has one, and the upgrade is not finalized
     public static void checkSupported(ClusterImage image, Set<String> names) {
-        if (MetadataVersions.finalized(image) >= MetadataVersions.OPERATIONS) return;
+        if (MetadataVersions.finalized(image) >= MetadataVersions.TRASH) return;
         for (String name : List.of(PROTECTION, RETENTION_MS, MIN_FREE_BYTES)) {
             if (!names.contains(name)) continue;
-            throw new InvalidConfigurationException(
-                    MetadataVersions.notFinalized(image, MetadataVersions.OPERATIONS, name));
+            throw new InvalidConfigurationException(MetadataVersions.notFinalized(image, MetadataVersions.TRASH, name));
         }
     }
 }

@@ -30,7 +30,7 @@ public final class LinkDefinitions {
 
     /// Whether a link of this name can be created, as far as that is known without its source.
     public static void checkNew(ClusterImage image, String name) {
-        MetadataVersions.require(image, MetadataVersions.OPERATIONS, "A cluster link");
+        MetadataVersions.require(image, MetadataVersions.LINKS, "A cluster link");
         checkName(name);
         if (image.links().link(name).isPresent()) {
             throw new DuplicateResourceException(

@@ -96,7 +96,7 @@ public final class MirrorTransitions {
     public static List<Command> completePromotion(
             ClusterImage image, Uuid topicId, List<Cutover> partitions, List<String> differences, long nowMs) {
         Optional<List<String>> recorded = Optional.of(differences)
-                .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE);
+                .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.MIRROR_COMPARISON);
         MirrorState state = image.links().mirror(topicId).map(Mirror::state).orElse(null);
         if (!(state instanceof Promoting(boolean forced, boolean _))) return List.of();
         List<Command> commands = new ArrayList<>(GroupWaits.beginAfterMirroring(image, topicId, nowMs));

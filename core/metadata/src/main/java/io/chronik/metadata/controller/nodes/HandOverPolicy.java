@@ -148,7 +148,7 @@ public final class HandOverPolicy {
     private boolean hasSuccessors(ClusterImage image, int id, Set<Integer> suspects) {
         // A controller of an earlier release would never let the node return.
         boolean supported = image.nodes().values().stream()
-                .allMatch(node -> node.metadataVersions().newest() >= MetadataVersions.FAULT_TOLERANCE);
+                .allMatch(node -> node.metadataVersions().newest() >= MetadataVersions.HAND_OVERS);
         return supported
                 && isHalf(
                         image,

@@ -24,7 +24,7 @@ public final class ElrPolicy {
     }
 
     public static boolean isEnabled(ClusterImage image) {
-        return MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE;
+        return MetadataVersions.finalized(image) >= MetadataVersions.ELIGIBLE_LEADERS;
     }
 
     Elr after(TopicImage topic, PartitionImage before, List<Integer> isr) {

@@ -86,9 +86,10 @@ public final class RecoveryPlanner {
                 .filter(id -> !survivors.containsKey(id))
                 .sorted()
                 .toList();
-        if (MetadataVersions.finalized(before) < MetadataVersions.OPERATIONS) {
-            apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS));
-            BalancingTriggers.onUpgrade(before, MetadataVersions.OPERATIONS).forEach(this::apply);
+        if (MetadataVersions.finalized(before) < MetadataVersions.CLUSTER_RECOVERY) {
+            apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.CLUSTER_RECOVERY));
+            BalancingTriggers.onUpgrade(before, MetadataVersions.CLUSTER_RECOVERY)
+                    .forEach(this::apply);
         }
         cancelBalancing();
         apply(new RecoveryCommand.RecordRecovery(options.generation(), options.nowMs(), lost));

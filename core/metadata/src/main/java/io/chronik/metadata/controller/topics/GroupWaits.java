@@ -57,6 +57,6 @@ public final class GroupWaits {
     }
 
     private static boolean canMark(ClusterImage image) {
-        return MetadataVersions.finalized(image) >= MetadataVersions.FAULT_TOLERANCE;
+        return MetadataVersions.finalized(image) >= MetadataVersions.AWAITED_GROUPS;
     }
 }
