@@ -54,11 +54,8 @@ public interface ClientConnection {
         return true;
     }
 
-    /// The client is shutting down, and waits only for the response to its latest request. Since responses are sent
-    /// in order, long polls before that request should end now. Only the first call has an effect.
-    default void announceLeaving() {}
-
-    /// Runs `event` once at [#announceLeaving], on the caller's thread.
+    /// Runs `event` once, on the event loop, when the last request of a client that shuts down has to wait. A long poll
+    /// should then end, because librdkafka's `close` waits for the response behind it.
     default void onLeaving(Runnable event) {}
 
     /// A registered event.

@@ -17,6 +17,11 @@ public abstract class DelegatingHandler implements RequestHandler {
     }
 
     @Override
+    public boolean isPipelined() {
+        return requests.isPipelined();
+    }
+
+    @Override
     public boolean isAuthenticated() {
         return requests.isAuthenticated();
     }

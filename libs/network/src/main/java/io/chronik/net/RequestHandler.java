@@ -13,6 +13,12 @@ public interface RequestHandler {
         return api.isVersionEnabled(version, false);
     }
 
+    /// Whether every request may start before the earlier ones have their responses. Only the protocols between nodes
+    /// are written for that.
+    default boolean isPipelined() {
+        return false;
+    }
+
     /// False while the connection must still authenticate, and only the requests for that are served.
     default boolean isAuthenticated() {
         return true;

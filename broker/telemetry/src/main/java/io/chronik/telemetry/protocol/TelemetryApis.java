@@ -111,8 +111,6 @@ public final class TelemetryApis {
             respond(request, Errors.INVALID_REQUEST);
             return;
         }
-        // librdkafka's close waits for this response, which would be sent after that of its last fetch.
-        if (push.terminating()) request.connection().announceLeaving();
         Subscriptions current = subscriptions();
         ClientInstance known = instances.find(id);
         if (known != null && known.isOf(current)) {

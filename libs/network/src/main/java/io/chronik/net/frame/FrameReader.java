@@ -4,6 +4,7 @@ import io.chronik.net.NetworkSettings;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.buffer.ByteBufUtil;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ public final class FrameReader {
         public void release() {
             bytes.release();
             grant.release();
+        }
+
+        public boolean isProduce() {
+            return bytes.readableBytes() >= Short.BYTES && bytes.getShort(bytes.readerIndex()) == ApiKeys.PRODUCE.id;
         }
 
         /// Copies the bytes and releases the frame.
@@ -111,6 +116,19 @@ public final class FrameReader {
     /// A frame has begun and is not complete.
     public boolean midFrame() {
         return sizeWordBytes > 0 || size != SIZE_UNKNOWN;
+    }
+
+    /// Whether bytes have arrived that [#next] has not processed.
+    public boolean hasInput() {
+        return !input.isEmpty();
+    }
+
+    /// A copy of the first unprocessed bytes, at most `maxBytes`.
+    public ByteBuffer peek(int maxBytes) {
+        ByteBuffer copy = ByteBuffer.allocate(maxBytes);
+        for (ByteBuf bytes : input)
+            copy.put(bytes.nioBuffer(bytes.readerIndex(), Math.min(bytes.readableBytes(), copy.remaining())));
+        return copy.flip();
     }
 
     /// Whether the last [#next] returned null because the memory budget is exhausted.

@@ -143,8 +143,7 @@ final class ConnectedClient implements ClientConnection {
         return closedByPeer;
     }
 
-    @Override
-    public void announceLeaving() {
+    void announceLeaving() {
         leavingEvents.run();
     }
 

@@ -21,6 +21,8 @@ import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
+import io.netty.channel.socket.DuplexChannelConfig;
 import io.netty.handler.codec.DecoderException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -45,7 +47,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// threads.
 ///
 /// Reading pauses while too many responses are unsent, the peer does not read its responses, the request memory is
-/// exhausted, or a request is being parsed or handled off the loop. Whatever ends a pause calls [#resume].
+/// exhausted, a request waits for [its turn][RequestOrder], or one is being parsed or handled off the loop. Whatever
+/// ends a pause calls [#resume].
 final class KafkaConnection extends ChannelInboundHandlerAdapter implements ConnectionControl {
     private static final Logger LOG = LoggerFactory.getLogger(KafkaConnection.class);
     private static final RateLimitedLogger REJECTED = new RateLimitedLogger(LOG, Level.WARN);
@@ -73,6 +76,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     private final FrameReader frames;
     private MemoryBudget.Turn memoryTurn;
     private final ResponseQueue replies;
+    private final RequestOrder order;
     private final ThrottlePause pause;
     private final LowWaterMark lowWaterMark;
     private final Executor requestThreads;
@@ -81,6 +85,8 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     private Stage stage = Stage.SERVING;
     /// The connection failed while this node had no intention of closing it.
     private boolean lostPeer;
+    /// The peer sends no more, but had sent requests that were still waiting for their turn.
+    private boolean inputEnded;
     private volatile boolean held;
     private @Nullable Consumer<byte[]> tokens;
     /// True inside [#takeFrames], which can be re-entered.
@@ -112,6 +118,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         this.requestThreads = shared.offLoop();
         this.authenticationTimeout = new AuthenticationTimeout(this, shared);
         this.handler = authenticator.wrap(this, handler);
+        this.order = new RequestOrder(frames, replies, this.handler, client::announceLeaving);
         if (mustSpeakTls || !this.handler.isAuthenticated()) authenticationTimeout.begin(mustSpeakTls);
     }
 
@@ -219,6 +226,16 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         if (channel.isWritable()) resume();
     }
 
+    /// A client may close its connection right after its last request, as with acks=0. That request still takes effect.
+    @Override
+    public void userEventTriggered(ChannelHandlerContext context, Object event) {
+        if (!(event instanceof ChannelInputShutdownEvent)) return;
+        if (closedExternally.getAsBoolean()) close();
+        lostPeer |= stage == Stage.SERVING;
+        inputEnded = true;
+        resume();
+    }
+
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
         fail(cause instanceof DecoderException && cause.getCause() != null ? cause.getCause() : cause);
@@ -248,6 +265,7 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     public void handlerRemoved(ChannelHandlerContext context) {
         boolean byPeer = (lostPeer || stage == Stage.SERVING) && !closedExternally.getAsBoolean();
         end();
+        order.close();
         frames.close();
         authenticationTimeout.onClosed();
         loop.remove(this);
@@ -269,10 +287,11 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
         takingFrames = true;
         try {
             while (stage == Stage.SERVING && !isWaiting() && mayTakeMore()) {
-                Frame frame = frames.next();
+                Frame frame = order.next();
                 if (frame == null) break;
                 accept(frame);
             }
+            if (inputEnded && !order.hasBacklog() && tasksOffLoop == 0) drain();
             if (stage != Stage.CLOSED) adjustReading();
         } catch (BadFrame e) {
             rejection()
@@ -304,11 +323,19 @@ final class KafkaConnection extends ChannelInboundHandlerAdapter implements Conn
     private void adjustReading() {
         boolean blocked = frames.blocked();
         if (blocked) memoryTurn.await();
-        boolean paused = blocked || isWaiting() || stage != Stage.SERVING || crowded();
+        allowHalfClosure(order.hasBacklog() && handler.isAuthenticated() && !handler.isPipelined());
+        boolean paused = blocked || order.hasBacklog() || isWaiting() || stage != Stage.SERVING || crowded();
         if (paused || !frames.midFrame()) frameStartNs = 0;
         else if (frameStartNs == 0) frameStartNs = lastActiveNs;
         if (channel.config().isAutoRead() == paused) channel.config().setAutoRead(!paused);
         lowWaterMark.await(frames.awaitedBytes());
+    }
+
+    /// Without a backlog, the end of the input closes the connection at once, which ends its sessions and long polls.
+    private void allowHalfClosure(boolean allowed) {
+        if (!inputEnded
+                && channel.config() instanceof DuplexChannelConfig config
+                && config.isAllowHalfClosure() != allowed) config.setAllowHalfClosure(allowed);
     }
 
     private void accept(Frame frame) {

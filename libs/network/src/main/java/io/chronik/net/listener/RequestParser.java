@@ -13,6 +13,9 @@ import org.slf4j.spi.LoggingEventBuilder;
 
 /// Parses a frame into a request with the classes of kafka-clients. Any failure becomes a [BadRequest].
 final class RequestParser {
+    /// The position of `terminating` in a PushTelemetry body: after the client instance id and the subscription id.
+    private static final int TERMINATING_POSITION = 20;
+
     private RequestParser() {}
 
     /// Closes the connection. The message is for the log, and contains nothing that the peer chose.
@@ -67,5 +70,17 @@ final class RequestParser {
         } catch (RuntimeException | StackOverflowError e) {
             throw new BadRequest("malformed request body", header);
         }
+    }
+
+    /// Whether `start`, the first bytes of a frame with its size, is the PushTelemetry of a client that shuts down.
+    static boolean isLastPush(ByteBuffer start) {
+        if (start.remaining() < Integer.BYTES + Short.BYTES) return false;
+        if (start.getShort(Integer.BYTES) != ApiKeys.PUSH_TELEMETRY.id) return false;
+        try {
+            header(start.position(Integer.BYTES));
+        } catch (BadRequest incomplete) {
+            return false;
+        }
+        return start.remaining() > TERMINATING_POSITION && start.get(start.position() + TERMINATING_POSITION) != 0;
     }
 }

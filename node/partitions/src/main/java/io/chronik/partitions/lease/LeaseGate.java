@@ -13,8 +13,8 @@ import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.jspecify.annotations.Nullable;
 
-/// Lets a response leave only if this node still had the role in which it made it. Requests are handled at once
-/// and in order; only their responses wait. Thread-safe.
+/// Lets a response leave only if this node still had the role in which it made it. A request is handled at
+/// once, and only its response waits. Thread-safe.
 ///
 /// | Response | Needs |
 /// |---|---|
@@ -65,7 +65,7 @@ public record LeaseGate(int self, Lease lease, Runnable onWrite) {
         }
     }
 
-    /// A delivery cannot be taken back, so here the request waits. A share session has one request at a time.
+    /// A delivery cannot be taken back, so here the request waits.
     private void acquire(ClientRequest request, ApiHandler handler) {
         if (lease.use()) {
             handler.handle(request);

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 class BackPressureTest {
     private static final ApiVersionsRequest PING = new ApiVersionsRequest.Builder((short) 0).build();
 
-    private static ProduceRequest produce(int valueBytes) {
+    static ProduceRequest produce(int valueBytes) {
         MemoryRecords records =
                 MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(1, new byte[] {1}, new byte[valueBytes]));
         ProduceRequestData data = new ProduceRequestData().setAcks((short) 1).setTimeoutMs(1000);
@@ -60,7 +60,7 @@ class BackPressureTest {
     void repliesLeaveInRequestOrderWhateverTheOrderOfTheAnswers() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.pipelined(held::add));
                 RawClient client = server.client();
                 ExecutorService threads = Executors.newFixedThreadPool(4)) {
             for (int i = 0; i < 50; i++) client.send(PING, i);
@@ -78,7 +78,7 @@ class BackPressureTest {
     void aRequestWithoutAReplyDoesNotHoldUpTheNext() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.pipelined(held::add));
                 RawClient client = server.client()) {
             for (int i = 0; i < 3; i++) client.send(PING, i);
             Awaitility.await().until(() -> held.size() == 3);
@@ -96,7 +96,7 @@ class BackPressureTest {
     void hangingUpInsteadOfAnAnswerSendsWhatCameBefore() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add);
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.pipelined(held::add));
                 RawClient client = server.client()) {
             for (int i = 0; i < 2; i++) client.send(PING, i);
             Awaitility.await().until(() -> held.size() == 2);
@@ -149,7 +149,8 @@ class BackPressureTest {
     void requestsInFlightAreBounded() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetworkSettings.defaults().withMaxInFlight(4), held::add);
+        try (TestServer server =
+                        new TestServer(NetworkSettings.defaults().withMaxInFlight(4), TestServer.pipelined(held::add));
                 RawClient client = server.client()) {
             for (int i = 0; i < 10; i++) client.send(PING, i);
             Awaitility.await().until(() -> held.size() == 4);

@@ -1,5 +1,7 @@
 package io.chronik.net.listener;
 
+import io.chronik.net.ClientRequest;
+import io.chronik.net.DelegatingHandler;
 import io.chronik.net.NetworkMeter;
 import io.chronik.net.NetworkSettings;
 import io.chronik.net.RawClient;
@@ -24,6 +26,21 @@ public final class TestServer implements AutoCloseable {
     static final RequestHandler REFUSE = request -> {
         throw new org.apache.kafka.common.errors.InvalidRequestException("refused by the test");
     };
+
+    /// `handler`, with the pipelining of the internal listener.
+    public static RequestHandler pipelined(RequestHandler handler) {
+        return new DelegatingHandler(handler) {
+            @Override
+            public void handle(ClientRequest request) {
+                requests.handle(request);
+            }
+
+            @Override
+            public boolean isPipelined() {
+                return true;
+            }
+        };
+    }
 
     final EventLoops loops;
     final SocketServer network;

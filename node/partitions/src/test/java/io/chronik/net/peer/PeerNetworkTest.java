@@ -13,6 +13,7 @@ import io.chronik.net.TestPorts;
 import io.chronik.net.listener.KafkaListener;
 import io.chronik.net.listener.ListenerSecurity;
 import io.chronik.net.listener.SocketServer;
+import io.chronik.net.listener.TestServer;
 import io.chronik.net.peer.PeerConnection.PeerResponse;
 import io.chronik.net.peer.PeerConnection.Reason;
 import io.chronik.net.peer.PeerNetwork.Purpose;
@@ -82,7 +83,7 @@ class PeerNetworkTest {
                 "CONTROLLER",
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), TestPorts.reserve()),
                 ListenerSecurity.NONE,
-                apis);
+                TestServer.pipelined(apis));
         addresses.put(node, new HostPort("127.0.0.1", listener.address().getPort()));
         return server;
     }

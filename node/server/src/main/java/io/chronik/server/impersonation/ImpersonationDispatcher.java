@@ -46,6 +46,11 @@ public final class ImpersonationDispatcher implements ConnectionAuthenticator {
         }
 
         @Override
+        public boolean isPipelined() {
+            return handler.isPipelined();
+        }
+
+        @Override
         public void handle(ClientRequest request) {
             if (!isRouted) isRouted = route(request);
             if (!isRouted) request.close("this node is starting");

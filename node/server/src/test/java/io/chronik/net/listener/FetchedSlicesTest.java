@@ -439,7 +439,7 @@ class FetchedSlicesTest {
     void anAnswerAfterTheConnectionIsGoneClosesItsSlices() throws Exception {
         // Given
         List<ClientRequest> held = Collections.synchronizedList(new ArrayList<>());
-        try (TestServer server = new TestServer(NetworkSettings.defaults(), held::add)) {
+        try (TestServer server = new TestServer(NetworkSettings.defaults(), TestServer.pipelined(held::add))) {
             try (RawClient client = server.client()) {
                 client.send(FETCH, 1).send(FETCH, 2);
                 Awaitility.await().until(() -> held.size() == 2);

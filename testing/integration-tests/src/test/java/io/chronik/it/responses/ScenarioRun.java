@@ -24,6 +24,9 @@ import org.awaitility.Awaitility;
 /// One scenario at one version, on a connection of its own.
 final class ScenarioRun {
     private static final int CONCURRENT_RUNS = 16;
+    /// A request that has no response for this long is waiting, and the broker has received those behind it.
+    private static final Duration SILENCE = Duration.ofMillis(100);
+
     private static final Pattern VARIABLE = Pattern.compile("\\$(\\w+)");
     private static final AtomicInteger SUFFIXES =
             new AtomicInteger(ThreadLocalRandom.current().nextInt(100_000_000, 900_000_000));
@@ -48,6 +51,8 @@ final class ScenarioRun {
     private final KnownDifferences known;
     private final String suffix = "--" + SUFFIXES.incrementAndGet();
     private final Map<String, JsonNode> variables = new LinkedHashMap<>();
+    /// The requests that were sent, and whose responses have not been read.
+    private final List<Exchange> pipelined = new ArrayList<>();
 
     private ScenarioRun(Scenario scenario, int version, Broker broker, KnownDifferences known) {
         this.scenario = scenario;
@@ -76,30 +81,67 @@ final class ScenarioRun {
                 ApiKeys api = step.api();
                 int nearest = Math.clamp(version, api.oldestVersion(), api.latestVersion(false));
                 for (int sent : step.versions().isEmpty() ? List.of(nearest) : step.versions()) {
-                    int label = version == Scenario.LATEST ? sent : version;
                     try {
-                        observer.on(new Exchange(step, sent, label, () -> send(wire, step, sent)));
+                        run(wire, step, sent, observer);
                     } catch (RuntimeException e) {
                         throw new IllegalStateException(script.place(step.line()) + " failed at version " + sent, e);
                     }
                 }
             }
+            readPipelined(observer);
         }
     }
 
-    private JsonNode send(WireClient wire, Step step, int sent) {
-        String body = VARIABLE.matcher(step.body().replace("~", suffix))
-                .replaceAll(name ->
-                        Matcher.quoteReplacement(Objects.requireNonNull(variables.get(name.group(1)), name.group())
-                                .toString()));
+    private void run(WireClient wire, Step step, int sent, Observer observer) {
+        int label = version == Scenario.LATEST ? sent : version;
+        switch (step.sending()) {
+            case ALONE -> {
+                readPipelined(observer);
+                observer.on(new Exchange(step, sent, label, () -> call(wire, step, sent)));
+            }
+            case PIPELINED -> {
+                send(wire, step, sent);
+                pipelined.add(new Exchange(step, sent, label, () -> normalize(step, read(wire, step, sent))));
+            }
+            case ON_SECOND_CONNECTION -> {
+                Awaitility.await("a request that waits").during(SILENCE).until(() -> !wire.hasResponse());
+                try (WireClient second = WireClient.connect(port)) {
+                    observer.on(new Exchange(step, sent, label, () -> call(second, step, sent)));
+                }
+            }
+        }
+    }
+
+    private void readPipelined(Observer observer) {
+        pipelined.forEach(observer::on);
+        pipelined.clear();
+    }
+
+    private JsonNode call(WireClient wire, Step step, int sent) {
         Callable<JsonNode> once = () -> {
-            wire.send(step.api(), sent, RequestBuilder.build(step.api(), sent, body));
-            return ResponseReader.read(step.api(), sent, wire.readFrame());
+            send(wire, step, sent);
+            return read(wire, step, sent);
         };
         JsonNode response = Awaitility.await()
                 .pollInSameThread()
                 .pollDelay(Duration.ZERO)
                 .until(once, received -> !TRANSIENT.matcher(received.toString()).find());
+        return normalize(step, response);
+    }
+
+    private void send(WireClient wire, Step step, int sent) {
+        String body = VARIABLE.matcher(step.body().replace("~", suffix))
+                .replaceAll(name ->
+                        Matcher.quoteReplacement(Objects.requireNonNull(variables.get(name.group(1)), name.group())
+                                .toString()));
+        wire.send(step.api(), sent, RequestBuilder.build(step.api(), sent, body));
+    }
+
+    private static JsonNode read(WireClient wire, Step step, int sent) {
+        return ResponseReader.read(step.api(), sent, wire.readFrame());
+    }
+
+    private JsonNode normalize(Step step, JsonNode response) {
         step.captures().forEach((name, pointer) -> variables.put(name, response.requiredAt("/" + pointer)));
         return new Normalizer(step.api(), port, suffix, variables, known).normalize(response);
     }

@@ -25,6 +25,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 /// ! API {…}                  a request that only prepares: its response is not compared
 /// > API@3 {…}                a request whose response is compared; @3, @3-5 or @* choose the versions
 /// ? API {…}                  the same, repeated until it matches, because it shows an asynchronous change
+/// & API {…}                  a compared request that is sent without waiting for its response
+/// | > API {…}                a request on a second connection, while those with & have no response yet
 /// = name topics/0/topic_id   stores a field of the response as $name
 /// < 0-3 {…}                  Kafka's response in these versions, without fields that are 0 or false
 /// ```
@@ -43,12 +45,13 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
             "configs",
             "share-groups",
             "share-records",
+            "pairs",
             "streams",
             "telemetry",
             "broker-configs");
 
     private static final Pattern SCENARIO = Pattern.compile("## (.*?)(?: \\((SASL)?,? ?(\\d+-\\d+)?\\))?");
-    private static final Pattern REQUEST = Pattern.compile("([!>?]) ([A-Z_]+)(?:@(\\S+))? (\\{.*})");
+    private static final Pattern REQUEST = Pattern.compile("(?:\\| )?([!>?&]) ([A-Z_]+)(?:@(\\S+))? (\\{.*})");
     private static final Pattern TOPIC = Pattern.compile("topic (\\w+)~ (\\d+)(?: (\\[.*]))?");
 
     /// `versions` is [#LATEST] alone when the scenario runs once.
@@ -62,19 +65,26 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
         AWAIT
     }
 
+    enum Sending {
+        ALONE,
+        PIPELINED,
+        ON_SECOND_CONNECTION
+    }
+
     /// @param line its index in the file
     /// @param versions empty when the scenario chooses
     /// @param recorded Kafka's responses by version: the scenario's if that has several, otherwise the request's
     record Step(
             int line,
             Kind kind,
+            Sending sending,
             ApiKeys api,
             List<Integer> versions,
             String body,
             Map<String, String> captures,
             Map<Integer, String> recorded) {
-        Step(int line, Kind kind, ApiKeys api, List<Integer> versions, String body) {
-            this(line, kind, api, versions, body, new LinkedHashMap<>(), new TreeMap<>());
+        Step(int line, Kind kind, Sending sending, ApiKeys api, List<Integer> versions, String body) {
+            this(line, kind, sending, api, versions, body, new LinkedHashMap<>(), new TreeMap<>());
         }
     }
 
@@ -125,7 +135,12 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
             case "?" -> Kind.AWAIT;
             default -> Kind.COMPARE;
         };
-        return new Step(index, kind, api, versions, request.group(4));
+        Sending sending = switch (request.group().charAt(0)) {
+            case '&' -> Sending.PIPELINED;
+            case '|' -> Sending.ON_SECOND_CONNECTION;
+            default -> Sending.ALONE;
+        };
+        return new Step(index, kind, sending, api, versions, request.group(4));
     }
 
     private static Step topic(int index, Matcher topic) {
@@ -134,7 +149,7 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
                         topic.group(1),
                         topic.group(2),
                         Objects.requireNonNullElse(topic.group(3), "[{name:'retention.ms', value:'-1'}]"));
-        Step step = new Step(index, Kind.PREPARE, ApiKeys.CREATE_TOPICS, List.of(7), body);
+        Step step = new Step(index, Kind.PREPARE, Sending.ALONE, ApiKeys.CREATE_TOPICS, List.of(7), body);
         step.captures.put(topic.group(1), "topics/0/topic_id");
         return step;
     }
@@ -145,7 +160,7 @@ record Script(String name, List<String> lines, List<Scenario> scenarios) {
                 .mapToObj(partition -> "{partitionIndex:" + partition + ", timestamp:-1}")
                 .toList();
         String body = "{replicaId:-1, topics:[{name:'%s~', partitions:%s}]}".formatted(topic.group(1), partitions);
-        return new Step(index, Kind.PREPARE, ApiKeys.LIST_OFFSETS, List.of(7), body);
+        return new Step(index, Kind.PREPARE, Sending.ALONE, ApiKeys.LIST_OFFSETS, List.of(7), body);
     }
 
     private static List<Integer> range(String text) {

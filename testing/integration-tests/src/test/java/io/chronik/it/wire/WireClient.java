@@ -189,6 +189,11 @@ public final class WireClient implements AutoCloseable {
         }
     }
 
+    /// Whether bytes have arrived that have not been read.
+    public boolean hasResponse() throws IOException {
+        return in.available() > 0;
+    }
+
     @Override
     public void close() {
         try {

@@ -25,6 +25,12 @@ public final class InternalApis implements RequestHandler {
         return apis.serves(api, version);
     }
 
+    /// A follower's newer fetch must reach the leader while the earlier one waits.
+    @Override
+    public boolean isPipelined() {
+        return true;
+    }
+
     @Override
     public void handle(ClientRequest request) {
         apis.handle(request);
