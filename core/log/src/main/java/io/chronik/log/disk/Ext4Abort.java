@@ -1,5 +1,6 @@
 package io.chronik.log.disk;
 
+import io.chronik.log.disk.linux.MountTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;

@@ -1,5 +1,8 @@
 package io.chronik.log.disk;
 
+import io.chronik.log.disk.linux.LinuxCalls;
+import io.chronik.log.disk.linux.MountTable;
+import io.chronik.log.disk.linux.ProcessIo;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -4,7 +4,9 @@ import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
-import io.chronik.log.disk.LinuxCalls.Numbered;
+import io.chronik.log.disk.linux.LinuxCalls;
+import io.chronik.log.disk.linux.LinuxCalls.Numbered;
+import io.chronik.log.disk.linux.MountTable;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

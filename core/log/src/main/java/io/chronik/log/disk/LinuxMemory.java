@@ -1,6 +1,7 @@
 package io.chronik.log.disk;
 
-import io.chronik.log.disk.LinuxCalls.Numbered;
+import io.chronik.log.disk.linux.LinuxCalls;
+import io.chronik.log.disk.linux.LinuxCalls.Numbered;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;

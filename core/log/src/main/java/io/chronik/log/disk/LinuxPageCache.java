@@ -2,6 +2,7 @@ package io.chronik.log.disk;
 
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
+import io.chronik.log.disk.linux.LinuxCalls;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

@@ -1,7 +1,8 @@
 package io.chronik.log.disk;
 
 import io.chronik.log.disk.Disk.DiskFile;
-import io.chronik.log.disk.LinuxCalls.Numbered;
+import io.chronik.log.disk.linux.LinuxCalls;
+import io.chronik.log.disk.linux.LinuxCalls.Numbered;
 import java.io.IOException;
 import java.lang.foreign.MemorySegment;
 import java.lang.ref.Reference;

@@ -1,5 +1,6 @@
 package io.chronik.log.disk;
 
+import io.chronik.log.disk.linux.LinuxCalls;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.function.IntFunction;

@@ -8,7 +8,7 @@
 /// [TailMemory] is their shared memory, [TailWriter] writes them to their files, and [TailActivity] decides
 /// what each may use.
 ///
-/// [Ballast] and [PartitionsVolume] are files of the data directory as a whole.
+/// [PartitionsVolume] is a file of the data directory as a whole.
 @NullMarked
 package io.chronik.log.file;
 

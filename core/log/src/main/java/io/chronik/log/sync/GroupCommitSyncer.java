@@ -1,7 +1,7 @@
 package io.chronik.log.sync;
 
 import io.chronik.base.Wakeups;
-import io.chronik.log.disk.ShortTimeSlice;
+import io.chronik.log.disk.linux.ShortTimeSlice;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;

@@ -10,6 +10,7 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.TestLogs;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.DirectWrites.Write;
+import io.chronik.log.disk.linux.MountTable;
 import io.chronik.log.file.TailLimits;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;

@@ -1,9 +1,9 @@
 package io.chronik.partitions.handover;
 
+import io.chronik.log.disk.Ballast;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.SystemError;
-import io.chronik.log.file.Ballast;
 import io.chronik.partitions.handover.WatchedDisk.State;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -2,7 +2,7 @@ package io.chronik.server.metrics;
 
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
-import io.chronik.log.disk.ProcessIo;
+import io.chronik.log.disk.linux.ProcessIo;
 
 /// The bytes that this process has read from and written to storage, as Linux counts them.
 final class DiskIoMetrics {

@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.api.metrics.MetricFamilies;
-import io.chronik.log.disk.ProcessIo;
+import io.chronik.log.disk.linux.ProcessIo;
 import io.chronik.server.metrics.IdleShare.Sample;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot.CounterDataPointSnapshot;
 import java.io.IOException;

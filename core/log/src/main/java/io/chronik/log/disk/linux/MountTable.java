@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
 ///
 /// Names are compared as bytes. A mount anywhere on the machine can have a name that is not valid in the JVM's
 /// encoding of file names, or in any encoding, so none is decoded or made into a [Path].
-final class MountTable {
-    static final String UNKNOWN = "an unknown file system";
+public final class MountTable {
+    public static final String UNKNOWN = "an unknown file system";
 
     private static final Path MOUNTS = Path.of("/proc/self/mountinfo");
     private static final Pattern ESCAPED = Pattern.compile("\\\\([0-7]{3})");
@@ -24,13 +24,13 @@ final class MountTable {
     private MountTable() {}
 
     /// The type of the file system that holds `directory`, such as `ext4`.
-    static String fileSystemOf(Path directory) throws IOException {
+    public static String fileSystemOf(Path directory) throws IOException {
         return fileSystem(
                 Files.readAllBytes(MOUNTS), directory.toRealPath().toString().getBytes(LinuxCalls.TEXT));
     }
 
     /// Equal for the directories of one file system. Follows symbolic links.
-    static Object deviceOf(Path path) throws IOException {
+    public static Object deviceOf(Path path) throws IOException {
         return Files.getAttribute(path, "unix:dev");
     }
 

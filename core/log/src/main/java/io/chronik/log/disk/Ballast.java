@@ -1,7 +1,5 @@
-package io.chronik.log.file;
+package io.chronik.log.disk;
 
-import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

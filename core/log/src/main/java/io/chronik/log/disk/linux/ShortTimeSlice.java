@@ -1,9 +1,9 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 
-import io.chronik.log.disk.LinuxCalls.Numbered;
+import io.chronik.log.disk.linux.LinuxCalls.Numbered;
 import java.io.IOException;
 import java.lang.foreign.Arena;
 import java.lang.foreign.MemorySegment;

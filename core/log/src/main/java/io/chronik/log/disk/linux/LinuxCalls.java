@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import static java.lang.foreign.ValueLayout.ADDRESS;
 import static java.lang.foreign.ValueLayout.JAVA_INT;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 
 /// The libc functions and system calls that Java has no API for. They are linked on first use, which takes tens of
 /// milliseconds. Linux only. Thread-safe.
-final class LinuxCalls {
+public final class LinuxCalls {
     private static final Logger LOG = LoggerFactory.getLogger(LinuxCalls.class);
 
     /// These flags have the same value on x86 and ARM, unlike O_DIRECTORY.
@@ -38,11 +38,11 @@ final class LinuxCalls {
     private static final int DIRECT_ON_ARM = 0x10000;
     private static final int EINTR = 4;
     private static final int MAX_TEXT_BYTES = 1_000;
-    static final int POSIX_FADV_WILLNEED = 3;
-    static final int POSIX_FADV_DONTNEED = 4;
+    public static final int POSIX_FADV_WILLNEED = 3;
+    public static final int POSIX_FADV_DONTNEED = 4;
 
     /// The charset in which Java decodes libc's strings.
-    static final Charset TEXT =
+    public static final Charset TEXT =
             Charset.forName(System.getProperty("sun.jnu.encoding", "UTF-8"), StandardCharsets.UTF_8);
 
     /// The libc functions.
@@ -61,16 +61,16 @@ final class LinuxCalls {
     private final Map<Function, MemorySegment> addresses = new EnumMap<>(Function.class);
 
     /// Empty if this is not 64-bit Linux, or a sandbox forbids native calls.
-    static Optional<LinuxCalls> here() {
+    public static Optional<LinuxCalls> here() {
         return Linked.CALLS;
     }
 
-    static LinuxCalls required() throws IOException {
+    public static LinuxCalls required() throws IOException {
         return here().orElseThrow(() -> new IOException("native calls are unavailable"));
     }
 
     /// System calls that are made by number, because libc has no wrapper for most of them.
-    enum Numbered {
+    public enum Numbered {
         PREAD(17, 67),
         PWRITE(18, 68),
         MADVISE(28, 233),
@@ -139,7 +139,7 @@ final class LinuxCalls {
 
     /// The message for an errno in the process's locale, which is what Java puts into its exceptions.
     @SuppressWarnings("restricted") // It ends before.
-    String errorText(int number) {
+    public String errorText(int number) {
         long text = invoke(Function.STRERROR, number, 0, 0, 0);
         return MemorySegment.ofAddress(text).reinterpret(MAX_TEXT_BYTES).getString(0, TEXT);
     }
@@ -147,7 +147,7 @@ final class LinuxCalls {
     /// Allocates memory that is not resident until it is touched, unlike a direct buffer. It is freed when it
     /// becomes unreachable.
     @SuppressWarnings("restricted") // It has that size.
-    MemorySegment allocate(long bytes, long alignment) throws IOException {
+    public MemorySegment allocate(long bytes, long alignment) throws IOException {
         long address = invoke(Function.ALIGNED_ALLOC, alignment, bytes, 0, 0);
         if (address == 0) throw new IOException("no memory for " + bytes + " bytes");
         return MemorySegment.ofAddress(address).reinterpret(bytes, Arena.ofAuto(), _ -> {
@@ -156,12 +156,12 @@ final class LinuxCalls {
     }
 
     /// Opens a file or directory for reading.
-    int open(Path path) throws IOException {
+    public int open(Path path) throws IOException {
         return open(path, READ_ONLY);
     }
 
     /// Opens a file for direct I/O.
-    int openDirect(Path path) throws IOException {
+    public int openDirect(Path path) throws IOException {
         return open(path, READ_WRITE | ofProcessor(DIRECT_ON_X86, DIRECT_ON_ARM));
     }
 
@@ -180,26 +180,26 @@ final class LinuxCalls {
         }
     }
 
-    void syncFileSystem(int descriptor, Path path) throws IOException {
+    public void syncFileSystem(int descriptor, Path path) throws IOException {
         call(Function.SYNCFS, descriptor, path);
     }
 
-    void syncData(int descriptor, Path path) throws IOException {
+    public void syncData(int descriptor, Path path) throws IOException {
         call(Function.FDATASYNC, descriptor, path);
     }
 
-    void close(int descriptor, Path path) throws IOException {
+    public void close(int descriptor, Path path) throws IOException {
         call(Function.CLOSE, descriptor, path);
     }
 
     /// Advises the kernel on caching [from, to) of the file. It drops no dirty pages. The result is
     /// ignored, because some file systems and sandboxes reject the call.
-    void advise(int descriptor, long from, long to, int advice) {
+    public void advise(int descriptor, long from, long to, int advice) {
         var _ = invoke(Function.POSIX_FADVISE, descriptor, from, to - from, advice);
     }
 
     /// Makes a system call whose fifth argument, if it has one, is 0. `path` is for the error message.
-    int call(Numbered which, Path path, long first, long second, long third, long fourth) throws IOException {
+    public int call(Numbered which, Path path, long first, long second, long third, long fourth) throws IOException {
         return call(Function.SYSCALL, which, path, ofProcessor(which.onX86, which.onArm), first, second, third, fourth);
     }
 

@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import java.util.Optional;
 import java.util.Set;
@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
 
 /// Decides whether `syncfs(2)` reports failed writes on a given kernel and file system. Where it does not, it
 /// returns success for lost data, so each file is fsynced instead.
-final class SyncfsSupport {
+public final class SyncfsSupport {
     /// These record write-back errors for the whole file system. An overlayfs syncs the file system below it but
     /// ignores that one's errors, and most FUSE and network file systems never see the call. A tmpfs has no
     /// write-back.
@@ -23,7 +23,7 @@ final class SyncfsSupport {
 
     /// The reason why `syncfs` is unreliable, or empty if it is reliable. `kernelRelease` is the output of
     /// `uname -r`.
-    static Optional<String> whyNot(String kernelRelease, String fileSystem) {
+    public static Optional<String> whyNot(String kernelRelease, String fileSystem) {
         Matcher release = RELEASE.matcher(kernelRelease);
         if (!release.matches()) return Optional.of("the kernel " + kernelRelease + " is unknown");
         int major = Integer.parseInt(release.group(1));

@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,7 +18,7 @@ public final class ProcessIo {
         return count(COUNTS, name);
     }
 
-    static OptionalLong countOfThisThread(String name) {
+    public static OptionalLong countOfThisThread(String name) {
         return count(THREAD_COUNTS, name);
     }
 

@@ -1,4 +1,4 @@
-package io.chronik.log.disk;
+package io.chronik.log.disk.linux;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
