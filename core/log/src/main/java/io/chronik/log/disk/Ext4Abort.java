@@ -29,12 +29,18 @@ public final class Ext4Abort {
 
     /// Runs `sync`, an fsync of `directory` or of a file in it, once or twice.
     public static void detectIn(Path directory, FsyncFailure.Sync sync) throws IOException {
+        if (IS_LINUX) syncAndProbe(sync, () -> probe(directory));
+        else sync.run();
+    }
+
+    static void syncAndProbe(FsyncFailure.Sync sync, FsyncFailure.Sync probe) throws IOException {
         sync.run();
         try {
-            if (IS_LINUX) probe(directory);
+            probe.run();
         } catch (IOException suspicion) {
             // The cause may be harmless, such as a read-only bind mount. An abort that ext4 has noticed fails this too.
-            sync.run();
+            // A forbidden call has not reached ext4, so a second fsync would find nothing new.
+            if (!SystemError.isForbidden(suspicion)) sync.run();
             if (!WARNED.getAndSet(true))
                 LOG.atWarn()
                         .addKeyValue("cause", SystemError.describe(suspicion))

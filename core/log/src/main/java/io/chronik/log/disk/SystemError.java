@@ -4,6 +4,7 @@ import io.chronik.log.disk.linux.LinuxCalls;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.util.function.IntFunction;
+import java.util.stream.Stream;
 
 /// The operating system errors that Chronik handles specially. Java exposes only an error's message, which depends
 /// on the locale and the libc, so the message is compared with what that libc returns for the errno.
@@ -16,6 +17,8 @@ public enum SystemError {
     NO_DESCRIPTORS(24, "Too many open files"),
     NO_SPACE(28, "No space left on device"),
     READ_ONLY(30, "Read-only file system"),
+    NOT_IMPLEMENTED(38, "Function not implemented"),
+    NOT_SUPPORTED(95, "Operation not supported"),
     ADDRESS_IN_USE(98, "Address already in use"),
     ADDRESS_NOT_HERE(99, "Cannot assign requested address"),
     CONNECTION_REFUSED(111, "Connection refused"),
@@ -50,6 +53,12 @@ public enum SystemError {
     /// Whether the disk or the user's quota is full.
     public static boolean isDiskFull(Throwable thrown) {
         return NO_SPACE.isCauseOf(thrown) || QUOTA_EXCEEDED.isCauseOf(thrown);
+    }
+
+    /// Whether the process may not make the call, as under a seccomp filter or a security module.
+    static boolean isForbidden(Throwable thrown) {
+        return thrown instanceof AccessDeniedException
+                || Stream.of(NOT_PERMITTED, NOT_IMPLEMENTED, NOT_SUPPORTED).anyMatch(error -> error.isCauseOf(thrown));
     }
 
     /// Whether the process or the system has no file descriptor left.

@@ -40,7 +40,7 @@ public final class AdaptiveSync implements SyncStrategy {
         if (!together)
             setting.onImpossible(
                     SyncRoute.SYNCFS,
-                    "Linux 5.8 with ext4, XFS or btrfs, and all partitions on one file system",
+                    "Linux 5.17 with ext4, XFS or btrfs, and all partitions on one file system",
                     SyncRoute.SEGMENTS);
         setting.onTaken(together ? SyncRoute.SYNCFS : SyncRoute.SEGMENTS);
         long beginNs = System.nanoTime();

@@ -13,10 +13,11 @@ public final class SyncfsSupport {
     /// write-back.
     private static final Set<String> REPORTING = Set.of("ext4", "ext3", "xfs", "btrfs", "tmpfs");
 
-    /// The first Linux version whose `syncfs` reports these errors.
+    /// The first Linux version whose `syncfs` reports all errors. From 5.8 on it reported failed writes of data, but
+    /// dropped the file system's own error, such as a failed commit of its journal.
     private static final int MAJOR = 5;
 
-    private static final int MINOR = 8;
+    private static final int MINOR = 17;
     private static final Pattern RELEASE = Pattern.compile("(\\d{1,4})\\.(\\d{1,4}).*");
 
     private SyncfsSupport() {}
