@@ -109,6 +109,17 @@ class MetadataVersionsTest {
     }
 
     @Test
+    void aFeatureThatIsNamedTwiceIsRejected() {
+        var request = raise(UpgradeType.UPGRADE, 2);
+        request.featureUpdates().add(request.featureUpdates().iterator().next().duplicate());
+
+        var decision = FeatureUpdates.decide(request, registered(AT_FIRST, 1, BOTH), NEXT);
+
+        assertThat(error(decision)).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(decision.commands()).isEmpty();
+    }
+
+    @Test
     void aRaisedLevelStays() {
         // Given
         ClusterImage image = registered(AT_FIRST, 1, BOTH);

@@ -9,8 +9,10 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.balancing.BalancingTriggers;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.clients.admin.FeatureUpdate.UpgradeType;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
@@ -96,10 +98,13 @@ public final class FeatureUpdates {
             UpdateFeaturesRequestData request, ClusterImage image, MetadataVersions versions) {
         UpdateFeaturesResponseData response = new UpdateFeaturesResponseData().setErrorMessage(null);
         List<Command> commands = new ArrayList<>();
+        Set<String> seen = new HashSet<>();
         ApiError first = ApiError.NONE;
         for (FeatureUpdateKey update : request.featureUpdates()) {
             boolean redundant = enablesSharesAgain(update, image);
             ApiError error = redundant ? ApiError.NONE : check(update, image, versions);
+            if (error.isSuccess() && !seen.add(update.feature()))
+                error = new ApiError(Errors.INVALID_REQUEST, "Duplicate feature.");
             if (error.isFailure() && first.isSuccess()) first = error;
             response.results()
                     .add(new UpdatableFeatureResult()

@@ -14,9 +14,11 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidReplicaAssignmentException;
 import org.apache.kafka.common.errors.InvalidReplicationFactorException;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
@@ -33,6 +35,7 @@ public final class AlterReassignments {
     private final boolean replicationFactorMayChange;
     private final IntPredicate mayLead;
     private final MetadataAdmission admission;
+    private final Set<TopicPartition> repeated = new HashSet<>();
     private final List<Command> commands = new ArrayList<>();
 
     private AlterReassignments(ClusterImage image, boolean replicationFactorMayChange, MemoryLimits memory) {
@@ -46,6 +49,7 @@ public final class AlterReassignments {
     public static Decision<AlterPartitionReassignmentsResponseData> decide(
             AlterPartitionReassignmentsRequestData request, ClusterImage image, MemoryLimits memory) {
         AlterReassignments decision = new AlterReassignments(image, request.allowReplicationFactorChange(), memory);
+        decision.findRepeated(request);
         AlterPartitionReassignmentsResponseData response = new AlterPartitionReassignmentsResponseData()
                 .setErrorMessage(null)
                 .setAllowReplicationFactorChange(request.allowReplicationFactorChange());
@@ -64,6 +68,19 @@ public final class AlterReassignments {
         return new Decision<>(decision.commands, response);
     }
 
+    private void findRepeated(AlterPartitionReassignmentsRequestData request) {
+        Set<TopicPartition> seen = new HashSet<>();
+        for (ReassignableTopic topic : request.topics()) {
+            int count = image.topic(topic.name())
+                    .map(known -> known.partitions().size())
+                    .orElse(0);
+            for (ReassignablePartition partition : topic.partitions()) {
+                TopicPartition id = new TopicPartition(topic.name(), partition.partitionIndex());
+                if (id.partition() >= 0 && id.partition() < count && !seen.add(id)) repeated.add(id);
+            }
+        }
+    }
+
     private ApiError alter(String name, ReassignablePartition requested) {
         // The messages omit the topic name: repeated for each partition, it could exhaust the memory.
         try {
@@ -73,6 +90,8 @@ public final class AlterReassignments {
             if (partition < 0 || partition >= topic.partitions().size()) {
                 throw new UnknownTopicOrPartitionException("There is no such partition.");
             }
+            if (repeated.contains(new TopicPartition(name, partition)))
+                throw new InvalidRequestException("Duplicate partition.");
             PartitionImage state = topic.partitions().get(partition);
             Optional<PartitionImage> next =
                     requested.replicas() == null ? Optional.of(cancelled(state)) : move(state, requested.replicas());

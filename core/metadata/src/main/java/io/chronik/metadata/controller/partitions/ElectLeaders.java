@@ -6,7 +6,9 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.Decision;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.ElectionType;
@@ -26,6 +28,8 @@ public final class ElectLeaders {
     private final LogEnds logs;
     private final PartitionElections elections;
     private final ElectionBatches elected = new ElectionBatches();
+    /// A request can name a partition several times.
+    private final Set<PartitionKey> decided = new HashSet<>();
 
     private ElectLeaders(ClusterImage image, ElectionType type, LogEnds logs) {
         this.logs = logs;
@@ -110,6 +114,6 @@ public final class ElectLeaders {
     }
 
     private void add(TopicImage topic, Command.Election election) {
-        elected.add(topic.id(), election);
+        if (decided.add(new PartitionKey(topic.id(), election.partition()))) elected.add(topic.id(), election);
     }
 }

@@ -3,11 +3,14 @@ package io.chronik.metadata.controller.partitions;
 import io.chronik.base.Tags;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.Decision;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.AssignReplicasToDirsRequestData;
 import org.apache.kafka.common.message.AssignReplicasToDirsResponseData;
@@ -27,6 +30,8 @@ public final class LostReplicas {
     private final ClusterImage image;
     private final PartitionElections elections;
     private final ElectionBatches batches = new ElectionBatches();
+    /// A request can name a partition several times.
+    private final Set<PartitionKey> decided = new HashSet<>();
 
     public LostReplicas(int node, ClusterImage image, PartitionElections elections) {
         this.node = node;
@@ -83,6 +88,7 @@ public final class LostReplicas {
         // The node may have counted on another replica. If not, it reports again.
         boolean isLast = before.candidates().equals(List.of(node));
         if (isLast && isOutdated(entry, before)) return Errors.NONE;
+        if (!decided.add(new PartitionKey(topicId, index))) return Errors.NONE;
         boolean fences =
                 ElrPolicy.isEnabled(image) && entry.unknownTaggedFields().contains(field(before.partitionEpoch()));
         elections

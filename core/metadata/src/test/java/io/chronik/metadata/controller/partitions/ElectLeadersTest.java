@@ -68,6 +68,14 @@ class ElectLeadersTest {
     }
 
     @Test
+    void aPartitionThatIsNamedTwiceHasOneElection() {
+        assertThat(decide(ElectionType.PREFERRED, "orders", LED_BY_ANOTHER, LED_BY_ANOTHER)
+                        .commands())
+                .isEqualTo(
+                        decide(ElectionType.PREFERRED, "orders", LED_BY_ANOTHER).commands());
+    }
+
+    @Test
     void thePreferredReplicaLeads() {
         // When
         ClusterImage after = applied(image, decide(ElectionType.PREFERRED, "orders", LED_BY_ANOTHER));
@@ -117,9 +125,9 @@ class ElectLeadersTest {
                 .isInstanceOf(InvalidRequestException.class);
     }
 
-    private Decision<ElectLeadersResponseData> decide(ElectionType type, String topic, int partition) {
+    private Decision<ElectLeadersResponseData> decide(ElectionType type, String topic, Integer... partitions) {
         ElectLeadersRequestData request = new ElectLeadersRequestData().setElectionType(type.value);
-        request.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(partition)));
+        request.topicPartitions().add(new TopicPartitions().setTopic(topic).setPartitions(List.of(partitions)));
         return ElectLeaders.decide(request, image, new LogEnds());
     }
 

@@ -153,6 +153,19 @@ class ReassignmentTest {
     }
 
     @Test
+    void aPartitionThatIsNamedTwiceIsRejected() {
+        var request = request("orders", 0, List.of(3, 4));
+        request.setTopics(List.of(
+                request.topics().getFirst(),
+                request("orders", 0, List.of(4, 5)).topics().getFirst()));
+
+        var decision = AlterReassignments.decide(request, image, MemoryLimits.NONE);
+
+        assertThat(error(decision)).isEqualTo(Errors.INVALID_REQUEST);
+        assertThat(decision.commands()).isEmpty();
+    }
+
+    @Test
     void whereNothingMovesThereIsNothingToCancel() {
         assertThat(error(decide(image, true, null))).isEqualTo(Errors.NO_REASSIGNMENT_IN_PROGRESS);
     }
