@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// object store, and `features.json` what clients read from them at the time.
 @Tag("essential")
 class ReleasedFeaturesTest {
-    private static final String NEWEST = "e0a2483/features";
+    private static final String NEWEST = "1145487/features";
 
     static Stream<String> samples() throws IOException {
         return Samples.endingWith("features.json").stream().map(name -> name.replace(".json", ""));
