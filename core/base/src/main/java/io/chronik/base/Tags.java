@@ -55,6 +55,7 @@ public final class Tags {
     public static final int PEER_ICEBERG = 30_201;
     public static final int PEER_ICEBERG_WRITE = 30_202;
     public static final int PEER_LIVE_KEYS = 30_243;
+    public static final int PEER_EPOCHS = 30_245;
 
     // Requests to the controller, in the same way.
     public static final int DECIDE_LINK = 30_051;
@@ -86,6 +87,7 @@ public final class Tags {
     public static final int SETTLED_OFFSET = 30_240;
     public static final int COMPACTION_LEVEL = 30_241;
     public static final int PURGE_LIMIT = 30_242;
+    public static final int LEADER_EPOCHS = 30_244;
     public static final int RETAINED_BYTES = 30_250;
     public static final int MEMBER_CALL = 30_210;
     public static final int COMMIT_MARK = 30_211;

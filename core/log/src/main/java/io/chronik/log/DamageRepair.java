@@ -5,9 +5,12 @@ import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.SegmentFile;
 import io.chronik.log.producer.ProducerSnapshot;
+import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogState;
+import io.chronik.log.read.LogView;
 import io.chronik.log.repair.SegmentRepair;
 import io.chronik.log.repair.WholeCopy;
 import io.chronik.log.segment.DamagedRange;
@@ -17,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// Repairs the damage of one log, one segment at a time (`docs/design/log.md`). [CompactionSwap] makes the replacement
 /// crash-safe. Owned by the log's lane.
@@ -57,6 +61,27 @@ public final class DamageRepair {
                 .files()
                 .unconfirmedEpochs()
                 .doubt(log.extent.epochs(), log.view().damaged());
+    }
+
+    /// Takes over the leader epochs that this log has missed, from the committed history of another replica. Changes
+    /// nothing, and returns the offset of the batch, if it has one from before such an epoch: that batch was never
+    /// committed. Throws like [LogView#read].
+    public OptionalLong adoptEpochs(LeaderEpochHistory other) {
+        LogView view = log.view();
+        LeaderEpochHistory merged =
+                view.epochs().mergedWith(other.from(view.startOffset()).before(view.endOffset()));
+        if (merged.equals(view.epochs())) return OptionalLong.empty();
+        for (LeaderEpochHistory.Start start : merged.starts()) {
+            if (view.epochs().epochAt(start.startOffset()).orElse(-1) == start.epoch()) continue;
+            try (LogSlice next = view.read(start.startOffset(), Long.MAX_VALUE, 1, true)) {
+                long offset = Math.max(next.baseOffset(), start.startOffset());
+                if (view.epochAt(offset).orElse(-1) < start.epoch()) return OptionalLong.of(offset);
+            }
+        }
+        log.extent.correctEpochs(merged);
+        log.publish();
+        log.takeCheckpoint();
+        return OptionalLong.empty();
     }
 
     /// Gives an unconfirmed last batch the base offset that closes its gap. It is for the only candidate, which

@@ -61,7 +61,6 @@ import org.slf4j.LoggerFactory;
 public final class FileLogStore implements LogStore {
     private static final Logger LOG = LoggerFactory.getLogger(FileLogStore.class);
     private static final String DIRECTORY_METADATA = "directory.metadata";
-    private static final String QUARANTINE = "quarantine";
 
     private final Disk disk;
     private final Path dataDir;
@@ -94,7 +93,7 @@ public final class FileLogStore implements LogStore {
         Path partitions = dataDir.resolve(PartitionDirectory.PARENT);
         disk.createDirectories(partitions);
         PartitionsVolume.check(disk, dataDir, partitions);
-        disk.createDirectories(dataDir.resolve(QUARANTINE));
+        disk.createDirectories(dataDir.resolve(PartitionDirectory.QUARANTINE));
         disk.syncDirectory(dataDir);
         this.background = threads.background("log-background");
         this.recoveries = new Semaphore(options.recoveryThreads());
@@ -260,7 +259,7 @@ public final class FileLogStore implements LogStore {
     public void quarantine(Uuid topicId, int partition, long nowMs) {
         String name = PartitionDirectory.name(topicId, partition);
         Path from = services.partitions().directory().resolve(name);
-        Path to = dataDir.resolve(QUARANTINE).resolve(nowMs + "-" + name);
+        Path to = dataDir.resolve(PartitionDirectory.QUARANTINE).resolve(nowMs + "-" + name);
         try {
             services.closedLogs().take(topicId, partition);
             highWatermarks.forget(topicId, partition);
@@ -286,7 +285,8 @@ public final class FileLogStore implements LogStore {
     @Override
     public void discard(Uuid topicId, int partition, long nowMs) {
         quarantine(topicId, partition, nowMs);
-        Path tree = dataDir.resolve(QUARANTINE).resolve(nowMs + "-" + PartitionDirectory.name(topicId, partition));
+        Path tree = dataDir.resolve(PartitionDirectory.QUARANTINE)
+                .resolve(nowMs + "-" + PartitionDirectory.name(topicId, partition));
         background.execute(() -> deleteTree(tree));
     }
 
@@ -295,7 +295,7 @@ public final class FileLogStore implements LogStore {
         Set<String> keptNames = kept.stream()
                 .map(each -> PartitionDirectory.name(each.topicId(), each.partition()))
                 .collect(Collectors.toSet());
-        Path quarantine = dataDir.resolve(QUARANTINE);
+        Path quarantine = dataDir.resolve(PartitionDirectory.QUARANTINE);
         try {
             for (String name : disk.list(quarantine)) {
                 long sinceMs = Long.parseLong(name.substring(0, name.indexOf('-')));

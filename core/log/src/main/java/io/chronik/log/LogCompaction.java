@@ -103,8 +103,7 @@ public final class LogCompaction {
         List<Segment> due = due(policy);
         if (due.isEmpty()) return Optional.empty();
         int maxKeys = log.context.services().options().compactionKeys();
-        running = new SegmentCompaction(
-                log.context.files(), log.view(), due, policy, log.producers.lastOffsets(), maxKeys, state);
+        running = new SegmentCompaction(log.context.files(), log.view(), due, policy, log.history(), maxKeys, state);
         if (wasOvertaken) running.mergeNothing();
         return Optional.of(running);
     }

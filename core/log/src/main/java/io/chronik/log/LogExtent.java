@@ -62,10 +62,20 @@ final class LogExtent {
         epochs = epochs.before(endOffset);
     }
 
-    /// The batch at `at` has been appended.
-    void onAppended(ByteBuffer buffer, int at) {
-        epochs = epochs.begin(BatchHeader.leaderEpoch(buffer, at), BatchHeader.baseOffset(buffer, at));
+    /// The batch at `at` has been appended. `source` has the epochs of a gap before it. Returns whether one begins
+    /// there, which recovery could not tell from the batches.
+    boolean onAppended(ByteBuffer buffer, int at, LeaderEpochHistory source) {
+        int epoch = BatchHeader.leaderEpoch(buffer, at);
+        long baseOffset = BatchHeader.baseOffset(buffer, at);
+        LeaderEpochHistory withGap = epochs.withGap(source, endOffset, baseOffset, epoch);
+        boolean beginsInGap = withGap.lastEpoch() > epochs.lastEpoch();
+        epochs = withGap.begin(epoch, baseOffset);
         endOffset = BatchHeader.lastOffset(buffer, at) + 1;
+        return beginsInGap;
+    }
+
+    void correctEpochs(LeaderEpochHistory corrected) {
+        epochs = corrected;
     }
 
     /// Moves the log start offset. Durable when it returns.

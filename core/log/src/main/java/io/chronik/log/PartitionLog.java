@@ -3,7 +3,7 @@ package io.chronik.log;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
-import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
@@ -66,13 +66,17 @@ public interface PartitionLog extends AutoCloseable {
     /// start offset. Appends all of `records` or nothing. Throws `LogFailure` if the write fails; none of the
     /// records is then visible, now or later.
     ///
-    /// `source` is the leader's level; see [LogCompaction#canContinueFrom].
-    FollowerAppend appendAsFollower(MemoryRecords records, CompactionLevel source, long nowMs);
+    /// `source` is the leader's history of these offsets. Its level must pass [LogCompaction#canContinueFrom].
+    FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, long nowMs);
 
     /// The same from a leader that has not compacted these batches.
     default FollowerAppend appendAsFollower(MemoryRecords records, long nowMs) {
-        return appendAsFollower(records, CompactionLevel.NONE, nowMs);
+        return appendAsFollower(records, LogHistory.NONE, nowMs);
     }
+
+    /// Saves the records from `fromOffset` on in the quarantine, before the log is truncated to `truncationOffset` or
+    /// restarts there. Blocks, and throws `LogFailure` without changing the log.
+    void keepAside(long fromOffset, long truncationOffset, long nowMs);
 
     /// Removes everything at or above `endOffset`, including the whole batch that contains it. Used by a follower
     /// whose log has diverged. Durable when it returns.

@@ -11,13 +11,14 @@ import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
-import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.producer.ClientAppend;
 import io.chronik.log.producer.CoordinatorAppend;
@@ -27,6 +28,7 @@ import io.chronik.log.producer.ProducerStates;
 import io.chronik.log.read.LogState;
 import io.chronik.log.read.TimeOrder;
 import io.chronik.log.recovery.LogRecovery.Recovered;
+import io.chronik.log.repair.KeptRecords;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
@@ -261,12 +263,13 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public FollowerAppend appendAsFollower(MemoryRecords records, CompactionLevel source, long nowMs) {
+    public FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, long nowMs) {
         checkWritable();
         extent.forgetEmptyEpoch();
-        ByteBuffer batches = records.buffer();
+        ByteBuffer fetched = records.buffer();
         // The start offset of an empty log can be inside a batch, and batches are stored whole.
-        boolean inside = extent.start() == extent.end() && FetchedBatches.beginBelow(batches, extent.end());
+        boolean inside = extent.start() == extent.end() && FetchedBatches.beginBelow(fetched, extent.end());
+        ByteBuffer batches = inside ? fetched : FetchedBatches.continuing(fetched, extent.end());
         long expected = inside ? BatchHeader.baseOffset(batches, batches.position()) : extent.end();
         Optional<String> wrong =
                 FetchedBatches.findProblem(batches, expected, extent.epochs().lastEpoch());
@@ -274,9 +277,9 @@ final class SegmentedLog implements PartitionLog {
         long firstToRead = extent.start();
         if (inside) restartAt(expected);
         if (batches.hasRemaining()) {
-            Invariant.check(compaction.canContinueFrom(source), "a follower would miss tombstones or markers");
-            compaction.beforeCopying(source);
-            write(batches, null, nowMs);
+            Invariant.check(compaction.canContinueFrom(source.level()), "a follower would miss tombstones or markers");
+            compaction.beforeCopying(source.level());
+            write(batches, null, source.epochs(), nowMs);
         }
         if (inside) advanceStartOffset(firstToRead);
         return new FollowerAppend.Appended(extent.end());
@@ -297,6 +300,10 @@ final class SegmentedLog implements PartitionLog {
 
     /// Writes complete batches with assigned offsets. Either all of them become visible or none.
     void write(ByteBuffer batches, @Nullable TimeSpan times, long nowMs) {
+        write(batches, times, LeaderEpochHistory.EMPTY, nowMs);
+    }
+
+    private void write(ByteBuffer batches, @Nullable TimeSpan times, LeaderEpochHistory gapEpochs, long nowMs) {
         long baseOffset = extent.end();
         long firstOffset = batches.hasRemaining() ? BatchHeader.baseOffset(batches, batches.position()) : baseOffset;
         Invariant.check(
@@ -307,9 +314,10 @@ final class SegmentedLog implements PartitionLog {
             indexIntervalBytes = IndexMemory.sparse(indexIntervalBytes);
             RecentBatches.shorten(segment.file().recent());
         }
+        boolean hasEpochInGap = false;
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
             endsAfterGap = BatchHeader.baseOffset(batches, at) != extent.end();
-            extent.onAppended(batches, at);
+            hasEpochInGap |= extent.onAppended(batches, at, gapEpochs);
             producers.onAppended(batches, at, nowMs);
             segment.onWritten(batches, at, indexIntervalBytes, nowMs);
         }
@@ -320,6 +328,7 @@ final class SegmentedLog implements PartitionLog {
         writtenBytes += batches.remaining();
         lastAppendMs = nowMs;
         publish();
+        if (hasEpochInGap) takeCheckpoint();
     }
 
     @Override
@@ -382,9 +391,17 @@ final class SegmentedLog implements PartitionLog {
     }
 
     void requestCheckpoint() {
-        if (!checkpoints.canTake(extent.end())) return;
+        if (checkpoints.canTake(extent.end())) takeCheckpoint();
+    }
+
+    /// Replaces a checkpoint that is still waiting for its data to become durable.
+    void takeCheckpoint() {
         checkpoints.take(image(), writtenBytes, lastAppendMs);
         checkpoints.onDurable(synced.endOffset());
+    }
+
+    LogHistory history() {
+        return new LogHistory(extent.epochs(), compaction.state().level(), Optional.of(producers.before(extent.end())));
     }
 
     CheckpointWriter.Image image() {
@@ -453,6 +470,17 @@ final class SegmentedLog implements PartitionLog {
 
     void storeConfirmation() {
         context.attempt("could not store that a deletion is confirmed", extent::storeConfirmation);
+    }
+
+    @Override
+    public void keepAside(long fromOffset, long truncationOffset, long nowMs) {
+        if (Math.max(fromOffset, extent.start()) >= extent.end()) return;
+        segments.endTail();
+        try {
+            new KeptRecords(view).save(fromOffset, truncationOffset, nowMs);
+        } catch (IOException | LogDamaged e) {
+            throw LogFailure.of("copy of the records that " + id() + " must give up", e);
+        }
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import io.chronik.base.Invariant;
 import io.chronik.log.PartitionLog.FollowerAppend;
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
@@ -10,6 +11,7 @@ import io.chronik.replication.fetch.DeadEnd;
 import io.chronik.replication.fetch.Dispute;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FetchResult;
+import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,6 +52,8 @@ final class Following implements ReplicaRole {
     private State state = State.SYNCING;
     private long pendingFetchId = NO_FETCH;
     private long leaderHighWatermark;
+    /// Whether the end of the log comes from this leader.
+    private boolean hasAppended;
     /// Set while the leader's log contradicts records that were committed here.
     private Optional<Dispute> disputedEnd = Optional.empty();
 
@@ -220,12 +224,14 @@ final class Following implements ReplicaRole {
         if (isReportSent) settledOffset = FetchPoint.NO_REPORT;
         purgeLimit = fetched.purgeLimit().orElse(purgeLimit);
         restartIfLeaderStartsAtEnd(fetched);
-        if (!replica.log.compaction().canContinueFrom(fetched.leaderLevel()) || isCopyOfLostLog(fetched)) {
-            stopAsOutdated();
+        if (!replica.log.compaction().canContinueFrom(fetched.history().level()) || isCopyOfLostLog(fetched)) {
+            stopAt(DeadEnd.MISSED_TOMBSTONES);
             return;
         }
-        switch (replica.log.appendAsFollower(fetched.records(), fetched.leaderLevel(), replica.wallClock.nowMs())) {
+        if (!hasAppended && isEndInDoubt(fetched) && dropUnprovenEnd()) return;
+        switch (replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
+                hasAppended |= fetched.records().sizeInBytes() > 0;
                 leaderHighWatermark = fetched.leaderHighWatermark();
                 syncThenFetch();
             }
@@ -241,10 +247,34 @@ final class Following implements ReplicaRole {
         }
     }
 
+    /// Whether the leader may have compacted away the start of the epoch that follows this log's last one. If it was
+    /// copied by an older release, it does not know that start, and so accepts records that were never committed.
+    private boolean isEndInDoubt(FetchResult.Records fetched) {
+        LogView own = replica.log.view();
+        ByteBuffer batches = fetched.records().buffer();
+        if (own.startOffset() == own.endOffset() || batches.remaining() < BatchHeader.SIZE) return false;
+        boolean isCompacted = BatchHeader.baseOffset(batches, batches.position()) > own.endOffset()
+                || fetched.history().level().reachesBeyond(own.endOffset());
+        return isCompacted && BatchHeader.leaderEpoch(batches, batches.position()) > lastFetchedEpoch(own);
+    }
+
+    /// Fetches the records again that are not known to be committed, and returns whether there are any. The leader has
+    /// committed offsets beyond them, so no election needs this log.
+    private boolean dropUnprovenEnd() {
+        LogView own = replica.log.view();
+        long provenOffset = Math.max(replica.highWatermark(), own.cleanEndOffset());
+        if (replica.assignment().uncleanEpoch() > Math.max(replica.highWatermarkEpoch(), own.lastEpoch()))
+            stopAt(DeadEnd.OTHER_HISTORY);
+        else if (provenOffset < own.endOffset()) truncateTo(provenOffset);
+        else return false;
+        return true;
+    }
+
     /// Whether this is part of a log that was compacted with later records, which an unclean election may have lost.
     private boolean isCopyOfLostLog(FetchResult.Records fetched) {
         LogView log = replica.log.view();
-        return log.compactionLevel().dedupedEndOffset() > fetched.leaderLevel().dedupedEndOffset()
+        return log.compactionLevel().dedupedEndOffset()
+                        > fetched.history().level().dedupedEndOffset()
                 && lacksValuesWithout(log.endOffset(), log);
     }
 
@@ -256,8 +286,8 @@ final class Following implements ReplicaRole {
                 && replica.assignment().uncleanEpoch() > log.lastEpoch();
     }
 
-    private void stopAsOutdated() {
-        replica.onDeadEnd(DeadEnd.MISSED_TOMBSTONES);
+    private void stopAt(DeadEnd deadEnd) {
+        replica.onDeadEnd(deadEnd);
         fetchLater(RETRY_APPEND_MS);
     }
 
@@ -311,20 +341,21 @@ final class Following implements ReplicaRole {
 
     private void truncateTo(long endOffset) {
         int uncleanEpoch = replica.assignment().uncleanEpoch();
-        if (endOffset < replica.highWatermark()) {
-            if (uncleanEpoch <= replica.highWatermarkEpoch()) {
-                stayStuck(endOffset);
-                return;
-            }
-            if (replica.deadEnd().isEmpty()) loseCommitted(endOffset);
+        boolean losesCommitted = endOffset < replica.highWatermark();
+        if (losesCommitted && uncleanEpoch <= replica.highWatermarkEpoch()) {
+            stayStuck(endOffset);
+            return;
         }
         LogView before = replica.log.view();
         if (lacksValuesWithout(endOffset, before)) {
-            stopAsOutdated();
+            if (losesCommitted && replica.deadEnd().isEmpty()) loseCommitted(endOffset);
+            stopAt(DeadEnd.OTHER_HISTORY);
             return;
         }
-        if (endOffset < before.endOffset() && uncleanEpoch > before.lastEpoch()) {
+        if (endOffset < before.endOffset() && (losesCommitted || uncleanEpoch > before.lastEpoch())) {
             // These records may have been committed, because this replica's high watermark can be seconds old.
+            replica.log.keepAside(endOffset, endOffset, replica.wallClock.nowMs());
+            if (losesCommitted) loseCommitted(endOffset);
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)
                     .addKeyValue("fromOffset", endOffset)

@@ -2,6 +2,7 @@ package io.chronik.replication;
 
 import io.chronik.base.Invariant;
 import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
@@ -87,6 +88,15 @@ public record PartitionView(
     public CompactionLevel levelAfterRead() {
         CompactionLevel now = log.current().compactionLevel();
         return now.equals(log.compactionLevel()) ? now : now.mixedWith(log.compactionLevel());
+    }
+
+    /// What a follower needs beside the batches that have been read from `offset` on.
+    public LogHistory historyAfterRead(long offset) {
+        CompactionLevel level = levelAfterRead();
+        return new LogHistory(
+                log.epochs().startingFrom(offset),
+                level.reachesBeyond(offset) ? level : CompactionLevel.NONE,
+                Optional.empty());
     }
 
     public long lastStableOffset() {

@@ -14,11 +14,11 @@ final class RemoteContinuation {
 
     private RemoteContinuation() {}
 
-    /// Empties a log that lacks the end of the copy, so that no offset is given out twice. Call it before the leader
-    /// epoch begins.
+    /// Empties a log that lacks the end of the copy, so that no offset is given out twice. Its records go to the
+    /// quarantine. Call it before the leader epoch begins.
     static void alignLog(ReplicaState replica) {
         RemotePart remote = replica.remote();
-        if (!remote.isServed() || continues(replica.log.view(), remote)) return;
+        if (!remote.isServed() || continues(replica.log.view(), remote, replica.assignment())) return;
         LOG.atLevel(remote.cut() ? Level.DEBUG : Level.WARN)
                 .addKeyValue("partition", replica.id)
                 .addKeyValue("endOffset", replica.log.view().endOffset())
@@ -28,10 +28,16 @@ final class RemoteContinuation {
         replica.log.tiering().adoptProducers(new ProducerSnapshot(remote.endOffset(), List.of()));
     }
 
-    private static boolean continues(LogView log, RemotePart remote) {
+    private static boolean continues(LogView log, RemotePart remote, Assignment assignment) {
         if (log.endOffset() < remote.endOffset()) return false;
         if (remote.lastEpoch() < 0 || log.startOffset() >= remote.endOffset()) return true;
-        return log.epochAt(remote.endOffset() - 1).orElse(-1) == remote.lastEpoch();
+        return !mayHaveOtherHistory(remote, assignment)
+                || log.epochAt(remote.endOffset() - 1).orElse(-1) == remote.lastEpoch();
+    }
+
+    /// If not, the leader has all committed records, and a leader epoch that differs from the copy's is merely wrong.
+    private static boolean mayHaveOtherHistory(RemotePart remote, Assignment assignment) {
+        return remote.cut() || assignment.uncleanEpoch() > remote.lastEpoch();
     }
 
     /// Aborts the copy's open transactions whose markers were lost. The log may not know them, so `read_committed`
@@ -39,7 +45,7 @@ final class RemoteContinuation {
     static void abortCutTransactions(ReplicaState replica) {
         RemotePart remote = replica.remote();
         Assignment assignment = replica.assignment();
-        boolean mayLackMarkers = remote.cut() || assignment.uncleanEpoch() > remote.lastEpoch();
+        boolean mayLackMarkers = mayHaveOtherHistory(remote, assignment);
         // A log that starts above the copy's end may have deleted the markers.
         boolean hasRest = replica.log.view().startOffset() <= remote.endOffset();
         if (!remote.isServed() || remote.open().isEmpty() || !mayLackMarkers || !hasRest) return;

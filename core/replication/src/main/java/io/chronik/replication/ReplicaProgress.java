@@ -67,11 +67,11 @@ final class ReplicaProgress {
 
         /// While this is positive, its times above stand for the present. Two sessions can overlap.
         private int idleFetches;
-        /// Outside the ISR: the leader's log end offset at `goalMs`, which it has yet to reach, or -1.
-        private long goalOffset = -1;
+        /// Outside the ISR: the leader's log end offset at `catchUpTargetMs`, which it has yet to reach, or -1.
+        private long catchUpTargetOffset = -1;
 
-        private long goalMs;
-        /// The `goalMs` of the last goal that it has reached.
+        private long catchUpTargetMs;
+        /// The `catchUpTargetMs` of the last target that it has reached.
         private long reachedMs = NEVER;
 
         Follower(long caughtUpMs) {
@@ -89,17 +89,17 @@ final class ReplicaProgress {
         }
 
         void forgetGoals() {
-            goalOffset = -1;
+            catchUpTargetOffset = -1;
             reachedMs = NEVER;
         }
 
-        /// A goal stays until it is reached, because under load no fetch finds the follower at the leader's end.
-        void pursue(long leaderEndOffset, long nowMs) {
-            if (goalOffset >= 0 && durableEnd < goalOffset) return;
-            if (goalOffset >= 0) reachedMs = goalMs;
+        /// A target stays until it is reached, because under load no fetch finds the follower at the leader's end.
+        void updateCatchUpTarget(long leaderEndOffset, long nowMs) {
+            if (catchUpTargetOffset >= 0 && durableEnd < catchUpTargetOffset) return;
+            if (catchUpTargetOffset >= 0) reachedMs = catchUpTargetMs;
             if (durableEnd >= leaderEndOffset) reachedMs = nowMs;
-            goalOffset = leaderEndOffset;
-            goalMs = nowMs;
+            catchUpTargetOffset = leaderEndOffset;
+            catchUpTargetMs = nowMs;
         }
     }
 
@@ -142,7 +142,7 @@ final class ReplicaProgress {
         if (endOffset > follower.durableEnd || endOffset >= leaderEnd || follower.fetchedMs == NEVER)
             follower.advancedMs = nowMs;
         follower.durableEnd = Math.max(follower.durableEnd, endOffset);
-        if (!isr.contains(replica)) follower.pursue(leaderEnd, nowMs);
+        if (!isr.contains(replica)) follower.updateCatchUpTarget(leaderEnd, nowMs);
         follower.leaderEnd = leaderEnd;
         follower.fetchedMs = nowMs;
         return moveHighWatermark();

@@ -266,6 +266,8 @@ final class ReplicaState {
 
     /// Empties the log and starts it at the end of the served copy, which outweighs what was committed here.
     void restartAfterCopy() {
+        log.keepAside(log.start().offset(), remote.endOffset(), wallClock.nowMs());
+        if (highWatermark > remote.endOffset()) peers.onCommittedLost(id, remote.endOffset(), highWatermark);
         uncommit(remote.endOffset());
         restartAt(remote.endOffset());
     }

@@ -149,7 +149,7 @@ class AbsentReplicaTest {
                     view.highWatermark(),
                     view.localStart(),
                     0,
-                    view.levelAfterRead(),
+                    view.historyAfterRead(point.fetchOffset()),
                     Optional.of(leader.partition.compaction().limitForFollowers())));
         }
         syncer.runRound();
@@ -316,7 +316,7 @@ class AbsentReplicaTest {
                 new FetchResult.Diverged(follower.peers.lastPoint().fetchId(), 0, 1));
 
         // Then
-        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
     }
 
     @Test

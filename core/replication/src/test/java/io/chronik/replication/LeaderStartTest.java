@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.TestSettings;
-import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
@@ -143,7 +143,7 @@ class LeaderStartTest extends OneReplica {
                 11,
                 new LogStart(2, 0),
                 retainedBytes,
-                CompactionLevel.NONE,
+                LogHistory.NONE,
                 Optional.empty()));
     }
 

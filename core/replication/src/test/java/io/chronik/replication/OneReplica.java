@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.Batches;
 import io.chronik.log.FileLogStore;
 import io.chronik.log.ManualSyncer;
 import io.chronik.log.OneThread;
@@ -7,7 +8,9 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.disk.CheckpointFile;
 import io.chronik.replication.append.AppendOutcome;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -55,5 +58,18 @@ abstract class OneReplica {
 
     static Assignment led(int leader, int epoch, int partitionEpoch, Integer... isr) {
         return new Assignment(List.of(SELF, OTHER), List.of(isr), leader, epoch, partitionEpoch, -1);
+    }
+
+    /// `offset=value` of the records in the quarantine of `disk`.
+    static List<String> quarantinedValues(SimulatedDisk disk) throws IOException {
+        Path quarantine = Path.of("/data/quarantine");
+        List<String> values = new ArrayList<>();
+        for (String name : disk.list(quarantine)) {
+            Path directory = quarantine.resolve(name);
+            for (String file : disk.list(directory))
+                values.addAll(Batches.values(
+                        CheckpointFile.readAll(disk, directory.resolve(file)).orElseThrow()));
+        }
+        return values;
     }
 }

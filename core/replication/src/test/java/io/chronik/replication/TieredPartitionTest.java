@@ -14,6 +14,7 @@ import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.fetch.FetchResult;
 import io.chronik.replication.fetch.FollowerPosition;
+import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
@@ -156,7 +157,7 @@ class TieredPartitionTest extends OneReplica {
     }
 
     @Test
-    void aLeaderWithOtherRecordsThanTheUploadedOnesDropsThem() {
+    void aLeaderWithOtherRecordsThanTheUploadedOnesKeepsThemInQuarantine() throws IOException {
         leadWithRecords(5);
 
         tiered.tiering().assign(served(0, 3, 2));
@@ -165,6 +166,19 @@ class TieredPartitionTest extends OneReplica {
         assertThat(tiered.view().log().startOffset()).isEqualTo(3);
         assertThat(tiered.view().log().endOffset()).isEqualTo(3);
         assertThat(tiered.view().highWatermark()).isEqualTo(3);
+        assertThat(quarantinedValues(disk))
+                .containsExactly("0=record 0", "1=record 1", "2=record 2", "3=record 3", "4=record 4");
+    }
+
+    @Test
+    void aLeaderFromACleanElectionKeepsItsLogAlthoughAnEpochDiffersFromTheCopy() {
+        leadWithRecords(5);
+
+        tiered.tiering().assign(served(0, 3, 2));
+        tiered.assign(elected(3, -1));
+
+        assertThat(tiered.view().log().startOffset()).isZero();
+        assertThat(tiered.view().highWatermark()).isEqualTo(5);
     }
 
     @Test

@@ -210,6 +210,12 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         return find(id).map(Partition::loading);
     }
 
+    /// Like [#selection], for a task that repairs replicas.
+    public Supplier<List<ReplicaRepair>> repairSelection(Predicate<ReplicaRepair> condition) {
+        Supplier<List<Partition>> selected = changes.selection(partition -> condition.test(partition.repair()));
+        return () -> selected.get().stream().map(Partition::repair).toList();
+    }
+
     public Optional<ReplicaRepair> repair(TopicIdPartition id) {
         return find(id).map(Partition::repair);
     }

@@ -8,8 +8,10 @@ import io.chronik.log.TestLogs;
 import io.chronik.log.TestSettings;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -68,7 +71,7 @@ class LastBaseOffsetTest {
         for (String value : List.of("a", "b")) {
             MemoryRecords batch = Batches.of(1_000, value);
             BatchHeader.assign(batch.buffer(), value.equals("a") ? 0 : 65, 1);
-            log.appendAsFollower(batch, source, 2_000);
+            log.appendAsFollower(batch, new LogHistory(LeaderEpochHistory.EMPTY, source, Optional.empty()), 2_000);
         }
         if (confirms) log.confirmEnd();
         log.close(); // Without `closed-logs`, this looks like a crash.

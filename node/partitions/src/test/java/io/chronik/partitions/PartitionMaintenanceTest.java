@@ -214,7 +214,7 @@ class PartitionMaintenanceTest {
             // Then
             await().until(() -> !maintenance.abandonedCompactions().isEmpty());
             assertThat(maintenance.abandonedCompactions().getFirst())
-                    .startsWith("orders-0 is not being compacted, because compaction would remove the last batch");
+                    .startsWith("orders-0 is not being compacted, because compaction would remove the first batch");
         }
         assertThat(failures).isEmpty();
     }

@@ -148,7 +148,7 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     view.highWatermark(),
                     view.localStart(),
                     view.log().retainedBytes(),
-                    view.levelAfterRead(),
+                    view.historyAfterRead(point.fetchOffset()),
                     Optional.of(partition.compaction().limitForFollowers())
                             .filter(_ -> point.settledOffset() != FetchPoint.NO_REPORT));
         } catch (OffsetOutOfRange e) {

@@ -208,7 +208,8 @@ final class Upload {
 
     private void upload(SegmentBuilder.Built built, Runnable restoreCache) {
         RemoteSegment segment = built.segment();
-        manifest = manifest.append(segment, built.epochs());
+        manifest = manifest.append(
+                segment, local.epochs().from(segment.baseOffset()).before(segment.endOffset()));
         open = built.open();
         endOffset = segment.endOffset();
         sizeBytes += segment.sizeBytes();

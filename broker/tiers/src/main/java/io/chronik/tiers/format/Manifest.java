@@ -54,7 +54,7 @@ public record Manifest(List<Page> pages, List<RemoteSegment> tail, LeaderEpochHi
         return all.subList(firstAbove(all, RemoteSegment::endOffset, offset), all.size());
     }
 
-    /// Adds a segment to the tail. `added` are the leader epochs of its batches.
+    /// Adds a segment to the tail. `added` are the leader epochs of its offsets.
     public Manifest append(RemoteSegment segment, LeaderEpochHistory added) {
         List<RemoteSegment> longer = new ArrayList<>(tail);
         longer.add(segment);

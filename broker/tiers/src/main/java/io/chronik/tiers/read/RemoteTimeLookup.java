@@ -57,8 +57,25 @@ record RemoteTimeLookup(
         return max;
     }
 
+    /// Like [#maxTimestamp(long)], but it reads the blocks. Their indexes also count batches without records.
+    long maxTimestampOfRecords(long floorMs) {
+        long max = floorMs;
+        for (RemoteSegment segment : segments.reversed()) {
+            if (segment.baseOffset() >= endOffset || segment.maxTimestamp() <= max) continue;
+            for (SegmentIndex.Block block : blocksOf(segment).reversed()) {
+                if (block.maxTimestamp() > max) max = Math.max(max, searchMaxTimestamp(segment, block));
+            }
+        }
+        return max;
+    }
+
     private long maxTimestamp(RemoteSegment segment, SegmentIndex.Block block) {
-        if (isWhole(block.baseOffset(), block.endOffset())) return block.maxTimestamp();
+        return isWhole(block.baseOffset(), block.endOffset())
+                ? block.maxTimestamp()
+                : searchMaxTimestamp(segment, block);
+    }
+
+    private long searchMaxTimestamp(RemoteSegment segment, SegmentIndex.Block block) {
         SearchedBlocks.Range range = rangeOf(segment, block);
         SearchedBlocks.Known known = context.searched().of(range);
         return known == null ? search(range, Long.MAX_VALUE).maxTimestamp : known.maxTimestamp();

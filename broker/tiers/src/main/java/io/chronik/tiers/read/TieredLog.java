@@ -175,7 +175,12 @@ final class TieredLog implements LogView {
         if (lookup == null) return newest;
         long maxMs = lookup.maxTimestamp(floorMs);
         if (maxMs == floorMs) return newest;
-        return lookup.firstAtOrAfter(maxMs).or(() -> newest.filter(same -> same.timestampMs() == maxMs));
+        return lookup.firstAtOrAfter(maxMs).or(() -> {
+            long ofRecordMs = lookup.maxTimestampOfRecords(floorMs);
+            return ofRecordMs == floorMs
+                    ? newest
+                    : lookup.firstAtOrAfter(ofRecordMs).or(() -> newest);
+        });
     }
 
     private Optional<RemoteTimeLookup> remoteLookup(long limitOffset) {

@@ -70,4 +70,17 @@ public final class BatchRewrite {
         BatchHeader.stamp(header, 0, BatchHeader.isLogAppendTime(batch, 0), BatchHeader.maxTimestamp(batch, 0));
         return header;
     }
+
+    /// An empty batch with the offsets, the leader epoch and the time of `batch`. It can stay for ever, because it
+    /// brings back no expired producer, and needs no marker.
+    public static ByteBuffer withoutProducer(ByteBuffer batch) {
+        if (!BatchHeader.hasProducerId(batch, 0)) return emptied(batch);
+        ByteBuffer header = GapBatch.of(
+                BatchHeader.baseOffset(batch, 0),
+                BatchHeader.lastOffset(batch, 0) + 1,
+                BatchHeader.leaderEpoch(batch, 0));
+        // Without a time it would pass for skipped records.
+        BatchHeader.stamp(header, 0, false, Math.max(0, BatchHeader.maxTimestamp(batch, 0)));
+        return header;
+    }
 }

@@ -16,6 +16,19 @@ public final class FetchedBatches {
                 && BatchHeader.lastOffset(batches, at) >= offset;
     }
 
+    /// A [GapBatch] can stand for several batches, of which a log that ends at `endOffset` has the first ones. Returns
+    /// the rest of such a first batch, and otherwise `batches`.
+    public static ByteBuffer continuing(ByteBuffer batches, long endOffset) {
+        int at = batches.position();
+        boolean isInGap = beginBelow(batches, endOffset)
+                && BatchHeader.isWhole(batches, at)
+                && BatchHeader.hasValidCrc(batches, at)
+                && GapBatch.isAt(batches, at);
+        return isInGap
+                ? GapBatch.of(endOffset, BatchHeader.lastOffset(batches, at) + 1, BatchHeader.leaderEpoch(batches, at))
+                : batches;
+    }
+
     /// The reason why the batches cannot follow a log that ends at `endOffset` in `lastEpoch`. Empty if they can.
     public static Optional<String> findProblem(ByteBuffer batches, long endOffset, int lastEpoch) {
         long expected = endOffset;

@@ -9,7 +9,6 @@ import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.segment.Segment;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -20,7 +19,7 @@ final class CompactionCheck {
     private final KeyOffsets newest;
     private final ReplacedOffsets replaced;
     private final TransactionSweep transactions;
-    private final Map<Long, Long> lastOffsetOfProducer;
+    private final KeptHeaders keptHeaders;
     private final CompactionPolicy policy;
 
     /// The keys from here on were not scanned.
@@ -35,13 +34,13 @@ final class CompactionCheck {
     CompactionCheck(
             KeyScan keys,
             TransactionSweep transactions,
-            Map<Long, Long> lastOffsetOfProducer,
+            KeptHeaders keptHeaders,
             CompactionPolicy policy,
             long mappedEndOffset) {
         this.newest = keys.newest;
         this.replaced = keys.replaced;
         this.transactions = transactions;
-        this.lastOffsetOfProducer = lastOffsetOfProducer;
+        this.keptHeaders = keptHeaders;
         this.policy = policy;
         this.mappedEndOffset = mappedEndOffset;
     }
@@ -86,7 +85,7 @@ final class CompactionCheck {
                 statedOffset);
     }
 
-    private static void checkHeader(ByteBuffer batch, ByteBuffer output) {
+    private void checkHeader(ByteBuffer batch, ByteBuffer output) {
         require(
                 BatchHeader.isWhole(output, 0)
                         && BatchHeader.sizeBytes(output, 0) == output.limit()
@@ -96,21 +95,26 @@ final class CompactionCheck {
         require(
                 BatchHeader.baseOffset(output, 0) == BatchHeader.baseOffset(batch, 0)
                         && endOffset(output) == endOffset(batch)
-                        && BatchHeader.leaderEpoch(output, 0) == BatchHeader.leaderEpoch(batch, 0)
-                        && BatchHeader.producerId(output, 0) == BatchHeader.producerId(batch, 0)
+                        && BatchHeader.leaderEpoch(output, 0) == BatchHeader.leaderEpoch(batch, 0),
+                "change the offsets or the leader epoch of a batch",
+                batch);
+        if (recordCount(output) == 0 && !BatchHeader.hasProducerId(output, 0) && !keptHeaders.hasProducerState(batch))
+            return;
+        require(
+                BatchHeader.producerId(output, 0) == BatchHeader.producerId(batch, 0)
                         && BatchHeader.producerEpoch(output, 0) == BatchHeader.producerEpoch(batch, 0)
                         && BatchHeader.baseSequence(output, 0) == BatchHeader.baseSequence(batch, 0)
                         && BatchHeader.isTransactional(output, 0) == BatchHeader.isTransactional(batch, 0)
                         && BatchHeader.isControl(output, 0) == BatchHeader.isControl(batch, 0),
-                "change the offsets, the leader epoch or the producer of a batch",
+                "change the producer of a batch",
                 batch);
     }
 
-    /// Offsets and sequence numbers continue from these batches.
+    /// Offsets, leader epochs and sequence numbers continue from these batches.
     private void checkMayVanish(ByteBuffer batch) {
         require(endOffset(batch) != outputEndOffset, "remove the last batch of a segment", batch);
-        long producersLast = lastOffsetOfProducer.getOrDefault(BatchHeader.producerId(batch, 0), -1L);
-        require(producersLast != BatchHeader.lastOffset(batch, 0), "remove the last batch of a producer", batch);
+        require(!keptHeaders.hasProducerState(batch), "remove a recent batch of a producer", batch);
+        require(!keptHeaders.beginsEpoch(batch), "remove the first batch of a leader epoch", batch);
     }
 
     private void checkPurgedMarker(ByteBuffer marker) {

@@ -10,7 +10,6 @@ import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.BitSet;
-import java.util.Map;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -23,8 +22,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone. It also
 ///   notes how far the log was compacted then, because later records may be what has replaced those.
 /// - Neither goes before the [PurgeLimit] allows it.
-/// - The last batch of each producer and of each segment keeps its header even without records, so that sequence
-///   numbers and offsets continue from it.
+/// - The last batch of each segment keeps its header even without records, so that offsets continue from it. So do
+///   the [KeptHeaders].
 final class CompactionFilter {
     private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
@@ -37,7 +36,7 @@ final class CompactionFilter {
     /// By slot of [#newest], the keys of which this compaction has removed a value.
     private final BitSet lostAValue = new BitSet();
 
-    private final Map<Long, Long> lastOffsetOfProducer;
+    private final KeptHeaders keptHeaders;
     private final CompactionPolicy policy;
     /// The log is compacted below this offset when this compaction has ended.
     private final long dedupedEndOffset;
@@ -51,13 +50,13 @@ final class CompactionFilter {
     CompactionFilter(
             KeyScan keys,
             TransactionSweep transactions,
-            Map<Long, Long> lastOffsetOfProducer,
+            KeptHeaders keptHeaders,
             CompactionPolicy policy,
             long dedupedEndOffset) {
         this.newest = keys.newest;
         this.replaced = keys.replaced;
         this.transactions = transactions;
-        this.lastOffsetOfProducer = lastOffsetOfProducer;
+        this.keptHeaders = keptHeaders;
         this.policy = policy;
         this.dedupedEndOffset = dedupedEndOffset;
         long deleteRetentionMs = policy.settings().compaction().deleteRetentionMs();
@@ -136,7 +135,8 @@ final class CompactionFilter {
     }
 
     private ByteBuffer withoutRecords(ByteBuffer batch) {
-        return staysEmpty(batch) ? BatchRewrite.emptied(batch) : NOTHING;
+        if (staysEmpty(batch)) return BatchRewrite.emptied(batch);
+        return keptHeaders.beginsEpoch(batch) ? BatchRewrite.withoutProducer(batch) : NOTHING;
     }
 
     private Kept kept(ByteBuffer batch, int count) {
@@ -176,9 +176,6 @@ final class CompactionFilter {
     }
 
     private boolean staysEmpty(ByteBuffer batch) {
-        long lastOffset = BatchHeader.lastOffset(batch, 0);
-        boolean producersLast = BatchHeader.hasProducerId(batch, 0)
-                && lastOffsetOfProducer.getOrDefault(BatchHeader.producerId(batch, 0), -1L) == lastOffset;
-        return producersLast || lastOffset == segmentLastOffset;
+        return keptHeaders.hasProducerState(batch) || BatchHeader.lastOffset(batch, 0) == segmentLastOffset;
     }
 }

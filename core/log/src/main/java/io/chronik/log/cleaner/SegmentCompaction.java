@@ -4,6 +4,7 @@ import io.chronik.base.Invariant;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.LogFiles;
@@ -13,7 +14,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -38,7 +38,7 @@ public final class SegmentCompaction implements Compaction {
     private final List<Segment> sources;
     private final LogSettings settings;
     private final CompactionPolicy policy;
-    private final Map<Long, Long> lastOffsetOfProducer;
+    private final LogHistory history;
     private final CleanerState before;
     private final int maxKeys;
     private final List<Metadata> outputs = new ArrayList<>();
@@ -58,14 +58,13 @@ public final class SegmentCompaction implements Compaction {
         ByteBuffer apply(ByteBuffer batch) throws IOException;
     }
 
-    /// `sources` are the first segments of `log`. The batches that end at the offsets in `lastOffsetOfProducer` are
-    /// kept even if they become empty.
+    /// `sources` are the first segments of `log`. The output keeps the headers that rebuild `history`.
     public SegmentCompaction(
             LogFiles files,
             LogView log,
             List<Segment> sources,
             CompactionPolicy policy,
-            Map<Long, Long> lastOffsetOfProducer,
+            LogHistory history,
             int maxKeys,
             CleanerState before) {
         this.files = files;
@@ -73,7 +72,7 @@ public final class SegmentCompaction implements Compaction {
         this.sources = List.copyOf(sources);
         this.settings = policy.settings();
         this.policy = policy;
-        this.lastOffsetOfProducer = lastOffsetOfProducer;
+        this.history = history;
         this.before = before;
         this.maxKeys = maxKeys;
         this.cleanEndOffset = sources.getLast().nextOffset();
@@ -160,10 +159,9 @@ public final class SegmentCompaction implements Compaction {
             SourceReader reader = new SourceReader(files, log, isUrgent);
             KeyScan keys = scan(reader);
             long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
-            var filter = new CompactionFilter(
-                    keys, new TransactionSweep(log), lastOffsetOfProducer, policy, dedupedEndOffset);
-            var check =
-                    new CompactionCheck(keys, new TransactionSweep(log), lastOffsetOfProducer, policy, cleanEndOffset);
+            var keptHeaders = new KeptHeaders(history);
+            var filter = new CompactionFilter(keys, new TransactionSweep(log), keptHeaders, policy, dedupedEndOffset);
+            var check = new CompactionCheck(keys, new TransactionSweep(log), keptHeaders, policy, cleanEndOffset);
             BatchFilter batches = aroundFilter.apply(batch -> isMapped(batch) ? filter.apply(batch) : batch);
             for (List<Segment> group :
                     SegmentGroups.of(mapped(), merges ? settings.segment().bytes() : 0))

@@ -68,6 +68,11 @@ public interface Disk {
     /// Atomic within one directory; durable only after [#syncDirectory].
     void rename(Path from, Path to) throws IOException;
 
+    /// Gives an existing file a second name. Returns false if the file system cannot.
+    default boolean link(Path existing, Path name) {
+        return false;
+    }
+
     /// Deletes a file or an empty directory; does nothing when it is missing.
     void delete(Path path) throws IOException;
 

@@ -143,6 +143,16 @@ public final class FileDisk implements Disk {
     }
 
     @Override
+    public boolean link(Path existing, Path name) {
+        try {
+            Files.createLink(name, existing);
+            return true;
+        } catch (IOException | UnsupportedOperationException _) {
+            return false;
+        }
+    }
+
+    @Override
     public void delete(Path path) throws IOException {
         Files.deleteIfExists(path);
     }

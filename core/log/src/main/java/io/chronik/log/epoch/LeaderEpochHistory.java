@@ -1,14 +1,18 @@
 package io.chronik.log.epoch;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// The first offset of each leader epoch in a log, which Kafka calls the leader epoch cache (KIP-101). Epochs and
 /// offsets are both strictly ascending. Immutable.
 public record LeaderEpochHistory(List<Start> starts) {
     public static final LeaderEpochHistory EMPTY = new LeaderEpochHistory(List.of());
+    private static final Comparator<Start> BY_OFFSET = Comparator.comparingLong(Start::startOffset);
 
     public record Start(int epoch, long startOffset) {}
 
@@ -82,5 +86,43 @@ public record LeaderEpochHistory(List<Start> starts) {
         for (Start start : found.starts) all = all.begin(start.epoch, start.startOffset);
         for (Start start : from(toOffset).starts) all = all.begin(start.epoch, start.startOffset);
         return all;
+    }
+
+    /// The epochs that start at or above `offset`.
+    public LeaderEpochHistory startingFrom(long offset) {
+        if (starts.isEmpty() || starts.getLast().startOffset < offset) return EMPTY;
+        return new LeaderEpochHistory(starts.subList(indexFrom(offset), starts.size()));
+    }
+
+    /// Adds the epochs of `source` for the offsets [fromOffset, toOffset), which have no batch and follow all that this
+    /// history covers. The batch behind them has `nextEpoch`.
+    public LeaderEpochHistory withGap(LeaderEpochHistory source, long fromOffset, long toOffset, int nextEpoch) {
+        if (fromOffset >= toOffset) return this;
+        LeaderEpochHistory all = this;
+        for (int i = source.indexFrom(fromOffset); i < source.starts.size(); i++) {
+            Start start = source.starts.get(i);
+            if (start.startOffset >= toOffset || start.epoch > nextEpoch) break;
+            all = all.begin(start.epoch, start.startOffset);
+        }
+        return all;
+    }
+
+    private int indexFrom(long offset) {
+        int found = Collections.binarySearch(starts, new Start(0, offset), BY_OFFSET);
+        return found >= 0 ? found : -found - 1;
+    }
+
+    /// Gives each offset the later of its epochs here and in `other`, a history of the same log. A copy that has missed
+    /// the start of an epoch has too early an epoch there, and never too late a one.
+    public LeaderEpochHistory mergedWith(LeaderEpochHistory other) {
+        List<Start> merged = new ArrayList<>();
+        for (Start start : Stream.concat(starts.stream(), other.starts.stream())
+                .sorted(BY_OFFSET)
+                .toList()) {
+            if (!merged.isEmpty() && merged.getLast().epoch >= start.epoch) continue;
+            if (!merged.isEmpty() && merged.getLast().startOffset == start.startOffset) merged.removeLast();
+            merged.add(start);
+        }
+        return new LeaderEpochHistory(merged);
     }
 }

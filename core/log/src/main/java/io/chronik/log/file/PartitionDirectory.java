@@ -27,6 +27,9 @@ public final class PartitionDirectory {
     /// The folder of the data directory that holds all of them.
     public static final String PARENT = "partitions";
 
+    /// The folder beside [#PARENT] for records that no log has any more. Each name there begins with a time.
+    public static final String QUARANTINE = "quarantine";
+
     public static final String DELETED_SUFFIX = ".deleted";
     static final String METADATA = "partition.metadata";
     public static final String LOG_SUFFIX = ".log";
@@ -76,6 +79,13 @@ public final class PartitionDirectory {
 
     public Path path() {
         return path;
+    }
+
+    /// The directory for the records from `fromOffset` on, which the log gives up at `nowMs`.
+    public Path quarantined(long fromOffset, long nowMs) {
+        return parent.directory()
+                .resolveSibling(QUARANTINE)
+                .resolve(nowMs + "-" + path.getFileName() + "-from-" + fromOffset);
     }
 
     public Path file(String name) {

@@ -18,10 +18,8 @@ import io.chronik.log.producer.SequenceVerdict.WrongTransaction;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -315,17 +313,6 @@ public final class ProducerStates {
     /// Whether any producer has used a transaction. Any thread.
     public boolean hasTransactional() {
         return entries.all().stream().anyMatch(entry -> !entry.transactions().equals(ProducerEntry.Transactions.NONE));
-    }
-
-    /// By producer id, the last offset of its last batch, or of its last marker if it has no batch in its current
-    /// epoch.
-    public Map<Long, Long> lastOffsets() {
-        return entries.all().stream()
-                .collect(Collectors.toUnmodifiableMap(
-                        ProducerEntry::producerId,
-                        entry -> entry.batches().isEmpty()
-                                ? entry.transactions().endedAt()
-                                : entry.batches().getLast().lastOffset()));
     }
 
     public List<ActiveProducer> active() {

@@ -33,6 +33,7 @@ public final class BatchTimes {
 
     /// The largest timestamp of the records from `startOffset` on. The header's can belong to a deleted record.
     public static long maxTimestamp(ByteBuffer batches, int at, long startOffset) throws IOException {
+        if (BatchHeader.recordCount(batches, at) == 0) return -1;
         long baseOffset = BatchHeader.baseOffset(batches, at);
         if (baseOffset >= startOffset || BatchHeader.isLogAppendTime(batches, at))
             return BatchHeader.maxTimestamp(batches, at);

@@ -9,6 +9,7 @@ import io.chronik.log.segment.SegmentIndex;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 
 /// Finds a record by timestamp below a limit offset, for ListOffsets. Only batches that can contain the record are
 /// decompressed.
@@ -52,12 +53,19 @@ final class TimeLookup {
 
     /// The first record that has the largest timestamp (KIP-734).
     Optional<TimestampAndOffset> maxTimestamp() throws IOException {
+        Optional<TimestampAndOffset> found = maxTimestamp(true);
+        // A segment's largest timestamp can be that of a batch which compaction has emptied.
+        boolean hasTimes = IntStream.range(0, segments.size()).anyMatch(i -> state.maxTimestamp(i) >= 0);
+        return found.isEmpty() && hasTimes ? maxTimestamp(false) : found;
+    }
+
+    private Optional<TimestampAndOffset> maxTimestamp(boolean trustsSegments) throws IOException {
         long best = Long.MIN_VALUE;
         int bestSegment = -1;
         for (int i = state.indexOf(state.startOffset()); i < segments.size(); i++) {
             if (segments.get(i).baseOffset() >= limitOffset) break;
             requireTimes(i, limitOffset);
-            long candidate = isWhole(i) ? state.maxTimestamp(i) : maxOfPart(i);
+            long candidate = trustsSegments && isWhole(i) ? state.maxTimestamp(i) : maxOfPart(i);
             if (candidate > best) {
                 best = candidate;
                 bestSegment = i;
@@ -75,6 +83,7 @@ final class TimeLookup {
         try (BatchCursor cursor = state.cursor(i)) {
             cursor.seek(state.startOffset());
             while (nextBatch(cursor, state.startOffset())) {
+                if (BatchHeader.recordCount(cursor.header(), 0) == 0) continue;
                 max = Math.max(
                         max,
                         cursor.baseOffset() >= state.startOffset()

@@ -137,18 +137,23 @@ public final class SegmentRepair implements AutoCloseable {
         SegmentOutput out = output(isFirst ? BatchHeader.baseOffset(batches.getFirst(), 0) : Long.MAX_VALUE);
         copyBelow(patch.fromOffset(), out);
         LeaderEpochHistory found = LeaderEpochHistory.EMPTY;
+        // The source may have compacted the first batch of an epoch away.
+        LeaderEpochHistory seen = rangeAt(wanted.fromOffset()).unseen() ? LeaderEpochHistory.EMPTY : log.epochs();
+        long gapOffset = patch.fromOffset();
         for (ByteBuffer batch : batches) {
             long from = Math.max(BatchHeader.baseOffset(batch, 0), out.segment().nextOffset());
             long to = Math.min(BatchHeader.lastOffset(batch, 0) + 1, patch.toOffset());
             if (from >= to) continue;
             int epoch = BatchHeader.leaderEpoch(batch, 0);
-            found = found.begin(epoch, from);
             if (GapBatch.isAt(batch, 0) && !BatchHeader.hasProducerId(batch, 0)) gaps.put(from, to);
+            found = found.withGap(seen, gapOffset, from, epoch).begin(epoch, from);
+            gapOffset = to;
             if (from == BatchHeader.baseOffset(batch, 0) && to > BatchHeader.lastOffset(batch, 0)) out.add(batch);
             else if (BatchHeader.recordCount(batch, 0) == 0
                     || settings.compaction().enabled()) out.add(GapBatch.of(from, to, epoch));
             else throw new IOException("the copy has other batch boundaries at offset " + from);
         }
+        found = found.withGap(seen, gapOffset, patch.toOffset(), Integer.MAX_VALUE);
         if (!found.starts().isEmpty())
             epochs.add(new Epochs(found, found.starts().getFirst().startOffset(), patch.toOffset()));
         doneOffset = Math.max(doneOffset, patch.toOffset());

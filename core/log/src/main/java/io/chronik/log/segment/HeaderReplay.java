@@ -1,5 +1,7 @@
 package io.chronik.log.segment;
 
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.GapBatch;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -43,9 +45,15 @@ public record HeaderReplay(List<Segment> segments, LogFiles files) {
             if (segment.nextOffset() <= offset) continue;
             try (BatchCursor cursor = files.cursor(segment, LeaderEpochHistory.EMPTY)) {
                 cursor.seek(offset);
-                return !cursor.nextFrom(offset) || (cursor.hole() == null && cursor.baseOffset() != offset);
+                return !cursor.nextFrom(offset)
+                        || (cursor.hole() == null && (cursor.baseOffset() != offset || isEmptied(cursor.header())));
             }
         }
         return true;
+    }
+
+    /// Compaction empties only the batches of transactions that have ended.
+    private static boolean isEmptied(ByteBuffer header) {
+        return BatchHeader.recordCount(header, 0) == 0 && !GapBatch.isAt(header, 0);
     }
 }

@@ -143,8 +143,8 @@ class CompactedTransactionsTest {
 
         // Then
         compactAgain();
-        assertThat(TransactionHistory.of(log.view()).events().getFirst().baseOffset())
-                .isEqualTo(1);
+        assertThat(TransactionHistory.of(log.view()).events())
+                .noneMatch(event -> event.baseOffset() == 0 && event.producerId() == producer.id);
         assertThat(markers()).containsExactly(1L, 3L);
         compactAgain();
         compactAgain();

@@ -14,6 +14,7 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.BatchRewrite;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.checkpoint.CleanerState;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.cleaner.SegmentCompaction.BatchFilter;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogState;
@@ -127,7 +128,7 @@ class CompactionCheckTest {
         append(put("a"));
 
         assertAbandoned(NOW_MS, 0, keeping(0b01, 0), "lose the latest value of a key at offset 0");
-        assertAbandoned(NOW_MS + HOUR_MS, 0, DROP, "lose the latest value of a key at offset 0");
+        assertAbandoned(NOW_MS + HOUR_MS, 0, BatchRewrite::emptied, "lose the latest value of a key at offset 0");
     }
 
     @Test
@@ -161,20 +162,28 @@ class CompactionCheckTest {
         append(Batches.idempotent(PRODUCER, 0, 0, "replaced"));
         append(put("k0"));
 
-        assertAbandoned(NOW_MS, 0, DROP, "the last batch of a producer");
+        assertAbandoned(NOW_MS, 0, DROP, "a recent batch of a producer");
         assertAbandoned(NOW_MS + HOUR_MS, 1, DROP, "the last batch of a segment");
+    }
+
+    @Test
+    void theFirstBatchOfALeaderEpochStays() throws IOException {
+        append(put("a"));
+        append(put("a"));
+
+        assertAbandoned(NOW_MS, 0, DROP, "the first batch of a leader epoch");
     }
 
     @Test
     void aTombstoneStaysUntilItsHorizonAndUntilTheReplicasAgree() throws IOException {
         append(tombstone("a"));
         append(put("b"));
-        assertAbandoned(NOW_MS - HOUR_MS, 0, DROP, "purge a tombstone too early");
+        assertAbandoned(NOW_MS - HOUR_MS, 0, BatchRewrite::emptied, "purge a tombstone too early");
         compact(NOW_MS);
         for (int i = 0; i < 5; i++) append(put("b"));
 
         log.compaction().setLimit(PurgeLimit.NOTHING);
-        assertAbandoned(EXPIRED_MS, 0, DROP, "purge a tombstone too early");
+        assertAbandoned(EXPIRED_MS, 0, BatchRewrite::emptied, "purge a tombstone too early");
     }
 
     @Test
@@ -183,7 +192,7 @@ class CompactionCheckTest {
         append(put("b"));
         compact(NOW_MS);
 
-        assertAbandoned(EXPIRED_MS, 0, DROP, "purge up to offset 1, and record only 0");
+        assertAbandoned(EXPIRED_MS, 0, BatchRewrite::emptied, "purge up to offset 1, and record only 0");
     }
 
     @Test
@@ -205,7 +214,8 @@ class CompactionCheckTest {
         KeyScan keys = new KeyScan(new SourceReader(view.files(), view, () -> false), view.segments(), policy(2), 10);
         keys.newest.add(ByteBuffer.wrap(new byte[] {'a'}));
         keys.newest.put(0);
-        var check = new CompactionCheck(keys, new TransactionSweep(view), Map.of(), policy(2), 2);
+        var check =
+                new CompactionCheck(keys, new TransactionSweep(view), new KeptHeaders(LogHistory.NONE), policy(2), 2);
         check.enter(view.segments().getFirst(), 2);
         ByteBuffer aborted = Batches.transactional(PRODUCER, 0, 0, put("a")).buffer();
 
@@ -233,8 +243,8 @@ class CompactionCheckTest {
         append(put("a"), put("a"));
         seal();
         LogState view = (LogState) log.view();
-        var compaction =
-                new SegmentCompaction(view.files(), view, view.segments(), policy(1), Map.of(), 10, CleanerState.NONE);
+        var compaction = new SegmentCompaction(
+                view.files(), view, view.segments(), policy(1), LogHistory.NONE, 10, CleanerState.NONE);
 
         // When
         compaction.run();
@@ -249,7 +259,7 @@ class CompactionCheckTest {
         // Given
         append(put("a"));
         append(put("b"));
-        assertAbandoned(NOW_MS, 0, DROP, "lose the latest value");
+        assertAbandoned(NOW_MS, 0, BatchRewrite::emptied, "lose the latest value");
         assertThat(log.compaction().prepare(2, Long.MAX_VALUE, NOW_MS + HOUR_MS - 1))
                 .isEmpty();
 

@@ -407,7 +407,7 @@ class CompactionTest {
         log = logs.open(HALF_SEGMENTS);
         int batches = batchesOfASegment();
         for (int i = 0; i < batches; i++) put("key" + (10 + i), "value" + (100 + i));
-        for (int i = 0; i <= batches; i++) put("key" + (10 + i % (batches / 2)), "value" + (200 + i));
+        for (int i = 0; i <= batches; i++) put("key" + (11 + i % (batches / 2)), "value" + (200 + i));
         TestLogs.sync(log);
         long active = segments().getLast().baseOffset();
         logs.stop(log);

@@ -15,7 +15,6 @@ import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.AppendResult.Appended;
 import io.chronik.log.batch.AppendResult.Rejected;
 import io.chronik.log.batch.BatchHeader;
-import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.config.LogSettings;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -78,7 +77,7 @@ class ManyProducersTest {
         for (int producer = from; producer < to; producer++) {
             var batch = Batches.idempotent(producer, 0, 0, "v");
             BatchHeader.assign(batch.buffer(), producer, 1);
-            log.appendAsFollower(batch, CompactionLevel.NONE, nowMs);
+            log.appendAsFollower(batch, nowMs);
         }
     }
 

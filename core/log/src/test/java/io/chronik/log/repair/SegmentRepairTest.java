@@ -14,6 +14,7 @@ import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.GapBatch;
 import io.chronik.log.checkpoint.LogCheckpoint;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
@@ -27,6 +28,7 @@ import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.log.producer.StartSnapshot;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogState;
+import io.chronik.log.read.LogView;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.sync.CommitJournal;
@@ -932,7 +934,7 @@ class SegmentRepairTest {
         if (failsOver) {
             var copied = MemoryRecords.readableRecords(
                     Patch.read(own.log.view(), 0, 3, 1_000).batches());
-            leader.log.appendAsFollower(copied, own.log.view().compactionLevel(), NOW_MS);
+            leader.log.appendAsFollower(copied, historyOf(own.log.view()), NOW_MS);
         }
         leader.append(Batches.idempotent(9, 0, 0, "another producer"));
 
@@ -1018,8 +1020,7 @@ class SegmentRepairTest {
     }
 
     private static void copy(Replica to, ByteBuffer batch) throws IOException {
-        to.log.appendAsFollower(
-                MemoryRecords.readableRecords(batch), to.log.view().compactionLevel(), NOW_MS);
+        to.log.appendAsFollower(MemoryRecords.readableRecords(batch), historyOf(to.log.view()), NOW_MS);
         TestLogs.sync(to.log);
     }
 
@@ -1278,5 +1279,9 @@ class SegmentRepairTest {
         // Then
         assertThat(own.log.view().damagedFromOffset()).isEqualTo(2);
         assertThat(own.log.view().endOffset()).isEqualTo(logGoesOn ? 4 : 3);
+    }
+
+    private static LogHistory historyOf(LogView log) {
+        return new LogHistory(log.epochs(), log.compactionLevel(), Optional.empty());
     }
 }

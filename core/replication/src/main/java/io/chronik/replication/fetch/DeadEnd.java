@@ -1,10 +1,13 @@
 package io.chronik.replication.fetch;
 
-/// Why a follower's log cannot be continued.
+/// Why a replica's log cannot be continued.
 public enum DeadEnd {
     /// It ends below the leader's log start offset, with records that have not expired here.
     BELOW_LEADERS_START,
-    /// The leader has removed tombstones or transaction markers that it never got. Or it was compacted with records
-    /// that an unclean election has lost.
+    /// It has records that the partition lacks, and no truncation can remove them: they were never committed, or an
+    /// unclean election has lost them.
+    OTHER_HISTORY,
+    /// The leader has removed tombstones or transaction markers that it never got. Or it is a partial copy of a log
+    /// that was compacted with records which an unclean election has lost.
     MISSED_TOMBSTONES
 }

@@ -1,6 +1,6 @@
 package io.chronik.replication.fetch;
 
-import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.producer.ProducerSnapshot;
@@ -16,7 +16,7 @@ public sealed interface FetchResult {
     /// delivers it.
     ///
     /// @param leaderRetainedBytes what the leader has behind an unconfirmed start, or 0 if it has not said
-    /// @param leaderLevel of the log that the batches were read from
+    /// @param history what the leader's log knows about the offsets of these batches
     /// @param purgeLimit the response to a [FetchPoint#settledOffset()]
     record Records(
             long fetchId,
@@ -24,12 +24,12 @@ public sealed interface FetchResult {
             long leaderHighWatermark,
             LogStart leaderStart,
             long leaderRetainedBytes,
-            CompactionLevel leaderLevel,
+            LogHistory history,
             Optional<PurgeLimit> purgeLimit)
             implements FetchResult {
         /// From a log that is not compacted.
         public Records(long fetchId, MemoryRecords records, long leaderHighWatermark, LogStart leaderStart) {
-            this(fetchId, records, leaderHighWatermark, leaderStart, 0, CompactionLevel.NONE, Optional.empty());
+            this(fetchId, records, leaderHighWatermark, leaderStart, 0, LogHistory.NONE, Optional.empty());
         }
     }
 

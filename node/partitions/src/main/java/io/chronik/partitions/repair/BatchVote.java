@@ -33,7 +33,7 @@ record BatchVote(Map<Integer, List<Fingerprint>> outvoted, List<Fingerprint> dis
         return vote;
     }
 
-    /// For each batch that shares offsets with different ones, those.
+    /// Maps each batch to the batches that conflict with it.
     private static Map<Fingerprint, List<Fingerprint>> rivals(Set<Fingerprint> batches) {
         List<Fingerprint> sorted = batches.stream()
                 .sorted(Comparator.comparingLong(Fingerprint::baseOffset))

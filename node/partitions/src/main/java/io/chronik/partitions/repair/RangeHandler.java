@@ -65,7 +65,7 @@ public record RangeHandler(PartitionRegistry registry, Supplier<ClusterImage> im
                 view.localStart(),
                 view.highWatermark(),
                 intact,
-                Sameness.certainEpochAt(log, range.proofOffset()),
+                ReplicaMatch.certainEpochAt(log, range.proofOffset()),
                 view.tiered(),
                 range.wantsLevel() ? Optional.of(view.levelAfterRead()) : Optional.empty(),
                 batches);

@@ -61,7 +61,7 @@ final class RangeSearch {
     private final long fromOffset;
     private final long toOffset;
     private final PartitionView view;
-    private final Sameness sameness;
+    private final ReplicaMatch match;
     private final Set<Integer> silent;
     private final boolean isLasting;
     private int downloads;
@@ -90,7 +90,7 @@ final class RangeSearch {
         this.state = context.stateOf(partition.id());
         this.view = partition.view();
         this.nextOffset = toOffset;
-        this.sameness = new Sameness(view.log(), toOffset, view.highWatermark(), state.uncleanEpoch());
+        this.match = new ReplicaMatch(view.log(), toOffset, view.highWatermark(), state.uncleanEpoch());
     }
 
     CompletableFuture<Result> run() {
@@ -117,12 +117,7 @@ final class RangeSearch {
     private CompletableFuture<Optional<RangeCopy>> ask(int node) {
         if (silent.contains(node)) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
         var request = new RangeRequest(
-                partition.id().topicId(),
-                partition.id().partition(),
-                fromOffset,
-                toOffset,
-                sameness.proofOffset(),
-                true);
+                partition.id().topicId(), partition.id().partition(), fromOffset, toOffset, match.proofOffset(), true);
         return new PeerCall<>(RangeRequest.EXTENSION, PeerNetwork.Purpose.REPAIR, context.timeoutMs())
                 .exchange(context.peers(), node, request)
                 .thenApply(Reply::checked);
@@ -135,27 +130,36 @@ final class RangeSearch {
     }
 
     private Optional<Found> onResponse(int node, Optional<RangeCopy> response) {
-        // A node that has not heard of the tiering yet must not take an upload for a deletion.
-        long startOffset = response.filter(copy -> view.tiered() || !copy.tiered())
-                .map(RangeCopy::startOffset)
-                .orElse(0L);
-        lowestStartOffset = Math.min(lowestStartOffset, startOffset);
-        response.ifPresent(copy -> confirmedStartOffset =
-                Math.max(confirmedStartOffset, copy.start().confirmedOffset()));
-        if (response.isEmpty()) return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
+        if (response.isEmpty()) {
+            lowestStartOffset = 0;
+            return missed(state.isr().contains(node) ? Reason.OLD_RELEASE : Reason.NO_COPY);
+        }
         RangeCopy copy = hasAllCommitted(node) ? response.get().committedTo(view.highWatermark()) : response.get();
+        noteStartOf(copy);
         boolean areInSync = state.isr().contains(node) && state.isr().contains(context.nodeId());
-        Patch patch = Patch.of(fromOffset, toOffset, (areInSync ? sameness.inOneHistory() : sameness).proven(copy));
+        Patch patch = Patch.of(fromOffset, toOffset, (areInSync ? match.inOneHistory() : match).proven(copy));
         if (!patch.isEmpty()) return Optional.of(new Found(patch, new PatchSource(node, copy.level())));
+        if (copy.intactOffset() > fromOffset) nextOffset = Math.min(nextOffset, copy.intactOffset());
+        return missed(whyUnusable(node, copy));
+    }
+
+    private void noteStartOf(RangeCopy copy) {
+        // A node that has not heard of the tiering yet must not take an upload for a deletion.
+        long startOffset = view.tiered() || !copy.tiered() ? copy.startOffset() : 0;
+        lowestStartOffset = Math.min(lowestStartOffset, startOffset);
+        confirmedStartOffset = Math.max(confirmedStartOffset, copy.start().confirmedOffset());
+    }
+
+    /// Why the response of `node` has no batch that this log may take.
+    private Reason whyUnusable(int node, RangeCopy copy) {
         boolean unproven = copy.intactOffset() <= fromOffset;
-        if (!unproven) nextOffset = Math.min(nextOffset, copy.intactOffset());
         boolean lacks = unproven || copy.intactOffset() == RangeCopy.NOWHERE;
-        if (lacks && state.isCandidate(node) && fromOffset >= view.highWatermark()) return missed(Reason.UNCOMMITTED);
+        if (lacks && state.isCandidate(node) && fromOffset >= view.highWatermark()) return Reason.UNCOMMITTED;
         // What a tiered replica has deleted is uploaded or expired, and the metadata is about to say which.
         boolean awaitsMetadata = (view.tiered() || copy.tiered())
                 && copy.startOffset() > fromOffset
                 && fromOffset >= view.remote().endOffset();
-        return missed(unproven || awaitsMetadata ? Reason.UNDECIDED : Reason.NO_COPY);
+        return unproven || awaitsMetadata ? Reason.UNDECIDED : Reason.NO_COPY;
     }
 
     /// A candidate may never learn the high watermark from a leader that awaits a repair. While some are outside the
@@ -214,7 +218,7 @@ final class RangeSearch {
                     false,
                     Optional.empty(),
                     patch.batches());
-            patch = Patch.of(fromOffset, end, sameness.proven(copy));
+            patch = Patch.of(fromOffset, end, match.proven(copy));
             return patch.isEmpty() ? readAgain() : found(patch, new PatchSource(STORE, Optional.empty()));
         } catch (NotLoaded loading) {
             if (mayWait)

@@ -2,7 +2,7 @@
 /// (`docs/design/log.md`).
 ///
 /// Start at [Repairs], which runs a [RepairRound] for each damaged replica. [RangeSearch] looks for a copy of some
-/// offsets, [RangeHandler] is the other replica's side, and [Sameness] decides whether its batches may be used.
+/// offsets, [RangeHandler] is the other replica's side, and [ReplicaMatch] decides whether its batches may be used.
 ///
 /// [ReplicaComparison] finds wrong batches by a [BatchVote], for scrubs and for [EpochConfirmations].
 @NullMarked

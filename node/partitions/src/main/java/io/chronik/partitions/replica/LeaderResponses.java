@@ -24,7 +24,7 @@ final class LeaderResponses {
                     LogStartField.in(data),
                     LogStartField.retainedBytesIn(data),
                     data.lastStableOffset(),
-                    ProducerStateField.in(data));
+                    HistoryFields.in(data).producers());
         }
         if (error != Errors.NONE) return new FetchResult.Failed(id, error);
         if (FetchResponse.isDivergingEpoch(data)) {
@@ -40,7 +40,7 @@ final class LeaderResponses {
                 data.highWatermark(),
                 LogStartField.in(data),
                 LogStartField.retainedBytesIn(data),
-                CompactionFields.levelIn(data),
+                HistoryFields.in(data),
                 CompactionFields.limitIn(data));
     }
 

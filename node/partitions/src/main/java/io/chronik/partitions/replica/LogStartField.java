@@ -17,7 +17,7 @@ final class LogStartField {
         return response.setLogStartOffset(start.offset());
     }
 
-    /// Call it last, because tags must ascend.
+    /// Tags must ascend, and this one is the highest.
     static PartitionData addRetainedBytes(PartitionData response, PartitionView view) {
         if (!view.localStart().isConfirmed())
             add(response, Tags.RETAINED_BYTES, view.log().retainedBytes());

@@ -1,6 +1,6 @@
 package io.chronik.partitions.replica;
 
-import io.chronik.log.checkpoint.CompactionLevel;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.ReadResult;
@@ -113,15 +113,14 @@ final class PartitionFetch {
                 Optional.of(from(view)
                         .setDivergingEpoch(
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
-            case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) ->
-                Optional.of(LogStartField.addRetainedBytes(
-                        LogStartField.add(
-                                ProducerStateField.add(
-                                        outOfRange(endOffset),
-                                        producers,
-                                        watched.partition().view().log().stateFormat()),
-                                start),
-                        watched.partition().view()));
+            case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) -> {
+                PartitionView view = watched.partition().view();
+                PartitionData response =
+                        LogStartField.addRetainedBytes(LogStartField.add(outOfRange(endOffset), start), view);
+                LogHistory history = producers.map(LogHistory::of).orElse(LogHistory.NONE);
+                yield Optional.of(
+                        HistoryFields.add(response, history, view.log().stateFormat()));
+            }
             case FollowerCheck.Rejected(Errors error) -> Optional.of(failed(error));
         };
     }
@@ -129,11 +128,14 @@ final class PartitionFetch {
     /// A response without records. Call it after they were read.
     PartitionData from(PartitionView view) {
         PartitionData response = LogStartField.add(new PartitionData(), view.localStart());
-        CompactionLevel level = view.levelAfterRead();
-        if (level.reachesBeyond(position.fetchOffset())) CompactionFields.add(response, level);
+
         if (position.settledOffset() != FetchPoint.NO_REPORT)
             CompactionFields.add(response, watched.partition().compaction().limitForFollowers());
-        return LogStartField.addRetainedBytes(response, view)
+        LogStartField.addRetainedBytes(response, view);
+        return HistoryFields.add(
+                        response,
+                        view.historyAfterRead(position.fetchOffset()),
+                        view.log().stateFormat())
                 .setPartitionIndex(watched.key().partition())
                 .setHighWatermark(view.highWatermark())
                 .setLastStableOffset(view.lastStableOffset())

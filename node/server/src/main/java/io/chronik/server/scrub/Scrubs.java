@@ -9,13 +9,16 @@ import io.chronik.host.config.NodeConfig;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.net.ClientRequest;
 import io.chronik.partitions.repair.EpochConfirmations;
+import io.chronik.partitions.repair.EpochExchange;
 import io.chronik.partitions.repair.Repairs;
 import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Connects the scrubber to a node. Nothing else of this package is loaded during a start.
@@ -36,9 +39,11 @@ public final class Scrubs {
                 cluster.replicas(),
                 comparison(cluster),
                 node.lanes().pacedReaders()));
+        Lazy<EpochExchange> exchange = new Lazy<>(() -> new EpochExchange(cluster.replicas(), cluster.peers()));
         Extensions.serve(cluster, Tags.SCRUB, () -> new ScrubService(cluster, local.get()));
         Extensions.servePeers(
                 cluster.apis(), Tags.SCRUB, request -> ScrubService.STATUS.respond(request, local.get()::handle));
+        servePaced(cluster, Tags.PEER_EPOCHS, request -> exchange.get().handle(request));
         servePaced(cluster, Tags.PEER_COMPARISON, request -> comparison(cluster).handle(request));
         servePaced(
                 cluster,
@@ -51,11 +56,16 @@ public final class Scrubs {
                         local.get().scrubber(),
                         repairs.status(),
                         cluster.replicas().maintenance().abandonedCompactions().size()));
+        AtomicBoolean awaitsUpgrade = new AtomicBoolean();
         node.lanes().every(CHECK_MS, () -> {
             if (!hasOpenedReplicas(cluster)) return;
+            // An earlier release may have left replicas that differ, and no leader epoch that shows it.
+            if (!hasWholeCopies(cluster)) awaitsUpgrade.set(true);
+            else if (awaitsUpgrade.getAndSet(false)) local.get().scrubber().startOverIfEnabled();
             local.get().scrubber().startIfDue();
             disputes.get().settle();
             confirmations.get().check();
+            exchange.get().check();
             local.get().scrubber().recent().forEach(pass -> pass.trash().repairRestored());
         });
         node.lifecycle().onStop((AutoCloseable)
@@ -70,6 +80,10 @@ public final class Scrubs {
                                 .lanes()
                                 .pacedReaders()
                                 .execute(request.guarded(() -> handler.accept(request))));
+    }
+
+    private static boolean hasWholeCopies(ClusterContext cluster) {
+        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.WHOLE_COPIES;
     }
 
     private static boolean hasOpenedReplicas(ClusterContext cluster) {

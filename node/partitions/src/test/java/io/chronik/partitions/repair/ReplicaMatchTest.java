@@ -16,7 +16,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class SamenessTest {
+class ReplicaMatchTest {
     /// The log has offsets 0, 1 and 2 in the leader epochs 1, 2 and 4, and has lost offset 1.
     @ParameterizedTest(name = "{0}")
     @CsvSource({
@@ -54,7 +54,7 @@ class SamenessTest {
                 new RangeCopy(LogStart.confirmed(0), peerCommitted, 1, proofEpoch, false, Optional.empty(), batch)));
 
         // When
-        ByteBuffer proven = new Sameness(log.view(), 2, ownCommitted, uncleanEpoch).proven(copy);
+        ByteBuffer proven = new ReplicaMatch(log.view(), 2, ownCommitted, uncleanEpoch).proven(copy);
 
         // Then
         assertThat(proven.hasRemaining()).isEqualTo(taken);

@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 ///
 /// @param committedEndOffset below it, `log` has whatever is committed
 /// @param uncleanEpoch what was committed before this leader epoch may have been replaced since
-record Sameness(LogView log, long toOffset, long committedEndOffset, int uncleanEpoch) {
+record ReplicaMatch(LogView log, long toOffset, long committedEndOffset, int uncleanEpoch) {
     /// -1 if the log does not have the offset, or has never seen its batch.
     static int certainEpochAt(LogView log, long offset) {
         return log.seenFrom(offset) == offset ? log.epochAt(offset).orElse(-1) : -1;
@@ -21,8 +21,8 @@ record Sameness(LogView log, long toOffset, long committedEndOffset, int unclean
     }
 
     /// For two ISR members, neither of which has anything that an unclean election has replaced.
-    Sameness inOneHistory() {
-        return new Sameness(log, toOffset, committedEndOffset, -1);
+    ReplicaMatch inOneHistory() {
+        return new ReplicaMatch(log, toOffset, committedEndOffset, -1);
     }
 
     /// The first batches of `copy`, as far as they are proven.
