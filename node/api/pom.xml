@@ -11,6 +11,8 @@
   <description>What an optional service can use of a node.</description>
 
   <dependencies>
+    <!-- Only for the type ClusterStore. A node without the feature tiers needs no S3 client. -->
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-replication</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-http</artifactId></dependency>

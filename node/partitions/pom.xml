@@ -11,6 +11,8 @@
   <description>A node's replicas: produce, fetch, replication, repair and leases.</description>
 
   <dependencies>
+    <!-- Only for the type ClusterStore. A node without the feature tiers needs no S3 client. -->
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId><optional>true</optional></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-quorum</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-api</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-coordinators</artifactId></dependency>

@@ -10,10 +10,9 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.objectstore.ClaimedStore;
+import io.chronik.objectstore.ClusterStore;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.objectstore.StoreMeter;
-import io.chronik.objectstore.StoreOpener;
 import io.chronik.partitions.RemoteStorage;
 import io.chronik.replication.RemotePart;
 import io.chronik.replication.ReplicaTiering;
@@ -50,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Adds tiered storage, backup and restore to a node. The rest is loaded only if the node has an object store, or when
 /// the metadata first has a remote log.
-public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore, StoreOpener {
+public final class TiersFeature implements Feature, RemoteStorage, ClusterStore {
     private volatile @Nullable Lazy<NodeTiers> tiers;
 
     // Guarded by this object's monitor.
@@ -177,6 +176,11 @@ public final class TiersFeature implements Feature, RemoteStorage, ClaimedStore,
     @Override
     public CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset) {
         return tiers().deleteRecords(partition, offset);
+    }
+
+    @Override
+    public Optional<ClusterStore> clusterStore() {
+        return Optional.of(this);
     }
 
     @Override

@@ -65,7 +65,7 @@ final class LostReplicaSearch {
         List<Partition> replicated = replicated(open);
         if (replicated.isEmpty()) return;
         Set<StoredPartition> listed = new HashSet<>(store.stored());
-        check(replicated, partition -> !listed.contains(PartitionRegistry.stored(partition)));
+        check(replicated, partition -> !listed.contains(OpenReplicas.stored(partition)));
     }
 
     private List<Partition> replicated(Collection<Partition> partitions) {

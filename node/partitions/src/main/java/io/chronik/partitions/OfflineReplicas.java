@@ -36,14 +36,14 @@ import org.slf4j.event.Level;
 /// and opening it is retried (`docs/design/replication.md`). Only lasting I/O errors get it quarantined and
 /// copied again, and only while all other replicas are in sync.
 ///
-/// Thread-safe. Slow work runs as a step of the [PartitionRegistry].
+/// Thread-safe. Slow work runs as a step of the [ReplicaLifecycle].
 final class OfflineReplicas {
     private static final Logger LOG = LoggerFactory.getLogger(OfflineReplicas.class);
     private static final long RECHECK_MS = 50;
     private static final long REPORT_AGAIN_MS = 1_000;
     private static final int MAX_IO_ERRORS = 8;
 
-    /// What this class needs from the [PartitionRegistry].
+    /// What this class needs from the [ReplicaLifecycle].
     interface Registry {
         /// The partition's state in the latest metadata image. Empty if it has no replica on this node.
         Optional<PartitionImage> assigned(TopicIdPartition id);

@@ -2,23 +2,15 @@ package io.chronik.partitions;
 
 import io.chronik.api.records.HoldSource;
 import io.chronik.api.records.LocalReplicas;
-import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
-import io.chronik.base.Wakeups;
 import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
-import io.chronik.log.disk.LogFailure;
-import io.chronik.log.file.StoredPartition;
-import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
-import io.chronik.metadata.PartitionImage;
-import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.metadata.source.ImageListener;
+import io.chronik.objectstore.ClusterStore;
 import io.chronik.partitions.holds.Holds;
-import io.chronik.quorum.AppliedImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionPeers;
 import io.chronik.replication.PartitionView;
@@ -29,69 +21,30 @@ import io.chronik.replication.ReplicaRepair;
 import io.chronik.replication.ReplicaTiering;
 import io.chronik.replication.ReplicaWriter;
 import io.chronik.replication.WallClock;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.SortedMap;
-import java.util.SortedSet;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.config.ConfigResource;
-import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/// All partition replicas of this node. It follows the metadata image: it opens the replicas that are assigned
-/// here, passes them their assignments and configs, and closes and deletes those that are no longer assigned.
-///
-/// Open replicas get their new assignments immediately. Work that touches the disk runs on the workers, as a chain
-/// of steps in image order, so a directory is always deleted before it is opened again. Lookups are safe on any
-/// thread.
+/// Where the rest of the node finds its partition replicas, on any thread. [ReplicaLifecycle] opens and closes them,
+/// and [ReplicaLosses] takes them offline.
 public final class PartitionRegistry implements LocalReplicas, ImageListener, AutoCloseable {
-    private static final Logger LOG = LoggerFactory.getLogger(PartitionRegistry.class);
-    private static final Cap PARTITIONS_PER_STEP = Cap.of("partitions.opened-per-step", 100, 1);
-
-    /// Beyond this many changes, followers fetch only after the last. Their new leaders would reject them until then.
-    private static final Cap PROMPT_ROLES = Cap.of("partitions.prompt-roles", 256, 1);
-
-    private final int nodeId;
     private final LogStore store;
-    private final Executor workers;
     private final WallClock wallClock;
-    private final TopicSettingsSource settings;
-    private final Map<TopicIdPartition, Partition> partitions = new ConcurrentHashMap<>();
-    private final ReplicaChanges changes = new ReplicaChanges();
+    private final OpenReplicas open = new OpenReplicas();
     private final RoleAssigner roles = new RoleAssigner();
     private final Holds holds;
     private final PartitionMaintenance maintenance;
-    private final ReplicaOpener opener;
-    /// Completes when every image received so far has been applied.
-    private volatile CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
-
-    private final OfflineReplicas offline;
-    private final LostReplicaSearch lostSearch;
-    private final DeletedTopicNames formerTopics = new DeletedTopicNames();
-    private final TrashedReplicas trashed;
-    private volatile Consumer<ReplicaRepair> repairer = _ -> {};
-    /// The removed replicas, until their logs are deleted, or closed for the trash. An earlier step that is still
-    /// waiting must not open them, even if they are assigned here again by then.
-    private final Set<StoredPartition> closing = ConcurrentHashMap.newKeySet();
+    private final ReplicaLifecycle lifecycle;
+    private final ReplicaLosses lost;
 
     /// `lanes` creates a lane with the given name, and `workers` may block on the disk. `maxLagMs` is
     /// `replica.lag.time.max.ms`. `memory` provides the pools for the producers and indexes of all replicas.
@@ -105,19 +58,23 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
             PartitionPeers peers,
             long maxLagMs,
             Function<MemoryKind, MemoryPool> memory) {
-        this.nodeId = nodeId;
+        var host =
+                new ReplicaLifecycle.Host(nodeId, store, lanes, workers, wallClock, settings, peers, maxLagMs, memory);
         this.store = store;
-        this.workers = workers;
         this.wallClock = wallClock;
-        this.settings = settings;
-        this.offline =
-                new OfflineReplicas(nodeId, store, wallClock, new RegistryAccess(), lanes.apply("offline replicas"));
-        this.lostSearch = new LostReplicaSearch(store, offline, all(), changes);
-        this.opener = new ReplicaOpener(nodeId, store, lanes, wallClock, peers, maxLagMs, offline, memory);
-        this.trashed = new TrashedReplicas(nodeId, store);
         this.holds = new Holds(wallClock, store::usage, workers);
-        this.maintenance =
-                new PartitionMaintenance(store, all(), changes, memory.apply(MemoryKind.PRODUCERS), holds, wallClock);
+        this.maintenance = new PartitionMaintenance(
+                store, open.all(), open.changes(), memory.apply(MemoryKind.PRODUCERS), holds, wallClock);
+        this.lifecycle = new ReplicaLifecycle(host, open, roles, maintenance);
+        this.lost = new ReplicaLosses(host, open, lifecycle.offline());
+    }
+
+    public ReplicaLifecycle lifecycle() {
+        return lifecycle;
+    }
+
+    public ReplicaLosses lost() {
+        return lost;
     }
 
     /// The clock by which the replicas apply retention.
@@ -125,7 +82,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         return wallClock;
     }
 
-    /// Of the data directory. Throws `LogFailure` if the disk cannot be measured.
+    /// The free and total bytes of the data directory's disk. Throws `LogFailure` if the disk cannot be measured.
     public LogStore.Usage diskUsage() {
         return store.usage();
     }
@@ -148,52 +105,33 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         holds().register(source);
     }
 
-    @Override
-    public <T> Optional<T> remoteStorageAs(Class<T> type) {
-        return Optional.of(remoteStorage()).filter(type::isInstance).map(type::cast);
-    }
-
-    /// Deletes the local segments of a trashed topic that are in the object store. Completes with the bytes freed.
-    /// It is a step like the opening of a replica, so a restore waits for it.
-    public CompletableFuture<Long> dropUploadedOfTrashed(Uuid topicId) {
-        CompletableFuture<Long> freed = new CompletableFuture<>();
-        enqueue(() -> onWorker(() -> freed.complete(
-                        trashed.dropUploaded(topicId, latest, this::isClosed, settings, wallClock.retentionNowMs())))
-                .thenRun(() -> freed.complete(0L)));
-        return freed;
-    }
-
-    private boolean isClosed(TopicIdPartition id) {
-        return !partitions.containsKey(id) && !closing.contains(new StoredPartition(id.topicId(), id.partition()));
-    }
-
     public Optional<Partition> find(TopicIdPartition id) {
-        return Optional.ofNullable(partitions.get(id));
+        return Optional.ofNullable(open.get(id));
     }
 
     public Collection<Partition> all() {
-        return Collections.unmodifiableCollection(partitions.values());
+        return open.all();
     }
 
     @Override
     public Optional<ReadOnlyReplica> readOnly(TopicIdPartition id) {
-        return Optional.ofNullable(partitions.get(id));
+        return Optional.ofNullable(open.get(id));
     }
 
     /// A live view.
     public Collection<ReadOnlyReplica> allReadOnly() {
-        return Collections.unmodifiableCollection(partitions.values());
+        return Collections.unmodifiableCollection(open.all());
     }
 
     /// Tells whether an open replica has changed since it was last asked.
     public BooleanSupplier anyChange() {
-        Supplier<List<Partition>> changed = changes.cursor();
+        Supplier<List<Partition>> changed = open.changes().cursor();
         return () -> !changed.get().isEmpty();
     }
 
     /// Supplies the replicas whose view meets `condition`, without visiting the idle others. For periodic tasks.
     public Supplier<List<ReadOnlyReplica>> selection(Predicate<PartitionView> condition) {
-        Supplier<List<Partition>> selected = changes.selection(partition -> condition.test(partition.view()));
+        Supplier<List<Partition>> selected = open.changes().selection(partition -> condition.test(partition.view()));
         return () -> Collections.unmodifiableList(selected.get());
     }
 
@@ -212,7 +150,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
     /// Like [#selection], for a task that repairs replicas.
     public Supplier<List<ReplicaRepair>> repairSelection(Predicate<ReplicaRepair> condition) {
-        Supplier<List<Partition>> selected = changes.selection(partition -> condition.test(partition.repair()));
+        Supplier<List<Partition>> selected = open.changes().selection(partition -> condition.test(partition.repair()));
         return () -> selected.get().stream().map(Partition::repair).toList();
     }
 
@@ -222,12 +160,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
     /// A live view.
     public Iterable<ReplicaTiering> allTiering() {
-        return () -> partitions.values().stream().map(Partition::tiering).iterator();
-    }
-
-    /// Completes when this node's replicas reflect every image published so far.
-    public CompletableFuture<Void> settled() {
-        return settled;
+        return () -> open.all().stream().map(Partition::tiering).iterator();
     }
 
     public void addLeadershipListener(LeadershipListener listener) {
@@ -248,402 +181,19 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         return roles.storage();
     }
 
-    /// Starts following `metadata` once it shows this process's registration, `nodeEpoch`. Completes when the
-    /// replicas assigned at that point are open.
-    ///
-    /// Starting earlier is unsafe. The stored metadata may still list this node as a leader, although it may have
-    /// lost the end of its log. It would then assign the same offsets twice in one leader epoch, and the replicas
-    /// would diverge undetectably. A registration ends every epoch in which the node was the leader.
-    public CompletableFuture<Void> enter(AppliedImage metadata, long nodeEpoch) {
-        return metadata.published(image -> isRegistered(image, nodeEpoch))
-                .thenComposeAsync(_ -> follow(metadata), workers);
+    @Override
+    public Optional<ClusterStore> clusterStore() {
+        return remoteStorage().clusterStore();
     }
 
-    private CompletableFuture<Void> follow(AppliedImage metadata) {
-        quarantineStrays(metadata.current());
-        metadata.addListener(this);
-        return metadata.published().thenCompose(_ -> settled());
-    }
-
-    private boolean isRegistered(ClusterImage image, long nodeEpoch) {
-        return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();
-    }
-
-    /// The most recent image, which the workers bring the replicas in line with.
-    private volatile ClusterImage latest = ClusterImage.EMPTY;
-
-    /// Open replicas get their new roles immediately, so that a failover does not wait for a topic to be created.
     @Override
     public void onImage(ImageDelta delta) {
-        long changed = delta.partitions().values().stream().mapToLong(Set::size).sum();
-        if (PROMPT_ROLES.isReachedBy(changed)) Wakeups.batch(() -> applyRoles(delta));
-        else applyRoles(delta);
+        lifecycle.onImage(delta);
     }
 
-    private void applyRoles(ImageDelta delta) {
-        latest = delta.after();
-        Steps steps = new Steps();
-        for (Uuid topic : delta.topics()) {
-            delta.after()
-                    .topic(topic)
-                    .ifPresentOrElse(
-                            image -> assign(image, delta.partitionsOf(topic), steps),
-                            () -> delta.before().topic(topic).ifPresent(gone -> delete(gone, steps)));
-            steps.purged.addAll(trashed.released(topic, delta));
-        }
-        for (Uuid topic : delta.topics()) {
-            // The default of min.insync.replicas depends on the replication factor.
-            if (isResized(topic, delta)) steps.configured.add(topic);
-        }
-        for (ConfigResource resource : delta.configs()) {
-            if (resource.type() == ConfigResource.Type.TOPIC) {
-                delta.after().topic(resource.name()).ifPresent(topic -> steps.configured.add(topic.id()));
-            } else if (resource.type() == ConfigResource.Type.BROKER) {
-                steps.configured.addAll(delta.after().topicsById().keySet());
-            }
-        }
-        if (steps.isEmpty()) return;
-        enqueue(() -> apply(steps));
-    }
-
-    /// Runs `step` on the workers after all earlier steps.
-    private synchronized void enqueue(Supplier<CompletableFuture<Void>> step) {
-        settled = settled.thenComposeAsync(_ -> step.get(), workers);
-    }
-
-    private static boolean isResized(Uuid topic, ImageDelta delta) {
-        Optional<Integer> before = delta.before().topic(topic).map(TopicImage::replicationFactor);
-        return before.isPresent() && !before.equals(delta.after().topic(topic).map(TopicImage::replicationFactor));
-    }
-
-    /// The disk work that one image requires.
-    private static final class Steps {
-        final List<Partition> closed = new ArrayList<>();
-        final List<Partition> trashed = new ArrayList<>();
-        final List<StoredPartition> purged = new ArrayList<>();
-        final SortedMap<Uuid, List<Integer>> opened = new TreeMap<>();
-        final SortedSet<Uuid> configured = new TreeSet<>();
-
-        boolean isEmpty() {
-            return closed.isEmpty()
-                    && trashed.isEmpty()
-                    && purged.isEmpty()
-                    && opened.isEmpty()
-                    && configured.isEmpty();
-        }
-    }
-
-    private void assign(TopicImage topic, Collection<Integer> indexes, Steps steps) {
-        List<Integer> absent = new ArrayList<>();
-        for (int index : indexes) {
-            PartitionImage state = topic.partitions().get(index);
-            TopicIdPartition id = new TopicIdPartition(topic.id(), index, topic.name());
-            boolean here = state.replicas().contains(nodeId);
-            Partition partition = here ? partitions.get(id) : remove(id);
-            if (partition != null) roles.assign(partition, state, latest);
-            if (partition == null && here) absent.add(index);
-            if (partition != null && !here) steps.closed.add(partition);
-        }
-        if (!absent.isEmpty()) steps.opened.put(topic.id(), absent);
-    }
-
-    private void delete(TopicImage topic, Steps steps) {
-        formerTopics.add(topic.name(), topic.id());
-        for (int index = 0; index < topic.partitions().size(); index++) {
-            Partition partition = remove(new TopicIdPartition(topic.id(), index, topic.name()));
-            if (partition == null) continue;
-            (trashed.isNeeded(stored(partition), latest) ? steps.trashed : steps.closed).add(partition);
-            roles.end(partition);
-        }
-    }
-
-    /// A worker that no longer finds the replica in `partitions` finds it in `closing`.
-    private @Nullable Partition remove(TopicIdPartition id) {
-        Partition partition = partitions.get(id);
-        if (partition == null) return null;
-        closing.add(stored(partition));
-        if (unlist(partition)) return partition;
-        closing.remove(stored(partition));
-        return null;
-    }
-
-    /// Returns false if the replica was removed already.
-    private boolean unlist(Partition partition) {
-        changes.remove(partition);
-        return partitions.remove(partition.id(), partition);
-    }
-
-    private CompletableFuture<Void> apply(Steps steps) {
-        List<CompletableFuture<Void>> removals = new ArrayList<>();
-        for (Partition partition : steps.closed) removals.add(delete(partition));
-        for (Partition partition : steps.trashed) removals.add(closeForTrash(partition));
-        // Delete first, because the same directory may be opened again.
-        return allOf(removals).thenComposeAsync(_ -> openAndConfigure(steps), workers);
-    }
-
-    private CompletableFuture<Void> openAndConfigure(Steps steps) {
-        steps.purged.stream()
-                .filter(stored -> !trashed.isNeeded(stored, latest))
-                .forEach(trashed::delete);
-        List<CompletableFuture<Void>> running = new ArrayList<>();
-        steps.opened.forEach((topic, indexes) -> {
-            // Split a large topic, so that all workers open its logs.
-            for (List<Integer> part : PARTITIONS_PER_STEP.split(indexes)) {
-                running.add(onWorker(() -> open(topic, part)));
-            }
-        });
-        for (Uuid topic : steps.configured) running.add(onWorker(() -> configure(topic)));
-        return allOf(running);
-    }
-
-    private static CompletableFuture<Void> allOf(List<CompletableFuture<Void>> steps) {
-        return CompletableFuture.allOf(steps.toArray(CompletableFuture[]::new));
-    }
-
-    private CompletableFuture<Void> onWorker(Runnable step) {
-        return CompletableFuture.runAsync(step, workers).exceptionally(failure -> {
-            LOG.atError().setCause(failure).log("applying a metadata change to the local replicas failed");
-            return null;
-        });
-    }
-
-    private void open(Uuid topicId, List<Integer> indexes) {
-        ClusterImage image = latest;
-        TopicImage topic = image.topic(topicId).orElse(null);
-        if (topic == null) return;
-        ReplicaOpener.Settings topicSettings = settings(topic.name());
-        for (int index : readyToOpen(topic, indexes, image)) {
-            TopicIdPartition id = new TopicIdPartition(topicId, index, topic.name());
-            if (partitions.containsKey(id) || !isHere(id)) continue;
-            try {
-                if (offline.staysClosed(id)) continue;
-                Optional<Partition> partition = opener.open(
-                        id,
-                        topicSettings,
-                        formerTopics.isReplacedBy(id.topic(), topicId),
-                        image.tiers().remoteLog(topicId, index));
-                if (partition.isEmpty()) continue;
-                partition.get().onUncommit(() -> maintenance.forgetHighWatermark(id));
-                ReplicaRepair repair = partition.get().repair();
-                repair.enable(() -> repairer.accept(repair));
-                changes.add(partition.get());
-                partitions.put(id, partition.get());
-                offline.remove(id);
-                afterOpening(partition.get());
-            } catch (LogFailure failure) {
-                offline.addUnreadable(id, failure);
-            }
-        }
-    }
-
-    /// Those of `indexes` that are closed, with their directories in place. A replica that is still closing is opened
-    /// by the later step that restores it or assigns it again.
-    private List<Integer> readyToOpen(TopicImage topic, List<Integer> indexes, ClusterImage image) {
-        List<Integer> closed = indexes.stream()
-                .filter(index -> !partitions.containsKey(new TopicIdPartition(topic.id(), index, topic.name())))
-                .filter(index -> !closing.contains(new StoredPartition(topic.id(), index)))
-                .toList();
-        try {
-            trashed.beforeOpening(topic, closed, image);
-            return closed;
-        } catch (LogFailure failure) {
-            for (int index : closed) {
-                offline.addUnreadable(new TopicIdPartition(topic.id(), index, topic.name()), failure);
-            }
-            return List.of();
-        }
-    }
-
-    /// Applies the latest assignment, because an image that arrived while the log was opening did not find this
-    /// replica.
-    private void afterOpening(Partition partition) {
-        ClusterImage image = latest;
-        Optional<PartitionImage> state = assigned(partition.id(), image);
-        if (state.isPresent()) roles.assign(partition, state.get(), image);
-        else if (unlist(partition)) {
-            (trashed.isNeeded(stored(partition), image) ? closeForTrash(partition) : delete(partition)).join();
-        }
-    }
-
-    static StoredPartition stored(Partition partition) {
-        return new StoredPartition(partition.id().topicId(), partition.id().partition());
-    }
-
-    private Optional<PartitionImage> assigned(TopicIdPartition id) {
-        return assigned(id, latest);
-    }
-
-    private Optional<PartitionImage> assigned(TopicIdPartition id, ClusterImage image) {
-        return image.topic(id.topicId())
-                .filter(topic -> id.partition() < topic.partitions().size())
-                .map(topic -> topic.partitions().get(id.partition()))
-                .filter(state -> state.replicas().contains(nodeId));
-    }
-
-    private boolean isHere(TopicIdPartition id) {
-        return assigned(id).isPresent();
-    }
-
-    private ReplicaOpener.Settings settings(String topic) {
-        return new ReplicaOpener.Settings(
-                settings.logSettings(latest, topic), settings.minInSyncReplicas(latest, topic));
-    }
-
-    private void configure(Uuid topicId) {
-        TopicImage topic = latest.topic(topicId).orElse(null);
-        if (topic == null) return;
-        ReplicaOpener.Settings changed = settings(topic.name());
-        for (int index = 0; index < topic.partitions().size(); index++) {
-            Partition partition = partitions.get(new TopicIdPartition(topicId, index, topic.name()));
-            if (partition == null) continue;
-            partition.lane().execute(() -> partition.configure(changed.log(), changed.minInSync()));
-        }
-    }
-
-    /// Completes when the replica's files are deleted, or deleting them has failed.
-    private CompletableFuture<Void> delete(Partition partition) {
-        PartitionMaintenance.onLane(
-                partition, "could not delete the files of a removed replica; the next start quarantines them", () -> {
-                    partition.delete();
-                    maintenance.dropHighWatermark(partition.id());
-                });
-        return endClosing(partition);
-    }
-
-    /// Completes when the replica's log is closed. Its high watermark stays, so that a restore notices lost files.
-    private CompletableFuture<Void> closeForTrash(Partition partition) {
-        PartitionMaintenance.onLane(partition, "the log of a deleted topic did not close cleanly", () -> {
-            store.noteHighWatermark(partition.id(), partition.view().highWatermark());
-            partition.close();
-        });
-        return endClosing(partition);
-    }
-
-    private CompletableFuture<Void> endClosing(Partition partition) {
-        CompletableFuture<Void> done = new CompletableFuture<>();
-        partition.lane().execute(() -> {
-            closing.remove(stored(partition));
-            done.complete(null);
-        });
-        return done;
-    }
-
-    // ---- Lost replicas ----
-
-    /// Starts reporting lost replicas through `report`. Call it once this node's registration is in the image.
-    /// Completes when the metadata relies on none of them, after which the node may be unfenced.
-    public CompletableFuture<Void> reportLost(LossReport report) {
-        return offline.report(report);
-    }
-
-    /// `listener` gets a replica, on any thread, when there is something to repair in it. It must not block.
-    public void repairWith(Consumer<ReplicaRepair> listener) {
-        repairer = listener;
-    }
-
-    /// Replaces a damaged replica as a whole, unless it is the last in the ISR.
-    public void copyAgain(ReadOnlyReplica replica) {
-        takeOffline(replica, ReplicaLoss.PARTS);
-    }
-
-    /// The same for a replica that has missed tombstones or transaction markers.
-    public void copyOutdated(ReadOnlyReplica replica) {
-        takeOffline(replica, ReplicaLoss.OUTDATED);
-    }
-
-    /// Lets another replica lead, because this one cannot repair its log while it does. It keeps its files.
-    public void resign(ReadOnlyReplica replica) {
-        takeOffline(replica, ReplicaLoss.UNFIT);
-    }
-
-    /// Does nothing if `replica` has been closed.
-    private void takeOffline(ReadOnlyReplica replica, ReplicaLoss loss) {
-        find(replica.id()).filter(replica::equals).ifPresent(partition -> offline.takeOffline(partition, loss));
-    }
-
-    /// The number of replicas that are assigned to this node but offline.
-    public int offlineCount() {
-        return offline.count();
-    }
-
-    public boolean isOffline(TopicIdPartition id) {
-        return offline.contains(id);
-    }
-
-    /// Takes offline the replicas whose directory has disappeared, and retries
-    /// opening the unreadable ones. Runs on the calling background thread. Call it often: followers cannot fetch
-    /// from such a leader, and would eventually leave the ISR. The last ISR member keeps serving from the files
-    /// that it has open.
-    public void checkForLostReplicas() {
-        offline.tryUnreadable();
-        lostSearch.run();
-    }
-
-    /// The registry as [OfflineReplicas] uses it.
-    private final class RegistryAccess implements OfflineReplicas.Registry {
-        @Override
-        public Optional<PartitionImage> assigned(TopicIdPartition id) {
-            return PartitionRegistry.this.assigned(id);
-        }
-
-        @Override
-        public boolean fencesLostFollowers() {
-            return ElrPolicy.isEnabled(latest);
-        }
-
-        @Override
-        public void enqueue(Supplier<CompletableFuture<Void>> step) {
-            PartitionRegistry.this.enqueue(step);
-        }
-
-        @Override
-        public CompletableFuture<Void> open(Collection<TopicIdPartition> ids) {
-            Steps steps = new Steps();
-            for (TopicIdPartition id : ids) {
-                steps.opened
-                        .computeIfAbsent(id.topicId(), _ -> new ArrayList<>())
-                        .add(id.partition());
-            }
-            return openAndConfigure(steps);
-        }
-
-        @Override
-        public boolean forget(Partition partition) {
-            if (!unlist(partition)) return false;
-            roles.end(partition);
-            return true;
-        }
-
-        @Override
-        public CompletableFuture<Void> close(Partition partition) {
-            CompletableFuture<Void> done = new CompletableFuture<>();
-            PartitionMaintenance.onLane(partition, "a lost replica's log did not close cleanly", partition::close);
-            partition.lane().execute(() -> done.complete(null));
-            return done;
-        }
-    }
-
-    /// Deletes old quarantined files, but not those of a replica whose new copy is not in sync yet. Blocks.
-    public void deleteOldQuarantine() {
-        List<StoredPartition> incomplete = Stream.concat(all().stream().map(Partition::id), offline.ids().stream())
-                .filter(id -> offline.assigned(id)
-                        .filter(state -> !state.isr().contains(nodeId))
-                        .isPresent())
-                .map(id -> new StoredPartition(id.topicId(), id.partition()))
-                .toList();
-        store.deleteOldQuarantine(wallClock.retentionNowMs(), incomplete);
-    }
-
-    /// Quarantines the partitions on this disk that the metadata neither assigns to this node nor has in the trash.
-    private void quarantineStrays(ClusterImage image) {
-        store.closed().retainHighWatermarks(stored -> trashed.isNeeded(stored, image));
-        for (StoredPartition stored : store.stored()) {
-            if (trashed.isNeeded(stored, image)) continue;
-            LOG.atWarn()
-                    .addKeyValue("partition", stored)
-                    .log("the metadata assigns no replica of this partition to this node; quarantining its directory");
-            store.quarantine(stored.topicId(), stored.partition(), wallClock.nowMs());
-        }
+    /// Completes when this node's replicas reflect every image published so far.
+    public CompletableFuture<Void> settled() {
+        return lifecycle.settled();
     }
 
     /// Ends all roles and closes all logs. Returns when they are closed.
@@ -654,20 +204,6 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
     /// Like [#close()], but asynchronous.
     public CompletableFuture<Void> closeAll() {
-        List<CompletableFuture<Void>> closes = new ArrayList<>();
-        for (Partition partition : partitions.values()) {
-            CompletableFuture<Void> closed = new CompletableFuture<>();
-            closes.add(closed);
-            workers.execute(() -> partition.lane().execute(() -> {
-                try {
-                    partition.close();
-                    closed.complete(null);
-                } catch (RuntimeException failure) {
-                    closed.completeExceptionally(failure);
-                }
-            }));
-        }
-        maintenance.writeHighWatermarks();
-        return allOf(closes).thenRun(partitions::clear);
+        return lifecycle.closeAll();
     }
 }

@@ -1,9 +1,11 @@
 package io.chronik.partitions;
 
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.ClusterStore;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.RemotePart;
 import io.chronik.replication.ReplicaTiering;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.errors.KafkaStorageException;
@@ -29,4 +31,9 @@ public interface RemoteStorage {
     /// watermark. Completes with the new log start offset when that is committed in the metadata, or fails with an
     /// `ApiException`.
     CompletableFuture<Long> deleteRecords(ReplicaTiering partition, long offset);
+
+    /// The store for services that keep objects of their own.
+    default Optional<ClusterStore> clusterStore() {
+        return Optional.empty();
+    }
 }

@@ -1,5 +1,6 @@
 package io.chronik.partitions;
 
+import io.chronik.base.Invariant;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.cleaner.Uploaded;
@@ -32,6 +33,12 @@ record TrashedReplicas(int nodeId, LogStore store) {
         List<PartitionImage> partitions = partitionsOf(image.trash().currentId(stored.topicId()), image);
         return stored.partition() < partitions.size()
                 && partitions.get(stored.partition()).replicas().contains(nodeId);
+    }
+
+    /// Call it with the image that has removed an open replica, before its files are deleted.
+    void checkMayDelete(StoredPartition stored, ClusterImage image) {
+        if (isNeeded(stored, image))
+            throw Invariant.violated("the files of " + stored + " would be deleted while the metadata needs them");
     }
 
     private static List<PartitionImage> partitionsOf(Uuid topicId, ClusterImage image) {

@@ -35,16 +35,16 @@ class BadSectorTest extends OneRegistry {
                 ORDERS.topicId(),
                 List.of(new PartitionImage(List.of(SELF, 2, 3), List.of(2), 2, 1, 1)),
                 new TreeMap<>()));
-        registry.reportLost(_ -> CompletableFuture.completedFuture(null)).join();
+        registry.lost().report(_ -> CompletableFuture.completedFuture(null)).join();
         for (int i = 0; i < 20; i++) {
-            registry.checkForLostReplicas();
+            registry.lost().search();
             registry.settled().join();
         }
-        assertThat(registry.isOffline(ORDERS)).isTrue();
+        assertThat(registry.lost().isOffline(ORDERS)).isTrue();
 
         // When
         publish(new Command.UpdateIsr(ORDERS.topicId(), 0, List.of(2, 3), 1, 2));
-        registry.checkForLostReplicas();
+        registry.lost().search();
 
         // Then
         await().until(() -> registry.find(ORDERS).isPresent());

@@ -105,7 +105,7 @@ class LostReplicasTest {
     }
 
     private CompletableFuture<Void> report() {
-        return life.registry.reportLost(replicas -> {
+        return life.registry.lost().report(replicas -> {
             reports.add(List.copyOf(replicas.keySet()));
             return CompletableFuture.completedFuture(null);
         });
@@ -161,7 +161,7 @@ class LostReplicasTest {
         Path needless = Files.createDirectory(dataDir.resolve("quarantine/1-" + TOPIC + "-1"));
 
         // When
-        life.registry.deleteOldQuarantine();
+        life.registry.lost().deleteOldQuarantine();
         restart(true);
 
         // Then
@@ -267,7 +267,7 @@ class LostReplicasTest {
         restart(true);
         report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         long whileDamaged = end(FIRST);
-        life.registry.copyAgain(life.registry.find(FIRST).orElseThrow());
+        life.registry.lost().copyAgain(life.registry.find(FIRST).orElseThrow());
 
         // Then
         assertThat(whileDamaged).isEqualTo(10);
@@ -325,7 +325,7 @@ class LostReplicasTest {
         deleteDirectory(FIRST);
 
         // When
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
         await().until(() -> !reports.isEmpty());
         Optional<Partition> whileItCounts = life.registry.find(FIRST);
         leaveIsr(2, List.of(2));
@@ -345,7 +345,7 @@ class LostReplicasTest {
         report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
 
         // When
-        life.registry.copyAgain(life.registry.find(FIRST).orElseThrow());
+        life.registry.lost().copyAgain(life.registry.find(FIRST).orElseThrow());
         await().until(() -> !reports.isEmpty() || end(FIRST) == 0);
 
         // Then
@@ -362,7 +362,7 @@ class LostReplicasTest {
         deleteDirectory(FIRST);
 
         // When
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
         life.registry.settled().join();
 
         // Then
@@ -396,17 +396,17 @@ class LostReplicasTest {
         restart(true);
         CompletableFuture<Void> noneCounts = report();
         await().until(() -> !reports.isEmpty());
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
         life.registry.settled().join();
         boolean early = noneCounts.isDone();
         leaveIsr(2, List.of(2));
         noneCounts.get(Deadline.ms(), TimeUnit.MILLISECONDS);
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
         life.registry.settled().join();
         long whileUnreadable = end(FIRST);
-        int offline = life.registry.offlineCount();
+        int offline = life.registry.lost().offlineCount();
         readable(FIRST);
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
         life.registry.settled().join();
 
         // Then
@@ -415,7 +415,7 @@ class LostReplicasTest {
         assertThat(whileUnreadable).isEqualTo(-1);
         assertThat(offline).isEqualTo(1);
         assertThat(end(FIRST)).isEqualTo(10);
-        assertThat(life.registry.offlineCount()).isZero();
+        assertThat(life.registry.lost().offlineCount()).isZero();
         assertThat(dataDir.resolve("quarantine")).isEmptyDirectory();
     }
 
@@ -443,9 +443,9 @@ class LostReplicasTest {
         restart(true);
         report().get(Deadline.ms(), TimeUnit.MILLISECONDS);
         life.registry.settled().join();
-        int offline = life.registry.offlineCount();
+        int offline = life.registry.lost().offlineCount();
         readable(FIRST);
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
         life.registry.settled().join();
 
         // Then
@@ -483,10 +483,10 @@ class LostReplicasTest {
         assign(List.of(SELF, 2), List.of(SELF, 2), 2);
         Path partitions = dataDir.resolve("partitions");
         Files.setLastModifiedTime(partitions, FileTime.fromMillis(1_000));
-        for (int i = 0; i < 5; i++) life.registry.checkForLostReplicas();
+        for (int i = 0; i < 5; i++) life.registry.lost().search();
 
         Files.move(partitions.resolve(TOPIC + "-0"), dataDir.resolve("elsewhere"));
-        life.registry.checkForLostReplicas();
+        life.registry.lost().search();
 
         assertThat(life.registry.find(FIRST)).isEmpty();
         life.registry.settled().join();

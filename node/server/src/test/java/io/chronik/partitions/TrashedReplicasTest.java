@@ -141,7 +141,8 @@ class TrashedReplicasTest extends OneRegistry {
         publish(new TrashCommand.TrashTopic(ORDERS.topicId(), 0));
 
         // When
-        long freedBytes = registry.dropUploadedOfTrashed(ORDERS.topicId()).join();
+        long freedBytes =
+                registry.lifecycle().dropUploadedOfTrashed(ORDERS.topicId()).join();
 
         // Then
         await().until(() -> !store.closed().isDeleting());

@@ -538,7 +538,7 @@ public final class SimulatedNode {
             process.every(40, registry.maintenance()::checkIsrs);
             process.every(150, registry.maintenance()::writeHighWatermarks);
             process.every(200, registry.maintenance()::deleteOldSegments);
-            process.every(200, registry::checkForLostReplicas);
+            process.every(200, registry.lost()::search);
             // Only there can an epoch be wrong, and comparisons add to the cost of a seed.
             if (cluster.badMachine().exists()) process.every(200, epochs::check);
         }

@@ -1,5 +1,6 @@
 package io.chronik.api.records;
 
+import io.chronik.objectstore.ClusterStore;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.ReplicaWriter;
 import java.util.Optional;
@@ -15,6 +16,6 @@ public interface LocalReplicas {
     /// `source` is asked before each deletion of records.
     void addHoldSource(HoldSource source);
 
-    /// The node's access to the object store, if it is a `type`.
-    <T> Optional<T> remoteStorageAs(Class<T> type);
+    /// The node's access to the object store. Empty without the feature `tiers`.
+    Optional<ClusterStore> clusterStore();
 }

@@ -1,6 +1,7 @@
 package io.chronik.partitions.fetch;
 
 import io.chronik.api.request.ErrorMapping;
+import io.chronik.base.Invariant;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -13,6 +14,7 @@ import io.chronik.partitions.fetch.FetchTerms.Client;
 import io.chronik.replication.PartitionView;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
+import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Adds the records to the partitions of a response, up to the offset that the consumer may see.
@@ -79,6 +81,7 @@ final class PartitionReader {
     private static FetchedPartition read(
             FetchedPartition partition, LogView log, long limit, int maxBytes, boolean atLeastOne, Client client) {
         long offset = partition.target().fetchOffset();
+        checkVisible(offset, limit, partition.data(), client.readsCommitted());
         ReadAhead ahead = partition.source().readAhead;
         PartitionView view = partition.readable();
         LogSlice verified =
@@ -101,6 +104,26 @@ final class PartitionReader {
             partition.release();
             return failed(partition, ErrorMapping.of(failure));
         }
+    }
+
+    /// A consumer gets only records within the offsets that the same response reports.
+    static void checkVisible(long fromOffset, long endOffset, PartitionData reported, boolean readsCommitted) {
+        Invariant.check(
+                fromOffset >= reported.logStartOffset(),
+                "a consumer would read from %d, below the log start offset %d",
+                fromOffset,
+                reported.logStartOffset());
+        Invariant.check(
+                !readsCommitted || endOffset <= reported.lastStableOffset(),
+                "a read_committed consumer would read up to %d, beyond the last stable offset %d",
+                endOffset,
+                reported.lastStableOffset());
+        // While the log starts above the high watermark, the last stable offset is its start.
+        Invariant.check(
+                readsCommitted || endOffset <= reported.highWatermark(),
+                "a consumer would read up to %d, beyond the high watermark %d",
+                endOffset,
+                reported.highWatermark());
     }
 
     /// Covers everything up to the readable limit, which can include records that did not fit into this response.

@@ -201,9 +201,9 @@ final class RepairRound {
 
     private void escalate() {
         if (reasons.containsValue(RangeSearch.Reason.OLD_RELEASE))
-            context.registry().copyAgain(partition.readOnly());
+            context.registry().lost().copyAgain(partition.readOnly());
         else if (reasons.containsValue(RangeSearch.Reason.UNCOMMITTED)
-                && partition.view().leading()) context.registry().resign(partition.readOnly());
+                && partition.view().leading()) context.registry().lost().resign(partition.readOnly());
     }
 
     static void logFailure(ReplicaRepair partition, Throwable failure) {

@@ -114,8 +114,9 @@ public final class Repairs {
     /// Call it before the registry opens a replica.
     public static Repairs start(Context context) {
         Repairs repairs = new Repairs(context);
-        context.registry.repairWith(
-                partition -> context.lane.after(0, () -> repairs.onDue(repairs.entryOf(partition))));
+        context.registry
+                .lifecycle()
+                .repairWith(partition -> context.lane.after(0, () -> repairs.onDue(repairs.entryOf(partition))));
         return repairs;
     }
 
@@ -158,7 +159,7 @@ public final class Repairs {
     public void copyOutdated(ReadOnlyReplica partition) {
         foundCount.incrementAndGet();
         repairedCount.incrementAndGet();
-        context.registry.copyOutdated(partition);
+        context.registry.lost().copyOutdated(partition);
     }
 
     private Entry entryOf(ReplicaRepair partition) {
@@ -193,7 +194,7 @@ public final class Repairs {
         PartitionView view = partition.view();
         if (!view.leading() || view.assignment().isr().size() < 2 || !resigned.add(partition.id())) return;
         context.lane.after((long) RESIGN_PAUSE_FACTOR * context.timeoutMs, () -> resigned.remove(partition.id()));
-        context.registry.resign(partition.readOnly());
+        context.registry.lost().resign(partition.readOnly());
     }
 
     private void startRounds() {

@@ -99,7 +99,7 @@ final class ScrubPass {
         long bytes = 0;
         try {
             ReadOnlyReplica partition = registry.readOnly(id).orElse(null);
-            if (partition == null && registry.isOffline(id))
+            if (partition == null && registry.lost().isOffline(id))
                 throw LogFailure.of(id.toString(), new IOException("the replica is offline"));
             bytes = partition == null ? verifyTrashed(id) : verify(id, partition.view());
             failures = 0;

@@ -50,7 +50,7 @@ final class TrashRelief {
         CompletableFuture<Long> freedBytes = CompletableFuture.completedFuture(0L);
         for (TrashedTopic topic : image.trash().oldestFirst()) {
             if (!historyOf(topic, image).isEmpty() && dropped.add(topic.id()))
-                freedBytes = freedBytes.thenCombine(replicas.dropUploadedOfTrashed(topic.id()), Long::sum);
+                freedBytes = freedBytes.thenCombine(replicas.lifecycle().dropUploadedOfTrashed(topic.id()), Long::sum);
         }
         return freedBytes.thenApply(bytes -> bytes > 0);
     }

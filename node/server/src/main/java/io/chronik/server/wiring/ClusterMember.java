@@ -107,8 +107,8 @@ public final class ClusterMember {
     public CompletableFuture<Void> register(PartitionRegistry replicas) {
         LossReport lost = new LostReplicaReport(nodeId, session::epoch, channel);
         CompletableFuture<Void> replicasOpen = firstEpoch
-                .thenCompose(nodeEpoch -> replicas.enter(quorum.image, nodeEpoch))
-                .thenCompose(_ -> replicas.reportLost(lost))
+                .thenCompose(nodeEpoch -> replicas.lifecycle().enter(quorum.image, nodeEpoch))
+                .thenCompose(_ -> replicas.lost().report(lost))
                 .thenRun(() -> reportLogEnds(replicas))
                 .thenRun(session::onReplicasOpen);
         quorum.controller.onControllerChange(session::onLeader);

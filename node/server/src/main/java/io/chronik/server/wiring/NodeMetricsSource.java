@@ -83,7 +83,7 @@ final class NodeMetricsSource implements MetricsSource {
                 partitions(now, image),
                 controls,
                 controls ? offline(image) : 0,
-                now.replicas().registry().offlineCount(),
+                now.replicas().registry().lost().offlineCount(),
                 0,
                 storage(now),
                 raft(now));
@@ -158,7 +158,7 @@ final class NodeMetricsSource implements MetricsSource {
     private static int storage(JoinedNode now) {
         boolean damaged = now.replicas().registry().allReadOnly().stream()
                 .anyMatch(replica -> replica.view().log().damaged());
-        return damaged || now.replicas().registry().offlineCount() > 0 ? 1 : 0;
+        return damaged || now.replicas().registry().lost().offlineCount() > 0 ? 1 : 0;
     }
 
     private static Raft raft(JoinedNode now) {

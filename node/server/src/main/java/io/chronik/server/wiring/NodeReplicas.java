@@ -104,10 +104,10 @@ record NodeReplicas(
             if (checkpoints.isDue(registry.allReadOnly().size())) maintenance.writeHighWatermarks();
         });
         lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
-        lanes.every(LOST_REPLICAS_MS, registry::checkForLostReplicas);
+        lanes.every(LOST_REPLICAS_MS, registry.lost()::search);
         lanes.everyOnOwnThread("compaction", compactionPauseMs, maintenance::hasCompactionWork, maintenance::compact);
         lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
         lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
-        lanes.every(QUARANTINE_CHECK_MS, registry::deleteOldQuarantine);
+        lanes.every(QUARANTINE_CHECK_MS, registry.lost()::deleteOldQuarantine);
     }
 }

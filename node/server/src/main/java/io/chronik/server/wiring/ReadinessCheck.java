@@ -30,7 +30,7 @@ record ReadinessCheck(
         if (!membership.isRegistered())
             return Optional.of("waiting for the controller, node " + controller + ", to register this node");
         long assigned = metadata.image().replicas().replicasOn(nodeId);
-        int open = registry.all().size() + registry.offlineCount();
+        int open = registry.all().size() + registry.lost().offlineCount();
         if (open < assigned) return Optional.of("recovering logs: " + open + " of " + assigned + " are open");
         return Optional.of("the controller, node " + controller + ", has fenced this node or is not responding");
     }

@@ -22,7 +22,6 @@ import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.objectstore.ClaimedStore;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.objectstore.StoreOpener;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.WallClock;
@@ -78,13 +77,8 @@ final class NodeCommitContext implements CommitContext {
                         .isBlank()
                 ? Optional.empty()
                 : cluster.replicas()
-                        .remoteStorageAs(ClaimedStore.class)
-                        .map(store -> new TableStores(
-                                new NodeStore(() -> awaitClaim(store)),
-                                cluster.replicas()
-                                        .remoteStorageAs(StoreOpener.class)
-                                        .orElseThrow(),
-                                separateUrl()));
+                        .clusterStore()
+                        .map(store -> new TableStores(new NodeStore(() -> awaitClaim(store)), store, separateUrl()));
     }
 
     private Optional<String> separateUrl() {

@@ -121,9 +121,9 @@ class ArchitectureTest {
         mayUse("tls", "base", "log", "metadata", "host", "net");
         mayUse("http", "base", "metadata", "protocol", "host", "net");
         mayUse("commands", "base", "log", "metadata", "protocol", "admin", "schemas", "host", "net", "tls");
-        mayUse("api", BELOW_THE_NODE);
+        mayUse("api", belowTheNodeAnd("objectstore"));
         mayUse("quorum", "base", "log", "metadata", "replication", "host", "net");
-        mayUse("partitions", belowTheNodeAnd("quorum"));
+        mayUse("partitions", belowTheNodeAnd("quorum", "objectstore"));
         for (String module : List.of("server", "transactions", "security")) mayUse(module, theNodeAnd());
         for (String module : List.of("groups", "links", "queues", "telemetry", "kubernetes")) {
             mayUse(module, theNodeAnd("admin"));

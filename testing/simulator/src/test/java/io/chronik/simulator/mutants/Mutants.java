@@ -159,13 +159,13 @@ final class Mutants {
                         "commands.stream().limit(2).forEach(changes::apply);"),
                 mutant(
                         "a node follows the metadata from before its registration",
-                        "PartitionRegistry",
+                        "ReplicaLifecycle",
                         "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
                         "return true;",
                         18L),
                 mutant(
                         "replicas that are open miss their new roles",
-                        "PartitionRegistry",
+                        "ReplicaLifecycle",
                         "if (partition != null) roles.assign(partition, state, latest);",
                         ""),
                 mutant(

@@ -27,7 +27,7 @@ class TrashMutantsTest {
                 mutant("a restore keeps the leader epoch", "TrashCommandApplier", "lastEpoch + 1", "lastEpoch"),
                 mutant(
                         "a start quarantines trashed topics",
-                        "PartitionRegistry",
+                        "ReplicaLifecycle",
                         "if (trashed.isNeeded(stored, image)) continue;",
                         "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;",
                         1L),

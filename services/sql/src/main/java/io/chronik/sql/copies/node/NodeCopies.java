@@ -7,7 +7,6 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.objectstore.ClaimedStore;
 import io.chronik.sql.copies.bucket.BucketLayout;
 import io.chronik.sql.copies.bucket.TopicObjects;
 import io.chronik.sql.copies.disk.TopicFiles;
@@ -69,7 +68,7 @@ final class NodeCopies implements AutoCloseable {
         context = new CopyContext(
                 new ClusterLeadership(cluster, () -> serving.obstacle().get().isEmpty()),
                 writer,
-                hasStore ? cluster.replicas().remoteStorageAs(ClaimedStore.class) : Optional.empty(),
+                hasStore ? cluster.replicas().clusterStore().map(store -> store) : Optional.empty(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 settings.longNumber("chronik.sql.parquet.settle.ms"),
                 MAX_FILE_BYTES,
