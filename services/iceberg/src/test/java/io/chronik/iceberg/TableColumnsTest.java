@@ -74,7 +74,7 @@ class TableColumnsTest {
         assertThat(t.rows("n::DECIMAL(38, 2), l, u, _error"))
                 .containsExactly(
                         "9007199254740993.00|[]|-|-",
-                        "-|-|-|A value does not fit the type of the column n.",
+                        "-|-|-|A value does not fit the type of the column n. [WRONG_TYPE n]",
                         "1.25|[{'x': 1}]|true|-");
         assertThat(t.rows("_value")).contains("{\"n\":\"many\"}");
         assertThat(t.version().state().decoding().errorRecords()).isOne();
@@ -109,7 +109,7 @@ class TableColumnsTest {
         t.commit(IntStream.range(0, 2_001).mapToObj(i -> "{'f" + i + "':1}").toArray(String[]::new));
 
         assertThat(t.rows("f1999, _value, _error"))
-                .endsWith("1|-|-", "-|{\"f2000\":1}|The value has fields that are not columns.");
+                .endsWith("1|-|-", "-|{\"f2000\":1}|The value has fields that are not columns. [EXTRA_FIELDS]");
     }
 
     @Test
@@ -135,7 +135,7 @@ class TableColumnsTest {
         t.commit(IntStream.range(0, 10_000).mapToObj(i -> "'f" + i + "':1").collect(Collectors.joining(",", "{", "}")));
         t.commit("{'id':7}");
         assertThat(t.rows("f0, id, _value->>'f9999', _error"))
-                .containsExactly("1|-|1|The value has fields that are not columns.", "-|7|-|-");
+                .containsExactly("1|-|1|The value has fields that are not columns. [EXTRA_FIELDS]", "-|7|-|-");
     }
 
     @Test

@@ -45,7 +45,9 @@ class TableLimitsTest {
 
         assertThat(t.rows("id, " + longest + ", _value, _error"))
                 .containsExactly(
-                        "1.0|5|-|-", "2.0|-|" + beyond + "|The value has fields that are not columns.", "2.5|-|-|-");
+                        "1.0|5|-|-",
+                        "2.0|-|" + beyond + "|The value has fields that are not columns. [EXTRA_FIELDS]",
+                        "2.5|-|-|-");
     }
 
     @Test

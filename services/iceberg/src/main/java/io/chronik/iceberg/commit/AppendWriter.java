@@ -45,35 +45,35 @@ record AppendWriter(
         Progress stored =
                 node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
         Progress noted = stored.lineage().isPresent() ? stored.noting(logs.values()) : stored;
-        if (!noted.equals(stored)) return nothing(noted, known());
+        if (!noted.equals(stored)) return emptyResult(noted, known());
         Progress start = stored.following(
                 logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);
-        if (parts.isEmpty() || known().holdsCommits()) return nothing(start, known());
+        if (parts.isEmpty() || known().holdsCommits()) return emptyResult(start, known());
 
         Decoding assumed = known().columns().stored().isEmpty() ? survey(parts, true) : known();
-        if (assumed.holdsCommits()) return nothing(start, assumed);
+        if (assumed.holdsCommits()) return emptyResult(start, assumed);
         List<Written> written = node.write(write(parts, assumed.columns()));
         Map<Integer, Position> diverged = written.stream()
                 .flatMap(each -> each.truncated().stream())
                 .collect(Collectors.toMap(
                         partition -> partition,
                         partition -> start.of(log(partition)).diverged()));
-        if (!diverged.isEmpty()) return nothing(start.with(diverged), known());
+        if (!diverged.isEmpty()) return emptyResult(start.with(diverged), known());
         Optional<String> problem = problemIn(written);
-        if (written.stream().noneMatch(Written::needsColumns) && follow(written, assumed))
-            return taking(written, start, assumed, problem);
+        if (written.stream().noneMatch(Written::needsColumns) && usesKnownSchemas(written, assumed))
+            return resultOf(written, start, assumed, problem);
 
         List<Write.Part> read = written.stream()
                 .flatMap(each -> each.parts().stream())
                 .map(part -> new Write.Part(part.range(), Optional.empty(), part.isCompacted()))
                 .toList();
         Decoding needed = survey(read, false);
-        if (needed.holdsCommits()) return nothing(start, needed);
-        if (!needed.columns().equals(assumed.columns()) || !follow(written, needed))
+        if (needed.holdsCommits()) return emptyResult(start, needed);
+        if (!needed.columns().equals(assumed.columns()) || !usesKnownSchemas(written, needed))
             written = node.write(write(read, needed.columns()));
-        if (!follow(written, needed)) throw new Failure("a schema has changed during the commit");
-        return taking(written, start, needed, problem);
+        if (!usesKnownSchemas(written, needed)) throw new Failure("a schema has changed during the commit");
+        return resultOf(written, start, needed, problem);
     }
 
     private Decoding known() {
@@ -85,15 +85,15 @@ record AppendWriter(
     }
 
     /// Whether the leaders have read the records by the same schema versions as the table's other rows.
-    private static boolean follow(List<Written> written, Decoding decoding) {
+    private static boolean usesKnownSchemas(List<Written> written, Decoding decoding) {
         return written.stream().allMatch(each -> decoding.bases().containsAll(each.bases()));
     }
 
-    private static Result nothing(Progress progress, Decoding decoding) {
+    private static Result emptyResult(Progress progress, Decoding decoding) {
         return new Result(List.of(), progress, decoding, Optional.empty());
     }
 
-    private Result taking(List<Written> written, Progress start, Decoding decoding, Optional<String> problem) {
+    private Result resultOf(List<Written> written, Progress start, Decoding decoding, Optional<String> problem) {
         Map<Integer, Position> advanced = new HashMap<>();
         written.stream().flatMap(each -> each.parts().stream()).forEach(part -> {
             LeaderLog log = log(part.range().partition());

@@ -27,7 +27,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.duckdb.DuckDBDataChunkWriter;
 import org.duckdb.DuckDBTableFunctionState;
 import org.jspecify.annotations.Nullable;
@@ -41,9 +40,6 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private static final Cap MAX_CHUNK_BYTES = Cap.of("iceberg.chunk.bytes", 2 << 20, 1024);
     private static final long CELL_BYTES = 16;
     private static final long MAX_VALUE_CELLS = 1_000_000;
-    private static final String NO_COLUMNS = "The value has fields that are not columns.";
-    private static final String BAD_TIMESTAMP = "The timestamp is out of range: ";
-    static final String UNDECODABLE = "The value cannot be decoded: ";
     private static final OffsetRange UNCOUNTED = new OffsetRange(0, 0, 0);
 
     // Indexes of the fixed columns.
@@ -66,7 +62,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private final @Nullable RestoreCheck restoreCheck;
     private final MemberPositions members;
 
-    /// Those of the `members` that their columns did not take as they are.
+    /// The JSON members that had to be converted to their column's type.
     private final BitSet converted = new BitSet();
 
     private final Findings findings;
@@ -180,7 +176,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         if (value != null) return writeDecoded(row, from, value);
         Batches.Restored restored = stored == null ? null : stored.restore();
         if (stored != null && restored != null) return writeRestored(row, from, stored, restored);
-        if (record.valueLength() >= 0) addError(UNDECODABLE + json.problem() + ".");
+        if (record.valueLength() >= 0) addError(RowErrors.undecodable(json.problem()));
         return writeUntyped(row, record, RecordTexts.value(record));
     }
 
@@ -261,9 +257,8 @@ final class RowDecoder implements DuckDBTableFunctionState {
         }
         writers[TIMESTAMP].setNull(row);
         Batches.StoredRow stored = from.stored();
-        String former = stored == null ? "" : stored.error();
-        if (timestampMs != -1) addError(BAD_TIMESTAMP + timestampMs + " ms.");
-        else if (former.startsWith(BAD_TIMESTAMP)) addError(former.substring(0, former.indexOf('.') + 1));
+        if (timestampMs != -1) addError(RowErrors.badTimestamp(timestampMs));
+        else if (stored != null) RowErrors.timestampProblem(stored.error()).ifPresent(this::addError);
     }
 
     /// Returns whether the columns have all of the value.
@@ -286,9 +281,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
                     ? writer.convertMember(row, record, members, value.json())
                     : writer.set(row, record, value.json(), value.start(), value.end())) continue;
             fits = false;
-            addError(misfit(columns.get(i).name()));
+            addError(RowErrors.wrongType(columns.get(i).name()));
         }
-        if (!hasColumns) addError(hasFields ? NO_COLUMNS : "The value is JSON, but not an object.");
+        if (!hasColumns) addError(hasFields ? RowErrors.extraFields() : RowErrors.notAnObject());
         if (isNew(value.schema()) || !fits || !hasColumns) report(from, value);
         return fits && hasColumns;
     }
@@ -296,15 +291,10 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private void report(Batches.Batch from, Batches.TypedValue value) {
         RecordCursor record = from.record();
         Batches.StoredRow stored = from.stored();
-        Predicate<Field> isStored = column -> stored != null
-                && Stream.of(UNDECODABLE, NO_COLUMNS, misfit(column.label())).noneMatch(stored.error()::contains);
+        Predicate<Field> isStored = column -> stored != null && !RowErrors.mayLackValue(stored.error(), column.label());
         if (record.valueLength() >= 0 && record.hasHeaders() && declared.readWithSchema(record))
             findings.evolution().add(declared.schema(), isStored, declared.array(), declared.start(), declared.end());
         else findings.evolution().add(value.schema(), isStored, value.json(), value.start(), value.end());
-    }
-
-    private static String misfit(String column) {
-        return "A value does not fit the type of the column " + column + ".";
     }
 
     /// A schema can declare fields that its records leave out.

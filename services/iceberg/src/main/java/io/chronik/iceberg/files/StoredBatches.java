@@ -59,8 +59,8 @@ final class StoredBatches implements Batches {
     static String select(String rows, Columns table) {
         String origin = table.origins().isPresent()
                 ? "_tombstone, _format, _nulls"
-                : "_value IS NULL, CASE WHEN _value IS NOT NULL AND contains(_error, '" + RowDecoder.UNDECODABLE
-                        + "') IS NOT TRUE THEN 'json' END, NULL::VARCHAR";
+                : "_value IS NULL, CASE WHEN _value IS NOT NULL AND " + RowErrors.IS_UNDECODABLE_SQL
+                        + " IS NOT TRUE THEN 'json' END, NULL::VARCHAR";
         return """
                 SELECT _kafka_partition, _offset, _key, to_json(_headers)::VARCHAR, coalesce(_error, ''),
                     coalesce(epoch_ms(_timestamp), -1), coalesce(_raw, encode(_value)),
