@@ -67,10 +67,10 @@ public interface LogStore extends AutoCloseable {
 
     CleanShutdown cleanShutdown();
 
-    /// The directory id (KIP-858), which is generated when the directory is first used.
+    /// A fallback name for the file system in disk reports. It is generated when the directory is first used.
     Uuid directoryId();
 
-    /// Bytes used by all logs, and free and total bytes of the file system.
+    /// The free and total bytes of the file system.
     Usage usage();
 
     /// The memory that the newest records of the logs take.

@@ -126,7 +126,7 @@ record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long 
         return firstKept;
     }
 
-    /// Without the empty ones.
+    /// The start and end offsets of each topic that has records.
     private Map<String, Range> ranges(List<String> names, boolean fromZero) {
         Map<String, long[]> starts = fromZero ? Map.of() : offsets(names, OffsetSpec.earliest());
         Map<String, Range> ranges = new HashMap<>();

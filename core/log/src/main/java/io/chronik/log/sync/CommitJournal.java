@@ -456,7 +456,7 @@ public final class CommitJournal implements AutoCloseable {
     private synchronized void erase() throws IOException {
         if (state instanceof Ready(JournalFile file)) await(file::isWriting);
         if (state instanceof Closed || failure.get() != null) return;
-        // Both wait for this thread.
+        // Creating and syncing run on this thread, so waiting would deadlock.
         if (state instanceof Creating || (state instanceof Ready(JournalFile file) && file.isSyncing())) {
             eraseLater();
             return;

@@ -187,7 +187,7 @@ final class JournalFile implements AutoCloseable {
         resetCount++;
     }
 
-    /// The same outside the halves' order, directly after the file is opened.
+    /// Writes a reset at `position`, in either half. Call it directly after the file is opened.
     void resetAt(Format format, long position) throws IOException {
         placeAt(beginReset(format), position).run();
     }

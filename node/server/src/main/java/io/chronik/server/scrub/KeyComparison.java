@@ -59,7 +59,7 @@ final class KeyComparison {
     private final int maxKeys;
     /// What was compacted when the comparison began. Later records only settle earlier differences.
     private final long endOffset;
-    /// Of the replica that is compacted furthest, when it first said so.
+    /// The offsets in the first response with the highest compacted offset.
     private KeyPage.Offsets furthest;
 
     private DifferingKeys differing;
