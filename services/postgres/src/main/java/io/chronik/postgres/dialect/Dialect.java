@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Rewrites one query, operand by operand. It knows where an operand ends, but neither its type nor the precedence of
-/// operators, and copies what it does not know. [Phrases] rewrites what lies between the operands.
+/// operators, and copies what it does not know. [OperatorRewrite] rewrites what lies between the operands.
 public final class Dialect {
     private static final int MAX_DEPTH = 200;
     private static final int MAX_LENGTH = 2 << 20;
@@ -34,7 +34,7 @@ public final class Dialect {
     private final List<Argument> arguments;
     private final Casts casts;
     private final Functions functions;
-    private final Phrases phrases;
+    private final OperatorRewrite operators;
     private final boolean hasDivision;
     private int depth;
 
@@ -45,7 +45,7 @@ public final class Dialect {
         arguments = new ArrayList<>(given);
         casts = new Casts(environment);
         functions = new Functions(environment, casts);
-        phrases = new Phrases(sql, arguments);
+        operators = new OperatorRewrite(sql, arguments);
     }
 
     /// @param arguments one for each parameter of the query
@@ -73,7 +73,7 @@ public final class Dialect {
             checkLength(length);
         }
         depth--;
-        return phrases.join(pieces);
+        return operators.join(pieces);
     }
 
     private Piece primary(int at, int end) {

@@ -1,0 +1,51 @@
+package io.chronik.postgres.dialect;
+
+import io.chronik.postgres.syntax.SqlText;
+import io.chronik.sql.message.SqlQuery.Argument;
+import java.util.List;
+
+/// Rewrites what spans several terms of one level of brackets, such as operators and sort orders, and joins the terms.
+final class OperatorRewrite {
+    private final SqlText sql;
+    private final UntypedLiterals literals;
+
+    /// @param arguments grows by the parameters that the rewrite adds
+    OperatorRewrite(SqlText sql, List<Argument> arguments) {
+        this.sql = sql;
+        this.literals = new UntypedLiterals(sql, arguments);
+    }
+
+    Term join(List<Piece> terms) {
+        Pieces pieces = new Pieces(sql, terms);
+        for (int i = 0; i < pieces.size(); i++) rewrite(pieces, i);
+        if (pieces.size() == 1) return pieces.get(0).term();
+        String name = Term.UNNAMED;
+        for (int i = pieces.size() - 1; i >= 0; i--)
+            if (pieces.is(i, "select")) name = new SelectListNames(sql).nameColumns(pieces, i + 1);
+        return Term.operand(pieces.text(), name);
+    }
+
+    private void rewrite(Pieces pieces, int i) {
+        Term term = pieces.get(i).term();
+        boolean hasNext = i + 1 < pieces.size();
+        if (pieces.is(i, "/") && i > 0) divide(pieces, i);
+        else if (pieces.is(i, "~") && pieces.is(i - 1, "~") && !pieces.is(i + 1, "~"))
+            PatternOperators.likeOperator(pieces, i);
+        else if (pieces.is(i, "desc") && i > 0 && !pieces.is(i - 1, "as") && !pieces.is(i + 1, "nulls"))
+            pieces.set(i, "DESC NULLS FIRST");
+        else if (hasNext && pieces.is(i, "like", "ilike")) PatternOperators.like(pieces, i + 1);
+        else if (hasNext && pieces.is(i, "to") && pieces.is(i - 1, "similar")) PatternOperators.similar(pieces, i + 1);
+        else if (hasNext && pieces.is(i, "any", "some", "all") && pieces.is(i - 1, "=", "<", ">"))
+            literals.rewriteQuantified(pieces, i);
+        else if (term.isUntyped() && term.value().isPresent())
+            literals.rewrite(pieces, i, term.value().get());
+    }
+
+    /// The engine's `//` divides integers as PostgreSQL does, and other numbers as `/` does. It takes no intervals.
+    private static void divide(Pieces pieces, int at) {
+        Term left = pieces.get(at - 1).term();
+        boolean isInterval = (left.name().equals("age") && left.text().matches("(?is)\\(*age\\(.*"))
+                || left.text().matches("(?is)\\(*(interval\\s*'[^']*'\\s*\\w*|CAST\\(.* AS interval\\))\\)*");
+        if (!isInterval && !pieces.is(at - 1, "/") && !pieces.is(at + 1, "/")) pieces.set(at, "//");
+    }
+}
