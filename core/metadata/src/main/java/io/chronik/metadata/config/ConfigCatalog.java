@@ -2,6 +2,7 @@ package io.chronik.metadata.config;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -20,4 +21,7 @@ public interface ConfigCatalog {
     /// Why `value` cannot be set, in a sentence for the client; empty when it can (INVALID_CONFIG otherwise).
     /// Unknown names are a problem too.
     Optional<String> problem(ConfigResource.Type type, String name, String value);
+
+    /// Applies every feature's [TopicConfigRule].
+    default void checkTopic(String topic, Map<String, String> own) {}
 }

@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.SortedMap;
 import org.apache.kafka.common.config.ConfigResource;
 
@@ -43,6 +45,11 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
             return Optional.of("Invalid value for " + name + ": placeholders (${...}) are resolved only in the"
                     + " configuration that a node starts with; send the value itself");
         return entry.valueProblem(value);
+    }
+
+    @Override
+    public void checkTopic(String topic, Map<String, String> own) {
+        if (!own.isEmpty()) OfFeatures.RULES.forEach(rule -> rule.check(topic, own));
     }
 
     /// The requirement that `value` fails to meet, for a message that must not quote the value.
@@ -118,5 +125,12 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
 
     private static final class OfNodes {
         static final SortedMap<String, CatalogEntry> TABLE = CatalogTable.loadWithFeatures("broker.tsv");
+    }
+
+    private static final class OfFeatures {
+        static final List<TopicConfigRule> RULES =
+                ServiceLoader.load(TopicConfigRule.class, TopicConfigRule.class.getClassLoader()).stream()
+                        .map(ServiceLoader.Provider::get)
+                        .toList();
     }
 }

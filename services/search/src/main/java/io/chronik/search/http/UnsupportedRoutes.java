@@ -3,7 +3,7 @@ package io.chronik.search.http;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.http.protocol.Request;
 import io.chronik.http.protocol.Response;
-import io.chronik.metadata.config.SearchConfig;
+import io.chronik.search.node.SearchConfig;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,6 @@ package io.chronik.search.node;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.config.SearchConfig;
 import io.chronik.search.protocol.IndexSpec;
 import java.util.Collections;
 import java.util.List;

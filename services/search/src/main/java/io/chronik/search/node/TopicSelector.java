@@ -2,7 +2,6 @@ package io.chronik.search.node;
 
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
-import io.chronik.metadata.config.SearchConfig;
 import io.chronik.search.mapping.SearchRefused;
 import java.util.List;
 import java.util.Set;

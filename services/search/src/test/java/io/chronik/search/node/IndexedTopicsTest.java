@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.metadata.config.SearchConfig;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -8,7 +8,6 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
-import io.chronik.metadata.config.SearchConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.balancing.BalancerSettings;
 import io.chronik.metadata.controller.partitions.PartitionElections;
@@ -118,7 +117,7 @@ public final class ConfigAlteration {
         if (resource.type() == ConfigResource.Type.TOPIC) {
             InternalTopics.checkConfigs(resource.name(), after);
             SchemaValidationCheck.check(image, current(resource), after);
-            SearchConfig.check(resource.name(), after);
+            catalog.checkTopic(resource.name(), after);
             Uuid id = image.topic(resource.name()).orElseThrow().id();
             MirrorRules.checkConfigs(image.links(), id, current(resource), after);
             new TieringCheck(image, settings, catalog).checkTopic(resource.name(), id, current(resource), after);

@@ -8,7 +8,6 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveSetting;
-import io.chronik.metadata.config.SearchConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Members;
@@ -205,7 +204,7 @@ public final class CreateTopics {
         TrashSettings.checkSupported(image, configs.keySet());
         InternalTopics.checkConfigs(topic.name(), configs);
         SchemaValidationCheck.check(image, Map.of(), configs);
-        SearchConfig.check(topic.name(), configs);
+        catalog.checkTopic(topic.name(), configs);
         new TieringCheck(image, settings, catalog).checkTopic(topic.name(), Uuid.ZERO_UUID, Map.of(), configs);
         return configs;
     }

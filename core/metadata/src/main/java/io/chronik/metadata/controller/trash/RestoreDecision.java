@@ -10,7 +10,6 @@ import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
-import io.chronik.metadata.config.SearchConfig;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
@@ -150,7 +149,7 @@ public final class RestoreDecision {
         if (!request.name().equals(topic.name())) configs.remove(TABLE_NAME);
         configs.putAll(request.configs());
         SchemaValidationCheck.check(image, topic.configs(), configs);
-        SearchConfig.check(request.name(), configs);
+        catalog.checkTopic(request.name(), configs);
         new TieringCheck(image, settings, catalog).checkTopic(request.name(), topic.id(), topic.configs(), configs);
         return configs;
     }

@@ -1,16 +1,18 @@
-package io.chronik.metadata.config;
+package io.chronik.search.node;
 
 import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.config.ListValue;
+import io.chronik.metadata.config.TopicConfigRule;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 
-/// How a topic is indexed for search. The search module declares these settings and acts on them. They are resolved
-/// here, because the controller must reject contradictory ones.
+/// How a topic is indexed for search.
 ///
-/// They need no metadata version: an index is derived from the log, so a release that ignores them loses nothing.
+/// These settings need no metadata version: an index is derived from the log, so a release that ignores them
+/// loses nothing.
 ///
 /// @param fields the paths to index; all if empty
 public record SearchConfig(
@@ -29,6 +31,14 @@ public record SearchConfig(
     private static final int MAX_PATH_CHARS = 256;
     private static final Set<String> METADATA_FIELDS = Set.of("_partition", "_offset", "_timestamp", "_key");
 
+    /// Lets the controller reject contradictory settings.
+    public static final class Rule implements TopicConfigRule {
+        @Override
+        public void check(String topic, Map<String, String> own) {
+            SearchConfig.check(topic, own);
+        }
+    }
+
     /// `own` are a topic's own configs, each of which is valid.
     public static SearchConfig of(Map<String, String> own) {
         List<String> fields = paths(own, FIELDS);
@@ -42,8 +52,7 @@ public record SearchConfig(
     }
 
     /// @throws InvalidConfigurationException if the topic's own configs `own` do not describe an index
-    public static void check(String topic, Map<String, String> own) {
-        if (own.isEmpty()) return;
+    private static void check(String topic, Map<String, String> own) {
         SearchConfig config = of(own);
         if (Boolean.parseBoolean(find(own, ENABLE).orElse("")) && InternalTopics.contains(topic))
             throw new InvalidConfigurationException("The internal topic " + topic + " cannot have a search index.");
