@@ -1092,6 +1092,26 @@ class SegmentRepairTest {
         assertThat(retry(leader, 2)).isInstanceOf(AppendResult.Appended.class);
     }
 
+    @Test
+    void aFreshCopyOfACompactedLogJudgesRetriesAsItsSourceDoes() throws IOException {
+        // Given
+        Replica source = new Replica(COMPACTED);
+        for (int sequence = 0; sequence < 4; sequence++) source.append(sent(0, sequence, NOW_MS));
+        TestLogs.sync(source.log);
+        skipTheUncommittedSecondBatch(source);
+        for (int i = 0; i < BATCHES; i++) source.append(Batches.of(NOW_MS, "other"));
+        source.compact(NOW_MS);
+        Replica added = new Replica(COMPACTED);
+
+        // When
+        copy(added, Patch.read(source.log.view(), 0, 4, 1_000).batches());
+
+        // Then
+        assertThat(added.values()).containsExactly("3=v");
+        for (int sequence : List.of(0, 2, 1, 2, 3, 4))
+            assertThat(retry(added, sequence)).isEqualTo(retry(source, sequence));
+    }
+
     /// Skips the second of three batches, and returns the replica that leads after `event`.
     private static Replica skipSecondBatchBefore(String event, Replica own) throws IOException {
         TestLogs.sync(own.log);
