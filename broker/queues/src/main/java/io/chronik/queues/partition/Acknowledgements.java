@@ -39,11 +39,11 @@ record Acknowledgements(RunTable table, Lifecycle lifecycle, Counters counters) 
             }
             long next = Math.max(batch.firstOffset(), startOffset);
             if (next == previousLast) return notHeld(next);
-            while (next <= batch.lastOffset()) {
-                Run run = table.at(next);
-                if (run == null || !run.isHeldBy(memberId)) return notHeld(next);
+            for (Run run : table.overlapping(next, batch.lastOffset())) {
+                if (run.firstOffset() > next || !run.isHeldBy(memberId)) return notHeld(next);
                 next = run.lastOffset() + 1;
             }
+            if (next <= batch.lastOffset()) return notHeld(next);
             if (!lifecycle.settings().renewEnabled() && batch.types().contains(Acknowledgement.RENEW)) {
                 return Optional.of(new Rejected(
                         Errors.INVALID_RECORD_STATE,

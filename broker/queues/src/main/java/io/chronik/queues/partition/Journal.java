@@ -1,5 +1,6 @@
 package io.chronik.queues.partition;
 
+import io.chronik.base.Invariant;
 import io.chronik.queues.partition.Run.State;
 import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
@@ -111,6 +112,13 @@ final class Journal {
     }
 
     StateWrite startWrite(long startOffset, long finishedCount) {
+        Invariant.check(inFlight == null, "two writes of a share partition's state would be in flight");
+        long unfinishedOffset = Math.min(table.firstOffset(), Math.min(dueIndex.firstOffset(), keys.firstOffset()));
+        Invariant.check(
+                startOffset <= unfinishedOffset,
+                "the stored start offset %d would pass the unfinished record at %d",
+                startOffset,
+                unfinishedOffset);
         lastSequence++;
         changed.removeBelow(startOffset);
         int completeCount = Math.clamp(finishedCount, 0, Integer.MAX_VALUE);

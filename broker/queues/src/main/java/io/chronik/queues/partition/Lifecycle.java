@@ -1,5 +1,6 @@
 package io.chronik.queues.partition;
 
+import io.chronik.base.Invariant;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.partition.Run.State;
 import io.chronik.queues.partition.keys.KeyQueues;
@@ -115,6 +116,7 @@ final class Lifecycle {
     }
 
     void acquire(Run run, String memberId, long nowMs) {
+        check(run, run.state() == State.READY && run.inspected(), "offsets %d to %d would be delivered out of turn");
         counters.delivered += run.count();
         table.add(run.acquiredBy(memberId, nowMs + settings.lockDurationMs()));
     }
@@ -125,6 +127,7 @@ final class Lifecycle {
 
     /// A delivery has failed.
     void retry(Run run, long nowMs) {
+        check(run, run.state() == State.ACQUIRED, "offsets %d to %d would fail without a delivery");
         journal.requestWrite();
         if (run.deliveryCount() >= settings.deliveryCountLimit()) {
             giveUp(run, Cause.DELIVERY_LIMIT);
@@ -138,6 +141,7 @@ final class Lifecycle {
 
     /// Takes back a delivery as if it had not happened. The stored state never counted it.
     void undoDelivery(Run run) {
+        check(run, run.state() == State.ACQUIRED, "offsets %d to %d would be taken back without a delivery");
         makeAvailable(run.withDeliveryCount(run.deliveryCount() - 1));
     }
 
@@ -171,12 +175,18 @@ final class Lifecycle {
     }
 
     void onDeadLettered(Run run) {
+        check(run, run.state() == State.ARCHIVING, "offsets %d to %d would end as dead letters without having failed");
         counters.deadLettered += run.count();
         journal.noteDeadLetters(run.count());
-        finish(run);
+        noteFinished(run);
     }
 
     void finish(Run run) {
+        check(run, run.state() != State.ARCHIVING, "offsets %d to %d would be finished without their dead letters");
+        noteFinished(run);
+    }
+
+    private void noteFinished(Run run) {
         journal.noteFinished(run);
         if (settings.keyOrder() && !run.inspected() && !run.hasKey()) awaitUnknownKey();
         if (run.hasKey()) finishedKeys.add(new FinishedKey(journal.ticket(), run.keyHash(), run.firstOffset()));
@@ -227,5 +237,9 @@ final class Lifecycle {
 
     private long backoffEndMs(Run run, long nowMs) {
         return nowMs + settings.backoffMs(run.deliveryCount(), jitterSeed + run.firstOffset());
+    }
+
+    private static void check(Run run, boolean holds, String format) {
+        Invariant.check(holds, format, run.firstOffset(), run.lastOffset());
     }
 }

@@ -15,8 +15,8 @@ final class QueueMutants {
             mutant(
                     "any member can acknowledge a record",
                     "Acknowledgements",
-                    "run == null || !run.isHeldBy(memberId)",
-                    "run == null",
+                    "run.firstOffset() > next || !run.isHeldBy(memberId)",
+                    "run.firstOffset() > next",
                     1L),
             mutant(
                     "a key is free before its record's end is stored",
