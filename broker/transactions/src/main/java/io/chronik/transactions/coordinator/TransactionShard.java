@@ -2,6 +2,7 @@ package io.chronik.transactions.coordinator;
 
 import io.chronik.api.records.CommitPause;
 import io.chronik.base.Cap;
+import io.chronik.base.Invariant;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorTime;
 import io.chronik.transactions.coordinator.Decision.Answer;
@@ -30,6 +31,8 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorTimer;
 import org.apache.kafka.timeline.SnapshotRegistry;
 import org.apache.kafka.timeline.TimelineHashMap;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The transactional ids in one partition of `__transaction_state`. All methods run as events of that partition,
 /// one at a time.
@@ -47,6 +50,7 @@ import org.jspecify.annotations.Nullable;
 ///   and every open one gets a timer.
 /// - Timers are never cancelled. Each one checks the current state when it fires.
 final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
+    private static final Logger LOG = LoggerFactory.getLogger(TransactionShard.class);
     private static final String EXPIRY = "expiry";
     private static final Cap EXPIRED_AT_ONCE = Cap.of("transactions.expired-at-once", 1_000, 1);
     /// The tombstones of one check are one batch, which must not exceed `max.message.bytes`.
@@ -192,9 +196,23 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     }
 
     private CoordinatorRecord record(String id, Transaction transaction) {
+        check(id, transaction);
         CoordinatorRecord record = TransactionRecords.of(id, transaction, (short) surroundings.version.getAsInt());
         written = new Written(record, transaction);
         return record;
+    }
+
+    /// Logs a violation, because Kafka's runtime only fails the event.
+    private void check(String id, @Nullable Transaction next) {
+        try {
+            TransactionInvariants.check(transactions.get(id), next);
+        } catch (Invariant.Violation violation) {
+            LOG.atError()
+                    .addKeyValue("transactionalId", id)
+                    .setCause(violation)
+                    .log("transaction not changed: invariant violated");
+            throw violation;
+        }
     }
 
     private CompletableFuture<Void> whenEnded(String id) {
@@ -266,6 +284,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
             Transaction transaction = entry.getValue();
             boolean idle = !transaction.isEnding() && transaction.status() != Transaction.Status.ONGOING;
             if (!idle || transaction.updatedMs() >= oldestMs) continue;
+            check(entry.getKey(), null);
             forgotten.add(TransactionRecords.tombstone(entry.getKey()));
             idBytes += Utils.utf8Length(entry.getKey());
             isFull = EXPIRED_AT_ONCE.isReachedBy(forgotten.size()) || idBytes >= EXPIRED_ID_BYTES;
