@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
-import org.apache.kafka.common.requests.FetchResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -77,8 +76,7 @@ final class LinkVerify extends LinkClientCommand {
         try (Admin admin = Admin.create(properties);
                 NodeClient nodes = new NodeClient(properties);
                 ExtensionClient relay = new ExtensionClient(properties)) {
-            ClusterReader mirror =
-                    new DirectReader(admin, (node, fetch) -> nodes.send(node, fetch, FetchResponse.class));
+            ClusterReader mirror = DirectReader.ofMirror(admin, nodes);
             ClusterReader source = new RelayedReader(name, read -> relay.send(SourceRead.extension(), read));
             long startNs = System.nanoTime();
             return new LinkVerifier(source, mirror, LinkVerify::isCopied, () -> awaitSync(startNs))

@@ -37,6 +37,13 @@ public final class PromotionCheck {
         };
     }
 
+    /// A promotion that does not compare the records must wait for the leaders' own comparisons.
+    public static Optional<String> ofDeletedKeys(ClusterImage image, Mirror mirror) {
+        return summary(image.links().withheldPartitions(mirror.topicId()).stream()
+                .map(partition -> "partition " + partition + " may have keys that the source has deleted")
+                .toList());
+    }
+
     /// Equal end offsets prove nothing until the leader has compared its last records with the source's, which it
     /// does whenever it starts to copy. `rows` must be from before copying has stopped.
     public static Optional<String> ofCopying(List<PartitionProgress> rows) {

@@ -38,7 +38,7 @@ final class BrokerFetcher {
     private record Requested(MirrorTask task, long ticket, long offset) {}
 
     /// A session's response leaves out a partition whose offsets have not changed.
-    private record Offsets(long highWatermark, long logStartOffset) {}
+    private record Offsets(long highWatermark, long lastStableOffset, long logStartOffset) {}
 
     private final HostPort broker;
     private final SourceClient client;
@@ -164,7 +164,10 @@ final class BrokerFetcher {
             PartitionData data = entry.getValue();
             bytes += FetchResponse.recordsSize(data);
             if (data.errorCode() != Errors.NONE.code()) lastOffsets.remove(entry.getKey());
-            else lastOffsets.put(entry.getKey(), new Offsets(data.highWatermark(), data.logStartOffset()));
+            else
+                lastOffsets.put(
+                        entry.getKey(),
+                        new Offsets(data.highWatermark(), data.lastStableOffset(), data.logStartOffset()));
         }
         long nowMs = FetcherEvents.nowMs();
         throttle.onReceived(bytes, nowMs);
@@ -201,6 +204,7 @@ final class BrokerFetcher {
             task.onFetched(
                     new SourceFetch(
                             requested.offset(), records, offsets.highWatermark(), offsets.logStartOffset(), exhaustive),
+                    offsets.lastStableOffset(),
                     sentMs,
                     lease);
         }

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /// Finds keys whose tombstones the source has removed before they were copied (`docs/design/links.md`). A gap in a
 /// partition is noted in the metadata before it is copied, and the partition is compared with its source
-/// afterwards. Owned by the link's thread; one comparison at a time runs on a virtual thread.
+/// afterwards. Consumers cannot read it in between. Owned by the link's thread; one
+/// comparison at a time runs on a virtual thread.
 final class GapComparisons {
     private static final Logger LOG = LoggerFactory.getLogger(GapComparisons.class);
     private static final long RETRY_MS = 10_000;
@@ -50,18 +51,18 @@ final class GapComparisons {
     }
 
     /// False while the gaps of `fetched` are being noted.
-    boolean mayCopy(MirrorTask task, SourceFetch fetched) {
+    boolean mayCopy(MirrorTask task, SourceFetch fetched, long sourceStableOffset) {
         TopicIdPartition id = task.id();
         long endOffset = task.view().log().endOffset();
         FirstCopy first = task.firstCopy();
         if (endOffset >= fetched.highWatermark()) first.end();
         if (first.isSafe()) first.onResponse(deleteRetentionMs(id).orElse(0), FetcherEvents.nowMs());
-        if (first.isSafe()) return true;
 
-        long gapsEnd = fetched.gapsEndFrom(Math.max(endOffset, fetched.logStartOffset()));
-        if (gapsEnd == 0 || gapsEnd <= notedEnd(id)) return true;
-        // One note covers the whole backlog.
-        long dueOffset = fetched.highWatermark();
+        long gapsEnd = first.isSafe() ? 0 : fetched.gapsEndFrom(Math.max(endOffset, fetched.logStartOffset()));
+        if (task.isEndInDoubt() && endOffset < fetched.highWatermark()) gapsEnd = Math.max(gapsEnd, endOffset + 1);
+        if (gapsEnd <= 0 || gapsEnd <= notedEnd(id)) return true;
+        // One note covers the whole backlog. Compaction stops at an open transaction, so none has to be waited for.
+        long dueOffset = Math.clamp(sourceStableOffset, gapsEnd, fetched.highWatermark());
         if (!canStore()) {
             unstoredEnds.put(id, dueOffset);
             return true;

@@ -227,8 +227,8 @@ final class LinkFetcher implements MirrorTask.Listener {
     }
 
     @Override
-    public boolean mayCopy(MirrorTask task, SourceFetch fetched) {
-        return gaps.mayCopy(task, fetched);
+    public boolean mayCopy(MirrorTask task, SourceFetch fetched, long sourceStableOffset) {
+        return gaps.mayCopy(task, fetched, sourceStableOffset);
     }
 
     /// One failed partition stops its topic, so the topic's other failures are not reported. Afterwards the task

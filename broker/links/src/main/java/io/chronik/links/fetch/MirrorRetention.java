@@ -1,5 +1,6 @@
 package io.chronik.links.fetch;
 
+import io.chronik.links.mirror.MirrorInvariants;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.ReplicaMirror;
 import io.chronik.replication.holds.Deleter;
@@ -36,6 +37,7 @@ final class MirrorRetention {
         nextCheckMs = Long.MAX_VALUE;
         var _ = cleared.thenAccept(offset -> partition.lane().execute(() -> {
             nextCheckMs = partition.lane().nowMs() + RECHECK_MS;
+            MirrorInvariants.checkDeletion(offset, sourceStartOffset);
             partition.onSourceStart(offset, leaderEpoch);
         }));
     }

@@ -34,7 +34,7 @@ final class MirrorTask {
         void onFailed(MirrorTask task, MirrorFailure failure);
 
         /// If not, the same records are fetched again.
-        boolean mayCopy(MirrorTask task, SourceFetch fetched);
+        boolean mayCopy(MirrorTask task, SourceFetch fetched, long sourceStableOffset);
     }
 
     /// The mirror was told at `timeMs` that the source has exactly these offsets.
@@ -92,6 +92,11 @@ final class MirrorTask {
 
     FirstCopy firstCopy() {
         return firstCopy;
+    }
+
+    /// See [PartitionMirror#isEndInDoubt].
+    boolean isEndInDoubt() {
+        return mirror.isEndInDoubt();
     }
 
     Uuid topicId() {
@@ -185,11 +190,11 @@ final class MirrorTask {
     // ---- Responses ----
 
     /// `fetched` stays valid while `lease` is held.
-    void onFetched(SourceFetch fetched, long sentMs, FetchBudget.Lease lease) {
+    void onFetched(SourceFetch fetched, long sourceStableOffset, long sentMs, FetchBudget.Lease lease) {
         failureCount = 0;
         status.onSourceEnd(fetched.highWatermark(), sentMs);
         if (isUnchanged(fetched, sentMs)) return;
-        if (!listener.mayCopy(this, fetched)) {
+        if (!listener.mayCopy(this, fetched, sourceStableOffset)) {
             later(REFETCH_MS, PartitionMirror::next);
             return;
         }

@@ -22,6 +22,7 @@ final class EndCheck implements SourceScan {
     private long next;
     private long step = 1;
     private boolean confirmed;
+    private boolean inDoubt;
 
     EndCheck(LogView log) {
         this.startOffset = log.startOffset();
@@ -35,6 +36,7 @@ final class EndCheck implements SourceScan {
         long floor = Math.max(startOffset, sourceStartOffset);
         next = Math.max(next, floor);
         if (next < to) return Optional.of(next);
+        inDoubt |= !confirmed && from < to && floor < to;
         if (confirmed || from <= floor) return Optional.empty();
         to = from;
         from = Math.max(floor, to - step);
@@ -61,5 +63,11 @@ final class EndCheck implements SourceScan {
         }
         next = endOffset;
         return Optional.empty();
+    }
+
+    /// Whether the source's log covers the mirror's last offset, but has no record to confirm it. The source may then
+    /// have replaced the last records, and compacted their replacements.
+    boolean isInDoubt() {
+        return inDoubt;
     }
 }

@@ -72,8 +72,9 @@ public record MirrorFailure(Cause cause, long fromOffset, long toOffset, String 
                 Cause.EXPIRED,
                 offset,
                 offset + 1,
-                "The source's compaction has removed a tombstone before it was copied, so the mirror differs at offset "
-                        + offset + ": " + reason + ". Raise delete.retention.ms at the source." + REMEDY);
+                "The source has removed a tombstone before it was copied, or has replaced records, so the mirror"
+                        + " differs at offset " + offset + ": " + reason + ". Raise delete.retention.ms at the source."
+                        + REMEDY);
     }
 
     static MirrorFailure oldFormat(int magic, long offset) {

@@ -14,8 +14,8 @@ import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// Copies one partition from a link's source, for one leader epoch of the mirror. The caller performs each
-/// [MirrorStep] and reports the outcome, with one request outstanding at a time. All methods but [#progress()] and
-/// [#problem()] run on the partition's lane.
+/// [MirrorStep] and reports the outcome, with one request outstanding at a time. All methods but those for the
+/// status run on the partition's lane.
 ///
 /// ```
 ///   Unchecked ──▶ Checking ──same last batch──▶ Copying ──a gap in an open transaction──▶ Searching ──▶ Copying
@@ -65,6 +65,7 @@ public final class PartitionMirror {
     private int corruptResponses;
     private @Nullable Long withheldSinceMs;
     private volatile Source source = new Source(-1, -1);
+    private volatile long doubtedEndOffset = -1;
     private volatile long lastTimestampMs = -1;
     private volatile @Nullable String readProblem;
 
@@ -102,11 +103,16 @@ public final class PartitionMirror {
         return switch (state) {
             case State.Unchecked() -> enter(new State.Scanning(new EndCheck(log())));
             case State.Scanning(SourceScan scan) ->
-                scan.nextOffset(source.startOffset).map(this::fetch).orElseGet(() -> enter(new State.Copying()));
+                scan.nextOffset(source.startOffset).map(this::fetch).orElseGet(() -> onScanned(scan));
             case State.Copying() -> fetchAtEnd();
             case State.Listing _, State.SourceShort _ -> new MirrorStep.ListOffsets();
             case State.Stopped(MirrorFailure failure) -> new MirrorStep.Stopped(failure);
         };
+    }
+
+    private MirrorStep onScanned(SourceScan scan) {
+        if (scan instanceof EndCheck check && check.isInDoubt()) doubtedEndOffset = log().endOffset();
+        return enter(new State.Copying());
     }
 
     private MirrorStep enter(State changed) {
@@ -128,7 +134,11 @@ public final class PartitionMirror {
     /// Whether the mirror may skip to the source's log start offset. Kafka Streams deletes the records of a
     /// repartition topic as soon as it has processed them, so nobody misses those.
     private boolean mayStartAnywhere() {
-        return hasCopiedNothing() || partition.id().topic().endsWith(REPARTITION_SUFFIX);
+        return hasCopiedNothing() || isRepartition();
+    }
+
+    private boolean isRepartition() {
+        return partition.id().topic().endsWith(REPARTITION_SUFFIX);
     }
 
     /// The log may already hold the first part of a very large gap.
@@ -205,6 +215,7 @@ public final class PartitionMirror {
     private Optional<MirrorFailure> copy(ByteBuffer batches, long endOffset) {
         attached |= fetchOffset == log().endOffset();
         boolean skips = fetchOffset > log().endOffset();
+        MirrorInvariants.checkCopy(log().endOffset(), fetchOffset, source.startOffset, !attached || isRepartition());
         if (batches.hasRemaining() && BatchHeader.baseOffset(batches, 0) < log().endOffset()) {
             return copyRest(SourceBatches.batchAt(batches, 0));
         }
@@ -335,6 +346,11 @@ public final class PartitionMirror {
                 writer.copiedBytes(),
                 isVerified(state),
                 MirrorProgress.openIn(view.log()));
+    }
+
+    /// Whether only a comparison of all records can tell that the source's log continues the mirror's. Any thread.
+    public boolean isEndInDoubt() {
+        return doubtedEndOffset == log().endOffset();
     }
 
     private static boolean isVerified(State state) {

@@ -7,6 +7,7 @@ import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.Synced;
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader.Rows;
+import io.chronik.links.control.PromotionCheck;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.MirrorTransitions;
@@ -54,8 +55,9 @@ final class LinkViews {
     }
 
     static LinkStatus status(ClusterImage image, Link link, Rows rows) {
+        List<Problem> problems = problems(image, link);
         List<LinkStatus.Topic> topics = MirrorTransitions.liveMirrors(image, link.name()).stream()
-                .map(mirror -> topic(mirror, rows.of(mirror), problems(image, link)))
+                .map(mirror -> topic(mirror, rows.of(mirror), problems))
                 .toList();
         List<LinkStatus.Topic> copied = topics.stream()
                 .filter(topic -> topic.state() != LinkState.PROMOTED)
@@ -156,7 +158,15 @@ final class LinkViews {
     }
 
     private static List<Problem> problems(ClusterImage image, Link link) {
-        return image.links().syncOf(link.name()).problems();
+        List<Problem> problems =
+                new ArrayList<>(image.links().syncOf(link.name()).problems());
+        if (image.links().gapsEnds().isEmpty()) return problems;
+        for (Mirror mirror : MirrorTransitions.liveMirrors(image, link.name())) {
+            PromotionCheck.ofDeletedKeys(image, mirror)
+                    .map(doubt -> doubt + "; consumers cannot read it until a comparison with the source has passed")
+                    .ifPresent(text -> problems.add(new Problem(mirror.topic(), text)));
+        }
+        return problems;
     }
 
     private static LinkState state(Link link) {

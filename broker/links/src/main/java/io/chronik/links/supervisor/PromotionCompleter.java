@@ -4,6 +4,7 @@ import io.chronik.links.control.Countdown;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.control.MirrorProgressReader.Rows;
 import io.chronik.links.control.PromotionCheck;
+import io.chronik.links.mirror.MirrorInvariants;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.links.supervisor.LinkProblems.Job;
 import io.chronik.links.survey.SourceConnection;
@@ -85,11 +86,16 @@ record PromotionCompleter(
 
     /// A mirror whose records differ has failed.
     private List<Problem> compareRecords(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
+        List<Problem> doubts = check(
+                mirrors,
+                mirror -> deletedKeys(decisions, mirror)
+                        .filter(_ -> !isCompared(mirror))
+                        .map(doubt -> doubt + "; wait until the link has compared it, or leave out --skip-verify"));
+        if (!doubts.isEmpty()) return doubts;
         // A tombstone that was missed since an earlier attempt makes an earlier record differ.
         records.forget(decisions.cluster().metadata().image().links().gapsEnds().keySet());
-        List<Mirror> compared = mirrors.stream()
-                .filter(mirror -> mirror.state() instanceof MirrorState.Promoting state && !state.skipsRecords())
-                .toList();
+        List<Mirror> compared =
+                mirrors.stream().filter(PromotionCompleter::isCompared).toList();
         try {
             Map<Mirror, String> differences = records.differences(source.config(), compared, source::checkCancelled);
             differences.forEach((mirror, cause) -> decisions.commit(
@@ -98,6 +104,14 @@ record PromotionCompleter(
         } catch (Failure failure) {
             return List.of(Problem.ofLink("the records cannot be compared: " + failure.getMessage()));
         }
+    }
+
+    private static boolean isCompared(Mirror mirror) {
+        return mirror.state() instanceof MirrorState.Promoting state && !state.skipsRecords();
+    }
+
+    private static Optional<String> deletedKeys(LinkDecisions decisions, Mirror mirror) {
+        return PromotionCheck.ofDeletedKeys(decisions.cluster().metadata().image(), mirror);
     }
 
     private Stream<String> uncompared(Mirror mirror, Rows rows) {
@@ -117,7 +131,11 @@ record PromotionCompleter(
         Map<Mirror, List<Cutover>> cutovers = new HashMap<>();
         for (Mirror mirror : mirrors) cutovers.put(mirror, cutovers(settled.of(mirror), probed.of(mirror)));
         if (responds) readSourceOnce(source, decisions, cutovers, settled);
-        complete(decisions, mirrors, mirror -> cutovers.getOrDefault(mirror, List.of()), _ -> List.of());
+        complete(
+                decisions,
+                mirrors,
+                mirror -> cutovers.getOrDefault(mirror, List.of()),
+                mirror -> deletedKeys(decisions, mirror).stream().toList());
     }
 
     private List<Problem> obstacles(
@@ -223,6 +241,7 @@ record PromotionCompleter(
             Function<Mirror, List<Cutover>> cutovers,
             Function<Mirror, List<String>> differences) {
         long nowMs = System.currentTimeMillis();
+        for (Mirror mirror : mirrors) MirrorInvariants.checkPromotion(mirror.state(), cutovers.apply(mirror));
         commit(
                 decisions,
                 mirrors,

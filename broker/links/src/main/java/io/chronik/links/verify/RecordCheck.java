@@ -25,7 +25,6 @@ import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.requests.FetchResponse;
 
 /// Compares every record of mirrors with their source. A later attempt at a promotion continues where an
 /// earlier one has left each partition. One thread uses it.
@@ -75,9 +74,7 @@ public final class RecordCheck {
         try (SourceSession source = new SourceSession(config, beforeFetch);
                 Admin admin = Admin.create(properties);
                 NodeClient nodes = new NodeClient(properties)) {
-            return use.apply(
-                    source.reader(),
-                    new DirectReader(admin, (node, request) -> nodes.send(node, request, FetchResponse.class)));
+            return use.apply(source.reader(), DirectReader.ofMirror(admin, nodes));
         } catch (Failure | SourceFailure | KafkaException failure) {
             throw new Failure(SourceErrors.describe(failure, config));
         }

@@ -16,6 +16,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A mirror stops rather than mix two histories or skip records.
 class SourceChangesTest {
@@ -43,6 +45,22 @@ class SourceChangesTest {
         source.truncateTo(2);
 
         assertStops(Cause.TRUNCATED, 2, 4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theEndIsInDoubtIfCompactionMayHideATruncation(boolean isReplaced) {
+        if (isReplaced) {
+            source.truncateTo(2);
+            source.write("x", "y");
+            source.remove(2, 4);
+        }
+        source.write("x", "y");
+
+        MirrorStep step = one.mirror.onInterrupted();
+        while (!step.equals(new MirrorStep.Fetch(4))) step = one.perform(step);
+
+        assertThat(one.mirror.isEndInDoubt()).isEqualTo(isReplaced);
     }
 
     @Test

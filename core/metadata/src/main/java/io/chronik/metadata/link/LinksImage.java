@@ -56,6 +56,21 @@ public record LinksImage(
         return gapsEnds.getOrDefault(topicId, HashTreePMap.empty()).getOrDefault(partition, 0L);
     }
 
+    /// Whether consumers may not read a mirror partition, because it may have keys that its source has deleted.
+    public boolean withholds(Uuid topicId, int partition) {
+        return !gapsEnds.isEmpty()
+                && gapsEnd(topicId, partition) > 0
+                && readOnlyMirror(topicId).isPresent();
+    }
+
+    /// The partitions of a topic that [#withholds] applies to, in ascending order.
+    public List<Integer> withheldPartitions(Uuid topicId) {
+        return gapsEnds.getOrDefault(topicId, HashTreePMap.empty()).keySet().stream()
+                .filter(partition -> withholds(topicId, partition))
+                .sorted()
+                .toList();
+    }
+
     public LinksImage withGapsEnd(Uuid topicId, int partition, long endOffset) {
         PMap<Integer, Long> before = gapsEnds.getOrDefault(topicId, HashTreePMap.empty());
         PMap<Integer, Long> ends = endOffset == 0 ? before.minus(partition) : before.plus(partition, endOffset);

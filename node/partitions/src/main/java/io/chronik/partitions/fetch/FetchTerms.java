@@ -9,8 +9,14 @@ record FetchTerms(int maxWaitMs, int minBytes, int maxBytes, Client client, Read
     private static final short FIRST_VERSION_WITH_FOLLOWERS = 11;
 
     /// Everything about the consumer that decides whether a partition has something to tell it. `rack` is empty if
-    /// it sent none, and `knowsFollowers` means that it can fetch from followers.
-    record Client(IsolationLevel isolation, String rack, boolean knowsFollowers, Object permissionBasis) {
+    /// it sent none, and `knowsFollowers` means that it can fetch from followers. `isDebugging` means that it has
+    /// the replica id of Kafka's verification tools, and so may read a withheld mirror.
+    record Client(
+            IsolationLevel isolation,
+            String rack,
+            boolean knowsFollowers,
+            boolean isDebugging,
+            Object permissionBasis) {
         boolean readsCommitted() {
             return isolation == IsolationLevel.READ_COMMITTED;
         }
@@ -39,6 +45,7 @@ record FetchTerms(int maxWaitMs, int minBytes, int maxBytes, Client client, Read
                 fetch.isolationLevel(),
                 fetch.rackId(),
                 fetch.version() >= FIRST_VERSION_WITH_FOLLOWERS,
+                fetch.replicaId() == FetchRequest.DEBUGGING_CONSUMER_ID,
                 permissions.basis());
         return new FetchTerms(limits.maxWaitMs(), limits.minBytes(), limits.maxBytes(), client, permissions);
     }

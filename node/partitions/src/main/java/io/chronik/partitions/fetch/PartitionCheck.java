@@ -56,6 +56,9 @@ record PartitionCheck(PartitionLookup lookup, ReadReplicas replicas) {
             obstacle = failed(target, ErrorMapping.of(oldEpoch));
         }
         if (obstacle != null) return new FetchedPartition(partition, target, obstacle, null);
+        // The image is read after the view, because a mirror is withheld before it gets the doubtful records.
+        if (image().links().withholds(partition.topic.resolvedId(), target.partition()) && !client.isDebugging())
+            return new FetchedPartition(partition, target, failed(target, Errors.OFFSET_NOT_AVAILABLE), null);
         boolean hasRecords = target.fetchOffset() < client.limit(view);
         if (!hasRecords && partition.wasTold(view.highWatermark(), view.lastStableOffset(), view.startOffset()))
             return null;

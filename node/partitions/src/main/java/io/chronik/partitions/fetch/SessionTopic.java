@@ -46,7 +46,11 @@ final class SessionTopic {
 
     /// The resolved topic. It must not be [stale][#isStaleIn] in `image`.
     TopicImage in(ClusterImage image) {
-        return image.topic(requireNonNull(resolvedId)).orElseThrow();
+        return image.topic(resolvedId()).orElseThrow();
+    }
+
+    Uuid resolvedId() {
+        return requireNonNull(resolvedId);
     }
 
     /// Whether the resolved topic has been deleted, or restored under another name.

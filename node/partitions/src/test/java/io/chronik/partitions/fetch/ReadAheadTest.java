@@ -27,7 +27,7 @@ class ReadAheadTest {
     private static final int MAX_BYTES = 200_000;
     private static final int END = 4;
     private static final FetchTerms.Client CLIENT =
-            new FetchTerms.Client(IsolationLevel.READ_UNCOMMITTED, "", true, "");
+            new FetchTerms.Client(IsolationLevel.READ_UNCOMMITTED, "", true, false, "");
 
     private final SimulatedDisk disk = new SimulatedDisk();
     private final TestLogs logs = new TestLogs(disk, Path.of("/data"));

@@ -37,7 +37,11 @@ import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
 import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.FetchRequest;
+import org.apache.kafka.common.requests.FetchResponse;
 
 /// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
 public final class DirectReader implements ClusterReader {
@@ -57,6 +61,23 @@ public final class DirectReader implements ClusterReader {
     public DirectReader(Admin admin, Transport transport) {
         this.admin = admin;
         this.transport = transport;
+    }
+
+    /// Reads the mirror's side, including the partitions that it withholds from consumers until they are compared.
+    public static DirectReader ofMirror(Admin admin, NodeClient nodes) {
+        return new DirectReader(admin, (node, fetch) -> nodes.send(node, asDebugging(fetch), FetchResponse.class));
+    }
+
+    private static AbstractRequest.Builder<FetchRequest> asDebugging(AbstractRequest.Builder<?> fetch) {
+        return new AbstractRequest.Builder<>(
+                ApiKeys.FETCH, fetch.oldestAllowedVersion(), fetch.latestAllowedVersion()) {
+            @Override
+            public FetchRequest build(short version) {
+                FetchRequest request = (FetchRequest) fetch.build(version);
+                request.data().setReplicaId(FetchRequest.DEBUGGING_CONSUMER_ID);
+                return request;
+            }
+        };
     }
 
     @Override

@@ -2,9 +2,11 @@ package io.chronik.admin.link.verify;
 
 import io.chronik.admin.link.verify.RecordDigest.Visibility;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicPartition;
 
@@ -12,7 +14,7 @@ import org.apache.kafka.common.TopicPartition;
 ///
 /// Each side deletes and compacts on its own schedule, so a record may be on one side only. That is accepted if
 /// retention explains it, or if compaction does: the record is aborted, is a tombstone, or has a committed successor
-/// with the same key.
+/// with the same key. A tombstone that only the mirror has must not delete a value that the source still has.
 public final class LogComparison {
     /// Bounds the memory. A pass follows as many of the lowest keys as fit, and leaves the others to the next.
     private static final long MAX_UNEXPLAINED =
@@ -29,7 +31,11 @@ public final class LogComparison {
 
     public record Mismatch(long offset, String reason) {}
 
-    private record Unexplained(long offset, boolean isAtSource) {}
+    private record Unexplained(long offset, boolean isAtSource, boolean isTombstone) {
+        Unexplained(RecordDigest record, boolean isAtSource) {
+            this(record.offset(), isAtSource, record.isTombstone());
+        }
+    }
 
     private final ClusterReader source;
     private final ClusterReader mirror;
@@ -77,7 +83,7 @@ public final class LogComparison {
     }
 
     private Optional<Mismatch> pass(long from, long end) {
-        return firstMismatch(from, end).or(() -> withoutSuccessor(end));
+        return firstMismatch(from, end).or(() -> withoutSuccessor(from, end));
     }
 
     private Optional<Mismatch> firstMismatch(long from, long end) {
@@ -129,13 +135,14 @@ public final class LogComparison {
     }
 
     private Optional<Mismatch> oneSided(RecordDigest record, boolean isAtSource) {
-        if (!removals.compacts()) return Optional.of(missing(new Unexplained(record.offset(), isAtSource), ""));
+        if (!removals.compacts()) return Optional.of(missing(new Unexplained(record, isAtSource), ""));
         compacted++;
         explainPredecessor(record);
-        boolean needsSuccessor =
-                record.visibility() == Visibility.VISIBLE && !record.isTombstone() && record.key() != RecordDigest.NULL;
+        boolean needsSuccessor = record.visibility() == Visibility.VISIBLE
+                && !(record.isTombstone() && isAtSource)
+                && record.key() != RecordDigest.NULL;
         if (!needsSuccessor || record.key() < firstKey || record.key() > lastKey) return Optional.empty();
-        unexplained.put(record.key(), new Unexplained(record.offset(), isAtSource));
+        unexplained.put(record.key(), new Unexplained(record, isAtSource));
         if (unexplained.size() > maxUnexplained)
             lastKey = unexplained.pollLastEntry().getKey() - 1;
         return Optional.empty();
@@ -146,7 +153,8 @@ public final class LogComparison {
     }
 
     /// A successor may lie beyond the compared range, on either side.
-    private Optional<Mismatch> withoutSuccessor(long end) {
+    private Optional<Mismatch> withoutSuccessor(long start, long end) {
+        explainExpiredTombstones(start);
         for (ClusterReader side : List.of(source, mirror)) {
             long from = end;
             for (int round = 0; round < SEARCH_ROUNDS && !unexplained.isEmpty(); round++) from = search(side, from);
@@ -154,6 +162,26 @@ public final class LogComparison {
         return unexplained.values().stream()
                 .min(Comparator.comparingLong(Unexplained::offset))
                 .map(record -> missing(record, ", and no later record has its key"));
+    }
+
+    /// Compaction removes a tombstone only after the earlier records of its key. The source is read again for them,
+    /// because it may have removed both during the first read.
+    private void explainExpiredTombstones(long from) {
+        long end = unexplained.values().stream()
+                .filter(Unexplained::isTombstone)
+                .mapToLong(Unexplained::offset)
+                .max()
+                .orElse(from);
+        Set<Long> keysWithValue = new HashSet<>();
+        LogCursor there = new LogCursor(source, partition, from, end);
+        for (RecordDigest next; (next = there.peek()) != null; there.advance()) {
+            if (next.visibility() != Visibility.VISIBLE || !unexplained.containsKey(next.key())) continue;
+            if (next.isTombstone()) keysWithValue.remove(next.key());
+            else keysWithValue.add(next.key());
+        }
+        unexplained
+                .entrySet()
+                .removeIf(each -> each.getValue().isTombstone() && !keysWithValue.contains(each.getKey()));
     }
 
     /// Reads to the current end of the log, and returns that.

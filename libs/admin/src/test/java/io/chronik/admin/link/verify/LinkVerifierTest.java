@@ -80,6 +80,18 @@ class LinkVerifierTest {
     }
 
     @Test
+    void aTombstoneThatOnlyTheMirrorHasMustNotDeleteAValueOfTheSource() {
+        source.settings.put("cleanup.policy", "compact");
+        mirror.settings.put("cleanup.policy", "compact");
+        source.append(3, 8).log.remove(5L);
+        mirror.append(3, 8).put(new RecordDigest(5, 1_000, 3, RecordDigest.NULL, 0, RecordDigest.Visibility.VISIBLE));
+        assertDifference("offset 5: the record is only here");
+
+        source.log.remove(2L);
+        assertThat(verify().ok()).as("a tombstone that has expired").isTrue();
+    }
+
+    @Test
     void aDeletedKeyIsFoundAmongMoreKeysThanFitInMemory() {
         for (long deletedKey = 0; deletedKey <= 7; deletedKey++) {
             // Given a source that has compacted the first value of each key, and erased one key or none
