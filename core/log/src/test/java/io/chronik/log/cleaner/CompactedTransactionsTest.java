@@ -202,6 +202,10 @@ class CompactedTransactionsTest {
         producer.abort(log, nowMs);
         nowMs += LogStoreOptions.defaults().producerIdExpirationMs() + 1;
         log.retention().deleteOldSegments(log.view().endOffset(), nowMs);
+        // Without any producer, recovery would not read the snapshot.
+        TransactionalProducer other = new TransactionalProducer(10);
+        other.write(log, nowMs, record("b", "committed"));
+        other.commit(log, nowMs);
         for (int i = 0; i < 4; i++) {
             compactAgain();
             nowMs += RETENTION_MS;
