@@ -275,7 +275,11 @@ final class SegmentedLog implements PartitionLog {
                 FetchedBatches.findProblem(batches, expected, extent.epochs().lastEpoch());
         if (wrong.isPresent()) return new FollowerAppend.Rejected(wrong.get());
         long firstToRead = extent.start();
-        if (inside) restartAt(expected);
+        if (inside) {
+            ProducerSnapshot adopted = producers.before(expected);
+            restartAt(expected);
+            if (!adopted.isEmpty()) tiering.adoptProducers(adopted);
+        }
         if (batches.hasRemaining()) {
             Invariant.check(compaction.canContinueFrom(source.level()), "a follower would miss tombstones or markers");
             compaction.beforeCopying(source.level());

@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.base.Invariant;
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
@@ -54,6 +55,9 @@ final class Following implements ReplicaRole {
     private long leaderHighWatermark;
     /// Whether the end of the log comes from this leader.
     private boolean hasAppended;
+    /// Whether this leader has said where its log starts; see [#isStartInDoubt].
+    private boolean isStartChecked;
+
     /// Set while the leader's log contradicts records that were committed here.
     private Optional<Dispute> disputedEnd = Optional.empty();
 
@@ -161,11 +165,26 @@ final class Following implements ReplicaRole {
                         pendingFetchId,
                         assignment.leader(),
                         assignment.leaderEpoch(),
-                        log.endOffset(),
+                        isStartInDoubt(log) ? FetchPoint.NO_OFFSET : log.endOffset(),
                         log.endOffset() == uncheckedEndOffset ? -1 : lastFetchedEpoch(log),
                         log.startOffset(),
                         knownHighWatermark,
                         settledOffset));
+    }
+
+    /// Whether this log may have deleted offsets that an unclean leader has given to new records. An empty log has no
+    /// leader epoch that could show it, so it acknowledges nothing before it has compared the log start offsets.
+    private boolean isStartInDoubt(LogView log) {
+        return !isStartChecked
+                && log.startOffset() == log.endOffset()
+                && log.startOffset() > 0
+                && mayHaveOtherHistory(log)
+                && !replica.assignment().isr().contains(replica.self);
+    }
+
+    /// Whether an unclean election may have replaced what this replica takes to be committed.
+    private boolean mayHaveOtherHistory(LogView log) {
+        return replica.assignment().uncleanEpoch() > Math.max(replica.highWatermarkEpoch(), lastFetchedEpoch(log));
     }
 
     /// The leader epoch of the last record, or -1 if there is none. The log's latest epoch may have no records.
@@ -263,8 +282,7 @@ final class Following implements ReplicaRole {
     private boolean dropUnprovenEnd() {
         LogView own = replica.log.view();
         long provenOffset = Math.max(replica.highWatermark(), own.cleanEndOffset());
-        if (replica.assignment().uncleanEpoch() > Math.max(replica.highWatermarkEpoch(), own.lastEpoch()))
-            stopAt(DeadEnd.OTHER_HISTORY);
+        if (mayHaveOtherHistory(own)) stopAt(DeadEnd.OTHER_HISTORY);
         else if (provenOffset < own.endOffset()) truncateTo(provenOffset);
         else return false;
         return true;
@@ -298,7 +316,7 @@ final class Following implements ReplicaRole {
         LogView own = replica.log.view();
         if (fetched.leaderStart().offset() < own.endOffset() || own.startOffset() == own.endOffset()) return;
         for (var batch : fetched.records().batches()) {
-            if (batch.baseOffset() < own.endOffset()) replica.restartAt(own.endOffset());
+            if (batch.baseOffset() < own.endOffset()) restartAt(LogStart.confirmed(own.endOffset()));
             return;
         }
     }
@@ -306,6 +324,14 @@ final class Following implements ReplicaRole {
     private void onOutOfRange(FetchResult.OutOfRange range) {
         long startOffset = range.leaderStart().offset();
         long ownEnd = replica.log.view().endOffset();
+        if (isStartInDoubt(replica.log.view())) {
+            long uploadedEnd = replica.remote().isServed() ? replica.remote().endOffset() : 0;
+            if (ownEnd > Math.max(startOffset, uploadedEnd)) {
+                stopAt(DeadEnd.OTHER_HISTORY);
+                return;
+            }
+            isStartChecked = true;
+        }
         if (ownEnd < startOffset || (ownEnd == startOffset && range.producers().isPresent())) restart(range, ownEnd);
         else truncateTo(Math.min(range.leaderEndOffset(), ownEnd));
     }
@@ -316,7 +342,7 @@ final class Following implements ReplicaRole {
         boolean isCommitted = replica.highWatermark() == range.leaderStart().offset()
                 && replica.assignment().uncleanEpoch() <= replica.highWatermarkEpoch();
         if (leaderStart.permits(ownEnd)) {
-            replica.restartAt(range.leaderStart());
+            restartAt(range.leaderStart());
             range.producers().ifPresent(replica.log.tiering()::adoptProducers);
             syncThenFetch();
         } else if (isCommitted) {
@@ -326,6 +352,15 @@ final class Following implements ReplicaRole {
             if (leaderStart.dispute().isPresent()) replica.onDeadEnd(DeadEnd.BELOW_LEADERS_START);
             later(RETRY_FETCH_MS, () -> fetch(replica.log.view()));
         }
+    }
+
+    /// Empties the log. After an unclean election, the leader may have deleted other records than these.
+    private void restartAt(LogStart start) {
+        LogView own = replica.log.view();
+        if (mayHaveOtherHistory(own))
+            replica.log.keepAside(own.startOffset(), start.offset(), replica.wallClock.nowMs());
+        replica.restartAt(start);
+        isStartChecked = true;
     }
 
     // ---- Truncation ----

@@ -134,6 +134,8 @@ class CopiedLogTest {
                 new FollowerPosition(2, 1, CURRENT_EPOCH, point.fetchOffset(), point.lastFetchedEpoch(), 0));
         if (check instanceof FollowerCheck.Diverged(var end, var _))
             return new FetchResult.Diverged(point.fetchId(), end.epoch(), end.endOffset());
+        if (check instanceof FollowerCheck.OutOfRange(var start, long end, var producers))
+            return new FetchResult.OutOfRange(point.fetchId(), start, end, producers);
         PartitionView view = ((FollowerCheck.Serve) check).view();
         try (LogSlice slice = view.log().read(point.fetchOffset(), Long.MAX_VALUE, 1, true)) {
             return new FetchResult.Records(
@@ -302,5 +304,65 @@ class CopiedLogTest {
 
         assertThat(follower.values()).containsExactly("0=committed");
         assertThat(OneReplica.quarantinedValues(follower.disk)).containsExactly("1=lost", "2=lost too");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void aReplicaThatHasDeletedOffsetsWhichAnUncleanLeaderUsesAgainStaysOutOfTheIsr(int startOffset)
+            throws IOException {
+        // Given
+        for (int offset = 0; offset < 4; offset++) {
+            leader.add(batch(offset, offset == 0 ? 0 : 1, "key", "new"));
+            follower.add(batch(offset, 0, "key", "old"));
+        }
+        follower.log.advanceStartOffset(startOffset);
+        Partition returned = follower.start(4, 1, 1);
+
+        // When
+        replicate(leader.start(4, 1, 1), returned);
+
+        // Then
+        assertThat(leader.peers.proposals).isEmpty();
+        assertThat(returned.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
+    }
+
+    @Test
+    void anEmptyReplicaThatStartsWhereAnUncleanLeaderDoesGoesOn() throws IOException {
+        leader.addAll();
+        leader.log.advanceStartOffset(4);
+        follower.log.restartAt(4);
+
+        replicate(leader.start(5, 1, 1), follower.start(4, 1, 1));
+
+        assertThat(TestLogs.readAll(follower.log.view(), 4)).containsExactly("4=v4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void lostRecordsAreKeptAlthoughTheUncleanLeaderHasDeletedTheirOffsets(int startOffset) throws IOException {
+        leader.addAll();
+        leader.log.advanceStartOffset(startOffset);
+        follower.add(batch(0, 0, "balance", "committed"), batch(1, 0, "a", "lost"), batch(2, 0, "b", "lost"));
+
+        replicate(leader.start(5, 1, 1), follower.start(3, 1, 1));
+
+        assertThat(OneReplica.quarantinedValues(follower.disk)).contains("1=lost", "2=lost");
+    }
+
+    @Test
+    void aCopyThatStartsInsideABatchKnowsTheProducersBeforeIt() throws IOException {
+        // Given
+        var _ = leader.log.appendAsLeader(sequenced(0), 0, PartitionLog.Origin.CLIENT, 1);
+        var record = new SimpleRecord(1, new byte[1], new byte[1]);
+        leader.add(MemoryRecords.withRecords(1, Compression.NONE, 0, record, record));
+        leader.log.advanceStartOffset(2);
+        replicate(leader.start(3, -1, 1), follower.start(0, -1, 1));
+        follower.restart();
+
+        // When
+        AppendResult retry = follower.log.appendAsLeader(sequenced(0), 6, PartitionLog.Origin.CLIENT, 1);
+
+        // Then
+        assertThat(retry).isEqualTo(new AppendResult.Duplicate(0, 0, -1));
     }
 }

@@ -15,4 +15,6 @@ public record FetchPoint(
         long highWatermark,
         long settledOffset) {
     public static final long NO_REPORT = -1;
+    /// A `fetchOffset` that acknowledges nothing. Every leader responds with both ends of its log.
+    public static final long NO_OFFSET = -1;
 }
