@@ -12,6 +12,7 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.net.response.SliceRecords;
 import io.chronik.partitions.fetch.FetchTerms.Client;
 import io.chronik.replication.PartitionView;
+import java.io.IOException;
 import java.util.List;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
@@ -92,6 +93,8 @@ final class PartitionReader {
                     partition.data().setRecords(SliceRecords.orEmpty(slice));
                     if (client.readsCommitted() && slice.sizeBytes() > 0)
                         partition.data().setAbortedTransactions(aborted(log, slice, offset, limit));
+                    if (slice.sizeBytes() > 0 && partition.source().mayBeCompactedAt(offset))
+                        partition.data().setRecords(new SliceRecords(thinned(slice)));
                     yield partition;
                 }
                 case ReadResult.Pending(var ready) -> partition.awaiting(ready);
@@ -103,6 +106,14 @@ final class PartitionReader {
         } catch (LogDamaged | LogFailure failure) {
             partition.release();
             return failed(partition, ErrorMapping.of(failure));
+        }
+    }
+
+    private static LogSlice thinned(LogSlice slice) {
+        try {
+            return ThinnedSlice.of(slice);
+        } catch (IOException e) {
+            throw LogFailure.of("read at offset " + slice.baseOffset(), e);
         }
     }
 

@@ -25,7 +25,7 @@ final class SessionPartition implements Runnable {
 
     private volatile @Nullable CompletableFuture<?> awaited;
 
-    private @Nullable Partition replica;
+    private volatile @Nullable Partition replica;
     private long toldHighWatermark = NOT_TOLD;
     private long toldLastStableOffset;
     private long toldLogStartOffset;
@@ -58,6 +58,15 @@ final class SessionPartition implements Runnable {
     PartitionView view() {
         PartitionView view = replica == null ? null : replica.view();
         return view == null || view.role() == PartitionView.Role.IDLE ? null : view;
+    }
+
+    /// Whether compaction may have emptied batches from `offset` on. A topic can have been compacted before it was
+    /// tiered. Any thread.
+    boolean mayBeCompactedAt(long offset) {
+        Partition read = replica;
+        return read == null
+                || read.repair().mayHaveGaps()
+                || offset < read.view().log().startOffset();
     }
 
     /// Returns a view of `found`, after which no change is missed.

@@ -64,10 +64,6 @@ final class Scrubber implements AutoCloseable {
         begin(state.running() ? state : state.started(wallMs.getAsLong()));
     }
 
-    synchronized void startOverIfEnabled() {
-        if (settings.intervalMs().getAsLong() >= 0) begin(state.started(wallMs.getAsLong()));
-    }
-
     synchronized void startOver() {
         requested = true;
         begin(state.started(wallMs.getAsLong()));
