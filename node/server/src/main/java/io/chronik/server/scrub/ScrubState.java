@@ -1,5 +1,6 @@
 package io.chronik.server.scrub;
 
+import io.chronik.metadata.MetadataVersions;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -7,9 +8,11 @@ import java.util.stream.Stream;
 /// or [#NEVER].
 ///
 /// @param partition the directory name of the replica that is being read; they are read in that order
-record ScrubState(long startedMs, long completedMs, boolean running, String partition, long offset) {
+/// @param metadataVersion of the cluster when the scrub started, or 0 from a release that did not store it
+record ScrubState(
+        long startedMs, long completedMs, boolean running, String partition, long offset, int metadataVersion) {
     static final long NEVER = -1;
-    static final ScrubState NONE = new ScrubState(NEVER, NEVER, false, "", 0);
+    static final ScrubState NONE = new ScrubState(NEVER, NEVER, false, "", 0, 0);
 
     /// A node that has just started has more urgent work.
     private static final long AFTER_START_MS = 600_000;
@@ -17,25 +20,28 @@ record ScrubState(long startedMs, long completedMs, boolean running, String part
     private static final String VERSION = "version 1";
 
     /// A start in the future came from a wrong clock, and must not put scrubs off.
-    boolean isDue(long intervalMs, long uptimeMs, long nowMs) {
+    boolean isDue(long intervalMs, int finalizedVersion, long uptimeMs, long nowMs) {
         if (intervalMs < 0 || uptimeMs < Math.min(intervalMs, AFTER_START_MS)) return false;
+        // An earlier release may have left replicas that differ, and no leader epoch that shows it.
+        if (metadataVersion < MetadataVersions.WHOLE_COPIES && finalizedVersion >= MetadataVersions.WHOLE_COPIES)
+            return true;
         return running || startedMs == NEVER || nowMs - startedMs >= intervalMs || nowMs < startedMs;
     }
 
-    ScrubState started(long nowMs) {
-        return new ScrubState(nowMs, completedMs, true, "", 0);
+    ScrubState started(int finalizedVersion, long nowMs) {
+        return new ScrubState(nowMs, completedMs, true, "", 0, finalizedVersion);
     }
 
     ScrubState at(String nextPartition, long nextOffset) {
-        return new ScrubState(startedMs, completedMs, true, nextPartition, nextOffset);
+        return new ScrubState(startedMs, completedMs, true, nextPartition, nextOffset, metadataVersion);
     }
 
     ScrubState completed(long nowMs) {
-        return new ScrubState(startedMs, nowMs, false, "", 0);
+        return new ScrubState(startedMs, nowMs, false, "", 0, metadataVersion);
     }
 
     List<String> lines() {
-        return Stream.of(VERSION, startedMs, completedMs, running, partition, offset)
+        return Stream.of(VERSION, startedMs, completedMs, running, partition, offset, metadataVersion)
                 .map(String::valueOf)
                 .toList();
     }
@@ -48,6 +54,7 @@ record ScrubState(long startedMs, long completedMs, boolean running, String part
                 Long.parseLong(lines.get(2)),
                 Boolean.parseBoolean(lines.get(3)),
                 lines.get(4),
-                Long.parseLong(lines.get(5)));
+                Long.parseLong(lines.get(5)),
+                lines.size() > 6 ? Integer.parseInt(lines.get(6)) : 0);
     }
 }

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +24,7 @@ final class Scrubber implements AutoCloseable {
     /// What a step costs at least, because it opens files.
     private static final long MIN_STEP_BYTES = 64 << 10;
 
-    record Settings(LongSupplier intervalMs, LongSupplier bytesPerSecond) {}
+    record Settings(LongSupplier intervalMs, LongSupplier bytesPerSecond, IntSupplier metadataVersion) {}
 
     private final CheckpointFile file;
     private final Settings settings;
@@ -58,15 +59,19 @@ final class Scrubber implements AutoCloseable {
     }
 
     synchronized void startIfDue() {
-        if (pass != null || !state.isDue(settings.intervalMs().getAsLong(), uptimeMs.getAsLong(), wallMs.getAsLong()))
-            return;
+        if (pass != null
+                || !state.isDue(
+                        settings.intervalMs().getAsLong(),
+                        settings.metadataVersion().getAsInt(),
+                        uptimeMs.getAsLong(),
+                        wallMs.getAsLong())) return;
         requested = false;
-        begin(state.running() ? state : state.started(wallMs.getAsLong()));
+        begin(state.running() ? state : state.started(settings.metadataVersion().getAsInt(), wallMs.getAsLong()));
     }
 
     synchronized void startOver() {
         requested = true;
-        begin(state.started(wallMs.getAsLong()));
+        begin(state.started(settings.metadataVersion().getAsInt(), wallMs.getAsLong()));
     }
 
     private void begin(ScrubState from) {

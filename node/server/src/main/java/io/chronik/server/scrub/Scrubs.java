@@ -18,7 +18,6 @@ import io.chronik.partitions.repair.ReplicaComparison;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.NodeContext;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /// Connects the scrubber to a node. Nothing else of this package is loaded during a start.
@@ -56,12 +55,8 @@ public final class Scrubs {
                         local.get().scrubber(),
                         repairs.status(),
                         cluster.replicas().maintenance().abandonedCompactions().size()));
-        AtomicBoolean awaitsUpgrade = new AtomicBoolean();
         node.lanes().every(CHECK_MS, () -> {
             if (!hasOpenedReplicas(cluster)) return;
-            // An earlier release may have left replicas that differ, and no leader epoch that shows it.
-            if (!hasWholeCopies(cluster)) awaitsUpgrade.set(true);
-            else if (awaitsUpgrade.getAndSet(false)) local.get().scrubber().startOverIfEnabled();
             local.get().scrubber().startIfDue();
             disputes.get().settle();
             confirmations.get().check();
@@ -82,10 +77,6 @@ public final class Scrubs {
                                 .execute(request.guarded(() -> handler.accept(request))));
     }
 
-    private static boolean hasWholeCopies(ClusterContext cluster) {
-        return MetadataVersions.finalized(cluster.metadata().image()) >= MetadataVersions.WHOLE_COPIES;
-    }
-
     private static boolean hasOpenedReplicas(ClusterContext cluster) {
         ClusterImage image = cluster.metadata().image();
         boolean hasOnlyTrash =
@@ -100,7 +91,8 @@ public final class Scrubs {
                 new CheckpointFile(new FileDisk(), config.storage().directory().resolve("scrub-progress")),
                 new Scrubber.Settings(
                         new DynamicLong("chronik.scrub.interval.ms", cluster.metadata()::image, config),
-                        new DynamicLong("chronik.scrub.bytes.per.second", cluster.metadata()::image, config)),
+                        new DynamicLong("chronik.scrub.bytes.per.second", cluster.metadata()::image, config),
+                        () -> MetadataVersions.finalized(cluster.metadata().image())),
                 cluster.replicas().wallClock()::nowMs,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
                 from -> new ScrubPass(

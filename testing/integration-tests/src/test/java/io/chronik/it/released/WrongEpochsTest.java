@@ -67,9 +67,7 @@ class WrongEpochsTest {
 
         assertReplicasBecomeEqual();
 
-        chronik("cluster upgrade finalize");
-        ClusterProcess.await("a scrub on each node")
-                .until(() -> nodes.stream().allMatch(node -> node.hasLogged("scrub completed")));
+        chronik("scrub start --wait");
         assertThat(nodes).noneMatch(node -> node.hasLogged("replicas have different"));
     }
 
