@@ -22,6 +22,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - A transaction marker is kept while its transaction has records, and is then treated like a tombstone. It also
 ///   notes how far the log was compacted then, because later records may be what has replaced those.
 /// - Neither goes before the [PurgeLimit] allows it.
+/// - A producer's last marker stays whole: it has the coordinator epoch, and some clients fail on an empty marker.
 /// - The last batch of each segment keeps its header even without records, so that offsets continue from it. So do
 ///   the [KeptHeaders].
 final class CompactionFilter {
@@ -122,6 +123,7 @@ final class CompactionFilter {
                     EndMarker.withCompactedEndOffset(batch, dedupedEndOffset),
                     new Kept(all, false, true, BatchHeader.maxTimestamp(batch, 0)));
         }
+        if (keptHeaders.hasProducerState(batch)) return batch;
         if (noted.getAsLong() > dedupedEndOffset
                 || !policy.mayPurge(noted.getAsLong(), BatchHeader.baseTimestamp(batch, 0))) return batch;
         purgedEndOffset = Math.max(purgedEndOffset, noted.getAsLong());
@@ -135,8 +137,9 @@ final class CompactionFilter {
     }
 
     private ByteBuffer withoutRecords(ByteBuffer batch) {
-        if (staysEmpty(batch)) return BatchRewrite.emptied(batch);
-        return keptHeaders.beginsEpoch(batch) ? BatchRewrite.withoutProducer(batch) : NOTHING;
+        if (keptHeaders.hasProducerState(batch)) return BatchRewrite.emptied(batch);
+        boolean isNeeded = keptHeaders.beginsEpoch(batch) || BatchHeader.lastOffset(batch, 0) == segmentLastOffset;
+        return isNeeded ? BatchRewrite.withoutProducer(batch) : NOTHING;
     }
 
     private Kept kept(ByteBuffer batch, int count) {
@@ -173,9 +176,5 @@ final class CompactionFilter {
             return true;
         purgedEndOffset = Math.max(purgedEndOffset, endOffset(batch));
         return false;
-    }
-
-    private boolean staysEmpty(ByteBuffer batch) {
-        return keptHeaders.hasProducerState(batch) || BatchHeader.lastOffset(batch, 0) == segmentLastOffset;
     }
 }

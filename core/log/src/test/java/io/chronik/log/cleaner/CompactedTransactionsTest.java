@@ -231,7 +231,7 @@ class CompactedTransactionsTest {
             compactAgain();
             nowMs += RETENTION_MS;
         }
-        assertThat(markers()).isEmpty();
+        assertThat(markers()).as("some clients fail on an emptied marker").containsExactly(1L);
 
         // When
         disk.kill();
