@@ -92,7 +92,6 @@ public final class Tags {
     public static final int MEMBER_CALL = 30_210;
     public static final int COMMIT_MARK = 30_211;
     public static final int OTHER_HISTORY = 30_212;
-    public static final int NAMES_PEERS = 30_213;
     public static final int OWN_CONFIGS = 30_295;
     public static final int SIZE_LIMIT = 30_296;
 

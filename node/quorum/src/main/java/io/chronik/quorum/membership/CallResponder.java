@@ -14,16 +14,14 @@ import org.apache.kafka.common.protocol.Message;
 /// never blocks.
 public final class CallResponder {
     private final int nodeId;
-    private final boolean namesPeers;
     private final CompletableFuture<MemberCall> firstCall = new CompletableFuture<>();
     private volatile Consumer<MemberCall> listener = _ -> {};
     private volatile Supplier<Optional<CommitMark>> mark;
     private volatile boolean hasOtherHistory;
 
-    /// `namesPeers` tells whether the configuration names another node. `stored` is the mark in the data directory.
-    public CallResponder(int nodeId, boolean namesPeers, Supplier<Optional<CommitMark>> stored) {
+    /// `stored` is the mark in the data directory.
+    public CallResponder(int nodeId, Supplier<Optional<CommitMark>> stored) {
         this.nodeId = nodeId;
-        this.namesPeers = namesPeers;
         this.mark = stored;
     }
 
@@ -32,9 +30,9 @@ public final class CallResponder {
             firstCall.complete(call);
             listener.accept(call);
         });
-        if (hasOtherHistory) TaggedFields.add(response, Tags.OTHER_HISTORY, new byte[0]);
-        else mark.get().ifPresent(known -> known.addTo(response));
-        return namesPeers ? TaggedFields.add(response, Tags.NAMES_PEERS, new byte[0]) : response;
+        if (hasOtherHistory) return TaggedFields.add(response, Tags.OTHER_HISTORY, new byte[0]);
+        mark.get().ifPresent(known -> known.addTo(response));
+        return response;
     }
 
     public CompletableFuture<MemberCall> firstCall() {
@@ -59,9 +57,5 @@ public final class CallResponder {
 
     static boolean hasOtherHistory(DescribeClusterResponseData response) {
         return TaggedFields.find(response, Tags.OTHER_HISTORY).isPresent();
-    }
-
-    static boolean namesPeers(DescribeClusterResponseData response) {
-        return TaggedFields.find(response, Tags.NAMES_PEERS).isPresent();
     }
 }

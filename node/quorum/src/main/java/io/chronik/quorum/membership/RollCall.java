@@ -1,6 +1,5 @@
 package io.chronik.quorum.membership;
 
-import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.host.config.HostPort;
 import io.chronik.net.peer.PeerConnection;
@@ -27,12 +26,6 @@ import org.jspecify.annotations.Nullable;
 public final class RollCall {
     /// The pause between calls of a member that does not respond.
     public static final long MISSING_MS = 40;
-    /// How long a member that names peers is absent before its calls slow down. Until then it may be restarted by
-    /// hand, with other options.
-    static final long LONG_ABSENCE_MS = 600_000;
-
-    private static final Backoff BACKOFF = new Backoff(MISSING_MS, 1_000);
-
     /// Notices a machine that has gone without closing its connections.
     static final long PRESENT_MS = 5_000;
     /// No process restarts faster, and the failover goes first.
@@ -55,12 +48,6 @@ public final class RollCall {
         Member member;
         /// The timer of the next call, while the last one has had a response.
         Lane.@Nullable Timer resting;
-
-        /// Whether its last response said that its configuration names another node.
-        boolean namesPeers;
-
-        long respondedMs;
-        long pauseMs;
 
         Callee(Member member) {
             this.member = member;
@@ -135,23 +122,14 @@ public final class RollCall {
     private void onResponse(Callee callee, @Nullable DescribeClusterResponseData response) {
         if (stopped) return;
         if (response == null) {
-            callee.pauseMs = mayBackOff(callee) ? BACKOFF.after(callee.pauseMs) : MISSING_MS;
-            lane.after(callee.pauseMs, () -> call(callee));
+            lane.after(MISSING_MS, () -> call(callee));
             return;
         }
         boolean isOwn = response.clusterId().equals(quorum.toString());
-        callee.namesPeers = isOwn && CallResponder.namesPeers(response);
-        callee.respondedMs = lane.nowMs();
         if (isOwn) CommitMark.in(response).ifPresent(mark -> floor.raise(callee.nodeId(), mark.leastEnd()));
         if (isOwn && CallResponder.hasOtherHistory(response)) withOtherHistory.add(callee.nodeId());
         else withOtherHistory.remove(callee.nodeId());
         callee.resting = lane.after(PRESENT_MS, () -> call(callee));
-    }
-
-    /// A member that names peers asks them before it bootstraps. But while the election floor applies, this node
-    /// must hear at once what a returning member has committed.
-    private boolean mayBackOff(Callee callee) {
-        return callee.namesPeers && floor.hasEnded() && lane.nowMs() - callee.respondedMs >= LONG_ABSENCE_MS;
     }
 
     private void onClosed(int nodeId) {

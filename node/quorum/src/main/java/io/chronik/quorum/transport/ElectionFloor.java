@@ -27,10 +27,6 @@ public final class ElectionFloor {
         floor = null;
     }
 
-    public synchronized boolean hasEnded() {
-        return ended;
-    }
-
     /// Whether a request may be sent or handled.
     public boolean admits(ApiMessage request) {
         return !(request instanceof VoteRequestData vote)

@@ -68,8 +68,7 @@ public record NodeResources(
                 .identity(config.nodeId())
                 .flatMap(identity -> CommitMark.read(directory.progress(), identity));
         directory.ballast().releaseIfFull();
-        CallResponder calls =
-                new CallResponder(config.nodeId(), !config.cluster().bootstrapsAlone(), () -> mark);
+        CallResponder calls = new CallResponder(config.nodeId(), () -> mark);
         DataDisk disk =
                 new DataDisk(new ProbeFile(new FileDisk(), config.storage().directory()));
         LogStore store = context.lifecycle().onStop(openStore(node, disk));
