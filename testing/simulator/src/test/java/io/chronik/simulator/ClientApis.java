@@ -21,8 +21,10 @@ import io.chronik.partitions.api.records.ProduceMeter;
 import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.partitions.coordinator.ReplicaCoordinatorLog;
 import io.chronik.quorum.controller.MetadataService;
+import io.chronik.replication.HighWatermarkListener;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.feature.ApiRegistry;
+import io.chronik.simulator.client.GroupMembers;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.transactions.TransactionsFeature;
 import io.chronik.transactions.api.TransactionApis;
@@ -42,8 +44,8 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// The group and transaction request handlers of one simulated process, wired as in a real node.
 public final class ClientApis {
-    private static final Settings USUAL = Settings.of(Map.of("offsets.commit.timeout.ms", "400"));
-    /// State lasts as long as by default, but the timers that look for it do not follow the [Calendar].
+    private static final Settings USUAL = Settings.of(Map.of("offsets.commit.timeout.ms", "400", "group.consumer.session.timeout.ms", Integer.toString(GroupMembers.SESSION_MS), "group.consumer.min.session.timeout.ms", "100", "group.consumer.heartbeat.interval.ms", "50", "group.consumer.min.heartbeat.interval.ms", "50", "group.consumer.assignment.interval.ms", "0"));
+    /// State lasts as long as by default, but the timers that look for it do not follow the `Calendar`.
     private static final Settings AGING = Settings.of(Map.of(
             "offsets.commit.timeout.ms",
             "400",
@@ -100,7 +102,7 @@ public final class ClientApis {
             MetadataService metadata,
             PartitionRegistry registry,
             Cluster cluster) {
-        Settings settings = cluster.ages() ? AGING : USUAL;
+        Settings settings = cluster.has(Feature.CALENDAR) ? AGING : USUAL;
         SimulatedProcess process = node.process();
         PeerNetwork peers = node.peers();
         AdvertisedAddress addresses = (id, _) -> Optional.of(new AdvertisedAddress.Endpoint("node-" + id, 9092));

@@ -3,6 +3,7 @@ package io.chronik.simulator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.SimulatedTopics.OfCoordinator;
@@ -23,24 +24,31 @@ import io.chronik.simulator.oracle.Oracle;
 import io.chronik.simulator.queues.QueueOperator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// A whole simulated cluster: 3 to 5 nodes, their metadata quorum, a network, clients, and the oracles that check
 /// them.
 public final class Cluster {
     private static final boolean TRACE = Boolean.getBoolean("sim.trace");
 
-    /// How many seeds have groups, or transactions: their coordinators cost time.
-    private static final int GROUPS_PERCENT = Integer.getInteger("sim.groups.percent", 20);
+    /// Disks that are slow stay so after the faults, and a transaction waits for several of their syncs.
+private static final int PATIENCE_MS = 8_000;
+private static final int POLL_MS = 20;
 
-    private static final int TRANSACTIONS_PERCENT = Integer.getInteger("sim.transactions.percent", 20);
-    private static final int TIERED_TRANSACTIONS_PERCENT = 35;
-    private static final int AGING_PERCENT = 60;
-    /// Beside an absent node, most faults stop the producers, and with them the calendar.
-    private static final int AGING_FAULT_RARITY = 4;
+private final Scenario scenario;
+private final Set<Enum<?>> reached = new HashSet<>();
 
     private final VirtualTime time = new VirtualTime();
     private final EventDigest digest = new EventDigest();
@@ -60,74 +68,39 @@ public final class Cluster {
     private final List<Consumer<Replica>> replicaListeners = new ArrayList<>();
     private Workload workload = Workload.PLAIN;
     private ClientApis.Extra extraApis = ClientApis.Extra.NONE;
-    private final boolean ages;
+    private @Nullable Runnable recordDeletion;
     private long agedMs;
     private long connections;
     private double runnablePerCpu;
 
-    public static boolean hasTransactions(long seed) {
-        return new SeededRandom(seed, "transactions").percent(TRANSACTIONS_PERCENT);
-    }
-
-    enum Kind {
-        PLAIN,
-        /// Has no coordinators, and all its producers write to the mirror.
-        MIRROR,
-        /// Has more topics, none of them on its last node, and automatic moves.
-        GROWING,
-        /// Has the topics that a share group needs, and no consumer groups.
-        QUEUE,
-        /// Has one or two topics that can be tiered, no consumer groups, and transactions more often.
-        TIERED,
-        /// Has a queue on topics that can be tiered, at the newest metadata version.
-        COMBINED,
-        /// Has groups and transactions, at the newest metadata version. Its calendar runs for months.
-        AGING
-    }
-
-    Cluster(long seed) {
-        this(seed, Kind.PLAIN);
-    }
-
-    Cluster(long seed, Kind kind) {
-        boolean mirror = kind == Kind.MIRROR;
-        boolean grows = kind == Kind.GROWING;
-        boolean queue = kind == Kind.QUEUE || kind == Kind.COMBINED;
-        boolean tiered = kind == Kind.TIERED || kind == Kind.COMBINED;
-        this.ages = kind == Kind.AGING;
-        SeededRandom chance = new SeededRandom(seed, "cluster");
-        this.badMachine = new BadMachine(this, seed);
-        this.oracle = new Oracle(this, new SeededRandom(seed, "oracle"));
-        this.faults = Faults.of(new SeededRandom(seed, "faults"), ages ? AGING_FAULT_RARITY : 1);
-        this.network = new SimulatedNetwork(time, new SeededRandom(seed, "network"), faults);
-        int nodeCount = (int) chance.between(grows ? 4 : 3, 5);
-        SeededRandom ofGroups = new SeededRandom(seed, "groups");
-        boolean hasGroups = ofGroups.percent(ages ? AGING_PERCENT : GROUPS_PERCENT) && !mirror && !queue && !tiered;
-        int offsetsCount = hasGroups ? (int) ofGroups.between(1, 2) : 0;
-        SeededRandom ofTransactions = new SeededRandom(seed, "transactions");
-        int transactionsPercent = ages ? AGING_PERCENT : tiered ? TIERED_TRANSACTIONS_PERCENT : TRANSACTIONS_PERCENT;
-        int stateCount =
-                ofTransactions.percent(transactionsPercent) && !mirror ? (int) ofTransactions.between(1, 2) : 0;
-        if (stateCount > 0 && !hasGroups && !queue && !tiered && ofTransactions.percent(60)) offsetsCount = 1;
-        this.topics = new SimulatedTopics(
+    public Cluster(Scenario scenario) {
+this.scenario = scenario;
+long seed = scenario.seed();
+boolean mirror = has(Feature.LINK);
+boolean grows = has(Feature.GROWTH);
+boolean queue = has(Feature.QUEUE);
+SeededRandom chance = chance("cluster");
+this.badMachine = new BadMachine(this, seed);
+this.oracle = new Oracle(this, chance("oracle"));
+this.faults = scenario.faults();
+this.network = new SimulatedNetwork(time, chance("network"), faults);
+int nodeCount = (int) chance.between(grows || has(Feature.NEW_REPLICAS) ? 4 : 3, 5);
+SeededRandom ofGroups = scenario.chance(Feature.GROUPS);
+int offsetsCount = scenario.hasAny(Feature.GROUPS, Feature.MEMBERS) ? (int) ofGroups.between(1, 2) : 0;
+SeededRandom ofTransactions = scenario.chance(Feature.TRANSACTIONS);
+int stateCount = has(Feature.TRANSACTIONS) ? (int) ofTransactions.between(1, 2) : 0;
+if (stateCount > 0 && offsetsCount == 0 && !queue && !has(Feature.TIERS) && ofTransactions.percent(60)) offsetsCount = 1;
+this.topics = new SimulatedTopics(
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 (int) (grows ? chance.between(6, 10) : 0),
-                queue || tiered || ages,
+                scenario.hasAny(Feature.QUEUE, Feature.TIERS, Feature.CALENDAR, Feature.COMPACTION),
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
-        boolean isFinalized = badMachine.exists() || kind == Kind.COMBINED || ages;
-        // These seeds stay at the metadata version of an upgrade that is not finalized.
-        if (queue && !isFinalized)
-            topics.bootstrap().add(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.QUEUES));
-        if (tiered && !isFinalized)
-            topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS));
-        if (isFinalized)
-            topics.bootstrap()
-                    .addFirst(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LONG_ABSENCES));
-        if (mirror) topics.addMirror();
+        scenario.version().ifPresent(version -> topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, version)));
+if (mirror) topics.addMirror(); if (has(Feature.COMPACTION)) topics.compactFirst();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
         for (int id = 1; id <= nodeCount; id++)
@@ -138,7 +111,7 @@ public final class Cluster {
             clients.add(new SimulatedClient(id, partition, this, new SeededRandom(seed, "client " + id)));
         }
         this.groups = new SimulatedGroups(this, seed);
-        if (hasGroups) groups.addPlain(ofGroups);
+        if (has(Feature.GROUPS)) groups.addPlain(ofGroups);
         this.transactions = new SimulatedTransactions(this);
         if (stateCount > 0) transactions.add(seed, queue ? 1 : (int) ofTransactions.between(1, 3));
         for (TransactionalId id : transactions.ids()) if (id.hasGroup()) groups.addTransactional(id.committed());
@@ -228,7 +201,65 @@ public final class Cluster {
         };
     }
 
-    public Workload workload() {
+    /// Replaces the way in which the operator deletes records.
+public void deleteRecordsWith(Runnable deletion) { recordDeletion = deletion; }
+
+Optional<Runnable> recordDeletion() { return Optional.ofNullable(recordDeletion); }
+
+/// Cuts a node off from all others. The result connects it again.
+public Runnable isolate(int node) {
+List<Integer> others = nodes.stream().map(SimulatedNode::id).filter(id -> id != node).toList();
+for (int other : others) { network.cut(node, other); network.cut(other, node); }
+return () -> others.forEach(other -> { network.heal(node, other); network.heal(other, node); });
+}
+
+public void runFor(long ms) { time.runUntilMs(time.nowMs() + ms); }
+
+/// Runs `action` every `periodMs` on average, until the faults end.
+public void every(long periodMs, SeededRandom chance, Runnable action) {
+time.afterMs(chance.between(1, 2 * periodMs), () -> {
+if (network.isCalm()) return;
+action.run();
+every(periodMs, chance, action);
+});
+}
+
+public void awaitThat(String failure, BooleanSupplier isDone) { await(failure, () -> Optional.of("timed out").filter(_ -> !isDone.getAsBoolean())); }
+
+/// Runs until nothing is `remaining`, and fails if that takes too long.
+public void await(String failure, Supplier<Optional<?>> remaining) { await(failure, remaining, PATIENCE_MS, () -> 0); }
+
+/// The time limit begins again whenever `progress` rises.
+public void await(String failure, Supplier<Optional<?>> remaining, long limitMs, LongSupplier progress) {
+long sinceMs = time.nowMs();
+for (Optional<?> left; (left = remaining.get()).isPresent(); ) {
+boolean isLate = time.nowMs() - sinceMs > limitMs;
+Oracle.check(!isLate || badMachine.skipLostRecords(), "%s: %s", failure, left.get());
+long before = progress.getAsLong();
+runFor(POLL_MS);
+if (isLate || progress.getAsLong() > before) sinceMs = time.nowMs();
+}
+}
+
+public Scenario scenario() { return scenario; }
+
+public boolean has(Feature feature) { return scenario.features().contains(feature); }
+
+public SeededRandom chance(String name) { return new SeededRandom(scenario.seed(), name); }
+
+/// The cases that the run has reached. Activities add to it.
+public Set<Enum<?>> reached() { return reached; }
+
+/// The committed state of a partition.
+public PartitionImage state(int index) { return topics.partition(image(), index); }
+
+/// The open replicas of a partition.
+public List<Replica> replicas(int index) { return nodes.stream().flatMap(node -> node.running().flatMap(running -> running.replica(index)).stream()).toList(); }
+
+/// The open replicas of all partitions.
+public Stream<Replica> replicas() { return IntStream.range(0, topics.count()).boxed().flatMap(index -> replicas(index).stream()); }
+
+public Workload workload() {
         return workload;
     }
 
@@ -240,13 +271,10 @@ public final class Cluster {
         return time;
     }
 
-    /// Whether [#age] is used.
-    public boolean ages() {
-        return ages;
-    }
+
 
     /// Moves the wall clocks of all machines on at once. Timers and timeouts do not notice it.
-    void age(long ms) {
+    public void age(long ms) {
         agedMs += ms;
     }
 
@@ -316,7 +344,7 @@ public final class Cluster {
         return clients;
     }
 
-    SimulatedGroups groups() {
+    public SimulatedGroups groups() {
         return groups;
     }
 

@@ -5,16 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// A seed reproduces a bug only if it runs the same way everywhere.
 @Tag("simulation")
 class DeterminismTest {
-    private static final int SEEDS = 20;
-    private static final int QUEUE_SEEDS = 6;
+    private static final int SEEDS = 40;
 
     /// Prints a digest per seed.
     static final class InItsOwnJvm {
@@ -25,14 +24,7 @@ class DeterminismTest {
         }
     }
 
-    private static List<String> digests() {
-        List<String> digests = new ArrayList<>();
-        for (long seed = 0; seed < SEEDS; seed++)
-            digests.add(ShrunkCaps.call(seed, Simulation::run).digest());
-        for (long seed = 0; seed < QUEUE_SEEDS; seed++)
-            digests.add(ShrunkCaps.call(seed, QueueSimulation::run).digest());
-        return digests;
-    }
+private static List<String> digests() { return LongStream.range(0, SEEDS).mapToObj(seed -> ShrunkCaps.call(seed, _ -> Simulation.run("free", seed)).digest()).toList(); }
 
     @Test
     void aSeedIsTheSameInAnotherJvm() throws IOException, InterruptedException {
@@ -51,6 +43,6 @@ class DeterminismTest {
 
         // Then
         assertThat(other.waitFor()).isZero();
-        assertThat(theirs).hasSize(SEEDS + QUEUE_SEEDS).doesNotHaveDuplicates().isEqualTo(digests());
+        assertThat(theirs).hasSize(SEEDS ).doesNotHaveDuplicates().isEqualTo(digests());
     }
 }

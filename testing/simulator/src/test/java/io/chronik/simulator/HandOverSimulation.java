@@ -40,7 +40,7 @@ public final class HandOverSimulation {
     static void run(long seed) {
         SeededRandom chance = new SeededRandom(seed, "hand-over");
         Cluster cluster = Stream.generate(
-                        () -> new Cluster(chance.between(BadMachine.FIRST_SEED, 2 * BadMachine.FIRST_SEED)))
+                        () -> new Cluster(Preset.CLUSTER.draw(chance.between(BadMachine.FIRST_SEED, 2 * BadMachine.FIRST_SEED))))
                 .filter(HandOverSimulation::isSuitable)
                 .findFirst()
                 .orElseThrow();
@@ -56,8 +56,7 @@ public final class HandOverSimulation {
                 && !cluster.faults().journal()
                 && !cluster.topics().hasCoordinators()
                 && IntStream.range(0, cluster.topics().count())
-                        .allMatch(index -> cluster.topics()
-                                        .partition(cluster.image(), index)
+                        .allMatch(index -> cluster.state(index)
                                         .replicas()
                                         .size()
                                 >= 3);
@@ -81,10 +80,10 @@ public final class HandOverSimulation {
         pass(5);
         cluster.clients().forEach(SimulatedClient::stop);
         pass(8);
-        for (int i = 0; i < 10 && !cluster.quorum().isSettled(); i++) passMs(20);
+        
         Oracle.check(
                 cluster.image().nodes().values().stream().allMatch(NodeImage::mayLead), "H5: a node has not returned");
-        cluster.oracle().atEnd();
+        cluster.oracle().checkAtRest();
     }
 
     private void oneBadMachine(Outage outage) {
@@ -166,11 +165,11 @@ public final class HandOverSimulation {
                         .commands());
         SimulatedClient next = new SimulatedClient(cluster.clients().size() + 1, writer.partition(), cluster, chance);
         cluster.clients().add(next);
-        passMs(10);
+        cluster.runFor(10);
         next.start();
         for (int i = 0; i < 50; i++) {
             client.read(stale, writer.partition());
-            passMs(5);
+            cluster.runFor(5);
         }
         stale.diskSpeed().recover();
     }
@@ -178,7 +177,7 @@ public final class HandOverSimulation {
     private StaleClient leased(SimulatedNode leader) {
         StaleClient client = new StaleClient(cluster);
         client.read(leader, writer.partition());
-        for (int ms = 0; ms < SESSION_MS && client.responses() < 3; ms++) passMs(1);
+        for (int ms = 0; ms < SESSION_MS && client.responses() < 3; ms++) cluster.runFor(1);
         Oracle.check(client.successes() == 3, "H3: a healthy leader has no lease");
         return client;
     }
@@ -188,21 +187,19 @@ public final class HandOverSimulation {
     }
 
     private PartitionImage written() {
-        return cluster.topics().partition(cluster.image(), writer.partition());
+        return cluster.state(writer.partition());
     }
 
     private List<Integer> leaderEpochs() {
         return IntStream.range(0, cluster.topics().count())
                 .mapToObj(index ->
-                        cluster.topics().partition(cluster.image(), index).leaderEpoch())
+                        cluster.state(index).leaderEpoch())
                 .toList();
     }
 
     private void pass(int sessions) {
-        passMs(sessions * SESSION_MS);
+        cluster.runFor(sessions * SESSION_MS);
     }
 
-    private void passMs(long ms) {
-        cluster.time().runUntilMs(cluster.time().nowMs() + ms);
-    }
+
 }

@@ -2,8 +2,8 @@ package io.chronik.simulator;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.replication.Partition;
 import io.chronik.simulator.client.Operator;
-import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.environment.Faults;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
@@ -11,23 +11,19 @@ import java.util.Collections;
 import java.util.List;
 
 /// Injects the seed's [Faults] into a cluster until it is told to stop.
-final class Nemesis {
+public final class Nemesis {
     private final Cluster cluster;
     private final SeededRandom chance;
     private final Operator operator;
     private boolean over;
 
-    Nemesis(Cluster cluster, SeededRandom chance) {
+    public Nemesis(Cluster cluster, SeededRandom chance) {
         this.cluster = cluster;
         this.chance = chance;
         this.operator = new Operator(cluster);
     }
 
-    void start() {
-        start(this::deleteRecords);
-    }
-
-    void start(Runnable deleteRecords) {
+    public void start() {
         Faults faults = cluster.faults();
         every(faults.killMs(), () -> crash(chance.pick(cluster.nodes()), false));
         every(faults.powerCutMs(), () -> crash(chance.pick(cluster.nodes()), true));
@@ -44,8 +40,7 @@ final class Nemesis {
         every(faults.controllerChangeMs(), () -> cluster.quorum().elect());
         every(faults.reassignMs(), this::reassign);
         every(faults.configureMs(), () -> operator.configure(anyPartition()));
-        every(faults.deleteRecordsMs(), deleteRecords);
-        cluster.badMachine().start();
+        every(faults.deleteRecordsMs(), cluster.recordDeletion().orElse(this::deleteRecords));
     }
 
     private void every(int periodMs, Runnable fault) {
@@ -58,9 +53,9 @@ final class Nemesis {
     }
 
     /// Everything is up and connected again.
-    void stop() {
+    public void stop() {
         over = true;
-        cluster.badMachine().stop();
+        
         cluster.network().calmDown();
         for (SimulatedNode node : cluster.nodes()) {
             node.running().ifPresentOrElse(running -> running.process().resume(), node::start);
@@ -80,7 +75,7 @@ final class Nemesis {
 
     /// A node that is in no in-sync set comes back with an empty disk. (While it is in one, nobody could tell its loss
     /// from a second fault that leaves it as the last member.)
-    void loseDisk() {
+    public void loseDisk() {
         SimulatedNode node =
                 cluster.badMachine().exists() ? cluster.badMachine().node() : chance.pick(cluster.nodes());
         if (!node.isUp()) return;
@@ -179,7 +174,7 @@ final class Nemesis {
     private void moveLeader() {
         int partition = anyPartition();
         List<Integer> replicas = new ArrayList<>(
-                cluster.topics().partition(cluster.image(), partition).replicas());
+                cluster.state(partition).replicas());
         if (chance.percent(80)) {
             Collections.rotate(replicas, 1);
             operator.reassign(partition, replicas);
@@ -189,7 +184,7 @@ final class Nemesis {
 
     private void reassign() {
         int partition = anyPartition();
-        PartitionImage state = cluster.topics().partition(cluster.image(), partition);
+        PartitionImage state = cluster.state(partition);
         if (state.moving() && chance.percent(30)) {
             operator.cancelReassignment(partition);
             return;
@@ -202,28 +197,15 @@ final class Nemesis {
         operator.reassign(partition, ids.subList(0, Math.max(minInSync, Math.min(ids.size(), wanted))));
     }
 
-    /// Never what a producer may still be known by: a replica that never had it takes any of its batches for the first,
-    /// and so does Kafka.
-    private void deleteRecords() {
-        int partition = chance.below(cluster.topics().dataCount());
-        long bound = Long.MAX_VALUE;
-        for (SimulatedClient client : cluster.clients()) bound = Math.min(bound, client.needsFrom(partition));
-        long needed = Math.min(bound, cluster.oracle().neededByTransactions(partition));
-        for (SimulatedNode node : cluster.nodes()) {
-            node.running()
-                    .ifPresent(running -> running.process()
-                            .run(() -> running.replica(partition)
-                                    .ifPresent(replica -> replica.partition()
-                                            .lane()
-                                            .execute(() -> {
-                                                long highWatermark = replica.partition()
-                                                        .view()
-                                                        .highWatermark();
-                                                long before = chance.between(0, highWatermark / 2);
-                                                var _ = replica.partition()
-                                                        .retention()
-                                                        .deleteRecordsBefore(Math.min(before, needed));
-                                            }))));
-        }
-    }
+private void deleteRecords() {
+int index = chance.below(cluster.topics().dataCount());
+long needed = cluster.oracle().neededByProducers(index);
+for (Replica replica : cluster.replicas(index)) {
+Partition partition = replica.partition();
+replica.running().process().run(() -> partition.lane().execute(() -> {
+long before = chance.between(0, partition.view().highWatermark() / 2);
+var _ = partition.retention().deleteRecordsBefore(Math.min(before, needed));
+}));
+}
+}
 }

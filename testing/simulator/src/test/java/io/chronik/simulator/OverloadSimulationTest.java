@@ -23,9 +23,9 @@ class OverloadSimulationTest {
 
         // When
         cluster.nodes().forEach(node -> process(node).stop());
-        run(cluster, 3_000);
+        cluster.runFor(3_000);
         cluster.nodes().forEach(node -> process(node).resume());
-        run(cluster, 400);
+        cluster.runFor(400);
 
         // Then
         assertThat(Standing.of(cluster)).isEqualTo(before);
@@ -43,9 +43,9 @@ class OverloadSimulationTest {
             boolean controls = cluster.quorum().leader().orElseThrow().node() == node.id();
             process(node).stop();
             // Longer than the timeouts: the quorum waits 30 to 200 ms for its leader.
-            run(cluster, controls ? 220 : 600);
+            cluster.runFor(controls ? 220 : 600);
             process(node).resume();
-            run(cluster, 200);
+            cluster.runFor(200);
         }
 
         // Then
@@ -60,7 +60,7 @@ class OverloadSimulationTest {
 
         // When
         process(cluster.node(1)).stop();
-        run(cluster, 5_000);
+        cluster.runFor(5_000);
 
         // Then
         assertThat(cluster.image().node(1).orElseThrow().fenced()).isTrue();
@@ -72,8 +72,7 @@ class OverloadSimulationTest {
             return new Standing(
                     cluster.quorum().epoch(),
                     IntStream.range(0, cluster.topics().count())
-                            .mapToObj(index -> cluster.topics()
-                                    .partition(cluster.image(), index)
+                            .mapToObj(index -> cluster.state(index)
                                     .leaderEpoch())
                             .toList(),
                     cluster.nodes().stream().map(SimulatedNode::clientDropCount).toList());
@@ -83,17 +82,17 @@ class OverloadSimulationTest {
     private static Cluster overloaded(long seed) {
         Cluster cluster = settled(seed);
         cluster.setRunnablePerCpu(20);
-        run(cluster, 200);
+        cluster.runFor(200);
         return cluster;
     }
 
     /// Without faults, and after leadership has moved to the preferred replicas.
     private static Cluster settled(long seed) {
-        Cluster cluster = new Cluster(seed);
+        Cluster cluster = new Cluster(Preset.CLUSTER.draw(seed));
         cluster.network().calmDown();
         cluster.nodes().forEach(SimulatedNode::start);
         cluster.quorum().begin();
-        run(cluster, SETTLED_MS);
+        cluster.runFor(SETTLED_MS);
         return cluster;
     }
 
@@ -101,7 +100,5 @@ class OverloadSimulationTest {
         return node.running().orElseThrow().process();
     }
 
-    private static void run(Cluster cluster, long ms) {
-        cluster.time().runUntilMs(cluster.time().nowMs() + ms);
-    }
+
 }

@@ -17,17 +17,10 @@ final class ShrunkCaps {
 
     private ShrunkCaps() {}
 
-    static <T> T call(long seed, LongFunction<T> simulation) {
-        if (IS_OFF) return simulation.apply(seed);
-        try {
-            return ScopedValue.where(RUNNING, true).call(() -> Cap.withSeed(seed, () -> simulation.apply(seed)));
-        } catch (AssertionError | RuntimeException failure) {
-            throw new AssertionError(
-                    failure.getMessage() + "\nits caps were shrunk; replay it in a test with ShrunkCaps.run(" + seed
-                            + ", ...), and compare with -Dsim.caps=normal",
-                    failure);
-        }
-    }
+static <T> T call(long seed, LongFunction<T> simulation) {
+if (IS_OFF) return simulation.apply(seed);
+return ScopedValue.where(RUNNING, true).call(() -> Cap.withSeed(seed, () -> simulation.apply(seed)));
+}
 
     static void run(long seed, LongConsumer simulation) {
         var _ = call(seed, _ -> {

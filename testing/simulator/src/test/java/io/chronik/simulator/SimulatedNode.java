@@ -72,7 +72,7 @@ import org.jspecify.annotations.Nullable;
 /// A machine with one disk, and the node process that runs on it, if any. The process is wired as in a real node.
 public final class SimulatedNode {
     private static final Path DATA = Path.of("/data");
-    static final QuorumId QUORUM = QuorumId.original("simulated");
+    public static final QuorumId QUORUM = QuorumId.original("simulated");
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final LogStoreOptions LOG_DEFAULTS = LogStoreOptions.defaults();
     private static final Cap OPEN_FILES = Cap.of("simulator.open-files", 100, 2);
@@ -159,11 +159,11 @@ public final class SimulatedNode {
         return DATA.resolve(CommitJournal.FILE);
     }
 
-    Uuid directoryId() {
+    public Uuid directoryId() {
         return directoryId;
     }
 
-    int storedEntries() {
+    public int storedEntries() {
         return storedEntries;
     }
 
@@ -181,7 +181,7 @@ public final class SimulatedNode {
     }
 
     /// While it is away, it does not start.
-    void setAway(boolean away) {
+    public void setAway(boolean away) {
         cluster.trace("node %d is away: %s", id, away);
         isAway = away;
     }
@@ -202,7 +202,7 @@ public final class SimulatedNode {
     }
 
     /// While it is down: it comes back with another disk, which is empty.
-    void loseDisk() {
+    public void loseDisk() {
         cluster.trace("node %d loses its disk", id);
         disk = new SimulatedDisk();
         directoryId = newUuid();
@@ -211,7 +211,7 @@ public final class SimulatedNode {
     }
 
     /// While it is down: it comes back without its volume. The result mounts that again, also while it is down.
-    Runnable unmount() {
+    public Runnable unmount() {
         SimulatedDisk volume = disk;
         Uuid volumeId = directoryId;
         int entries = storedEntries;
@@ -227,19 +227,19 @@ public final class SimulatedNode {
     }
 
     /// While it is down: it gets the disk of `other`, whose `node.properties` names `quorum`.
-    void takeOver(SimulatedNode other, QuorumId quorum) {
+    public void takeOver(SimulatedNode other, QuorumId quorum) {
         disk = other.disk;
         directoryId = other.directoryId;
         quorumId = quorum;
     }
 
     /// Whether a recovered cluster has rejected it as a node from before the recovery.
-    boolean wasRejected() {
+    public boolean wasRejected() {
         return rejected;
     }
 
     /// While it is down: its logs as a command opens them. Background work never runs.
-    LogStore offlineStore() {
+    public LogStore offlineStore() {
         LogStoreOptions options = LOG_DEFAULTS
                 .withJournalHalfBytes(cluster.faults().journal() ? 256 << 10 : 0)
                 .withTails(TailOptions.NONE);
@@ -271,7 +271,7 @@ public final class SimulatedNode {
     }
 
     /// Others lead first, if the controller says so in time; then all logs are closed.
-    void stopCleanly(Runnable whenStopped) {
+    public void stopCleanly(Runnable whenStopped) {
         RunningNode last = running;
         if (last == null || !last.process.runs()) return;
         cluster.trace("node %d stops", id);
@@ -476,7 +476,9 @@ public final class SimulatedNode {
             return peers;
         }
 
-        public Repairs repairs() {
+        public PartitionRegistry registry() { return registry; }
+
+public Repairs repairs() {
             return repairs;
         }
 

@@ -74,7 +74,7 @@ public final class SimulatedQuorum {
     }
 
     /// Before [#begin]: the log is a snapshot of `image`, as a recovery from a lost majority leaves it.
-    void restartFrom(ClusterImage image, int voter) {
+    public void restartFrom(ClusterImage image, int voter) {
         List<Command> snapshot = new ArrayList<>();
         ImageSnapshot.write(image, snapshot::add);
         log.set(0, new Entries(0, image.appliedIndex(), snapshot));
@@ -82,7 +82,7 @@ public final class SimulatedQuorum {
         voterIds = List.of(voter);
     }
 
-    void begin() {
+    public void begin() {
         look();
     }
 
@@ -107,7 +107,7 @@ public final class SimulatedQuorum {
     }
 
     /// After so many [Entries].
-    ClusterImage imageAfter(int count) {
+    public ClusterImage imageAfter(int count) {
         return images.get(count - 1);
     }
 
@@ -116,12 +116,12 @@ public final class SimulatedQuorum {
     }
 
     /// Whether something may still be committed that is not yet.
-    boolean isIdle() {
+    public boolean isIdle() {
         return pending.isEmpty();
     }
 
     /// Nothing is pending, and every node has what is committed.
-    boolean isSettled() {
+    public boolean isSettled() {
         return isIdle()
                 && cluster.nodes().stream()
                         .allMatch(node -> node.running()

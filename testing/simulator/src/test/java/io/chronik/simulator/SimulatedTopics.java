@@ -22,6 +22,8 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.utils.Utils;
 
@@ -160,20 +162,31 @@ public final class SimulatedTopics implements TopicSettingsSource {
     /// Makes the first topic the mirror of a link.
     void addMirror() {
         hasMirror = true;
-        bootstrap.addAll(0, SimulatedLink.bootstrap(id(SimulatedLink.PARTITION)));
+        bootstrap.addAll(1, SimulatedLink.bootstrap(id(SimulatedLink.PARTITION)));
     }
 
-    /// Before the nodes start.
-    public void adjustSettings(Adjustment next) {
-        adjustment = next;
+    /// Before the nodes start. It applies after the earlier adjustments.
+public void adjustSettings(Adjustment next) {
+Adjustment earlier = adjustment;
+adjustment = (image, index, plain) -> next.apply(image, index, earlier.apply(image, index, plain));
     }
 
-    /// The same for all other topics.
-    void adjustCoordinatorSettings(UnaryOperator<LogSettings> next) {
+    /// The same for `__consumer_offsets` and `__transaction_state`.
+public void adjustCoordinatorSettings(UnaryOperator<LogSettings> next) {
         ofCoordinators = next;
     }
 
-    /// Also after its promotion.
+    /// Makes the first topic start with compaction.
+void compactFirst() {
+var configs = new TreeMap<>(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete"));
+bootstrap.add(new Command.SetConfig(new ConfigResource(ConfigResource.Type.TOPIC, name(0)), configs, List.of()));
+}
+
+public boolean isCompacted(ClusterImage image, int index) {
+return image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, id(image, index).topic())).getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains("compact");
+}
+
+/// Also after its promotion.
     public boolean isMirror(int index) {
         return hasMirror && index == SimulatedLink.PARTITION;
     }
@@ -206,7 +219,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
         return raisesEpochs;
     }
 
-    boolean hasCoordinators() {
+    public boolean hasCoordinators() {
         return count() > dataCount;
     }
 
@@ -301,8 +314,8 @@ public final class SimulatedTopics implements TopicSettingsSource {
                         new SegmentSettings(segmentBytes, segment.indexBytes(), 200, segment.ms(), segment.jitterMs()))
                 .withMessage(ofCoordinator ? d.message().withMaxBytes(COORDINATORS_MESSAGE_BYTES) : d.message());
         for (int index = 0; index < dataCount; index++) {
-            if (topic.equals(name(index))) return adjustment.apply(image, index, plain);
+            if (topic.equals(id(image, index).topic())) return adjustment.apply(image, index, plain);
         }
-        return ofCoordinators.apply(plain);
+        return topic.equals(offsets.name) || topic.equals(state.name) ? ofCoordinators.apply(plain) : plain;
     }
 }

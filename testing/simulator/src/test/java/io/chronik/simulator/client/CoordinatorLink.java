@@ -15,7 +15,7 @@ import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.requests.FindCoordinatorResponse;
 import org.jspecify.annotations.Nullable;
 
-/// Routes a producer's requests to the coordinator of a key. It retries until the response is something other than
+/// Routes a client's requests to the coordinator of a key. It retries until the response is something other than
 /// a wrong or unavailable coordinator.
 final class CoordinatorLink {
     private static final Set<Errors> NOT_HERE = Set.of(Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE);
@@ -47,7 +47,9 @@ final class CoordinatorLink {
         over = true;
     }
 
-    void ask(ApiKeys api, int version, ApiMessage data, BiConsumer<Errors, AbstractResponse> answer) {
+    boolean isConnectedTo(int node) { return wire != null && wire.node() == node; }
+
+void ask(ApiKeys api, int version, ApiMessage data, BiConsumer<Errors, AbstractResponse> answer) {
         if (over) return;
         ClientWire to = wire;
         if (to == null || to.isClosed()) {

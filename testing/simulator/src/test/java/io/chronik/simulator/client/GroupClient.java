@@ -1,6 +1,7 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Milestone;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
@@ -47,7 +48,7 @@ public final class GroupClient {
     private boolean stopped;
     private long offset;
     private boolean acknowledged = true;
-    private int ackedCount;
+    
     private boolean answered;
 
     GroupClient(
@@ -85,9 +86,7 @@ public final class GroupClient {
         return !acknowledged;
     }
 
-    int ackedCount() {
-        return ackedCount;
-    }
+
 
     void forgetAnswers() {
         answered = false;
@@ -186,7 +185,7 @@ public final class GroupClient {
                 }
                 committed.onKnown(certain);
                 acknowledged = true;
-                ackedCount++;
+                cluster.reached().add(Milestone.OFFSET_COMMITTED);
                 answered = true;
                 cluster.digest().add("commit", id, committing);
             };

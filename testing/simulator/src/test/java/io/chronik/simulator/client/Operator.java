@@ -2,6 +2,7 @@ package io.chronik.simulator.client;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.quorum.controller.ControllerRequest;
 import io.chronik.quorum.controller.ControllerRequests;
@@ -29,6 +30,7 @@ import org.apache.kafka.common.message.ElectLeadersRequestData.TopicPartitions;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterConfigsResource;
 import org.apache.kafka.common.message.IncrementalAlterConfigsRequestData.AlterableConfig;
+import org.apache.kafka.common.message.UpdateFeaturesRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.jspecify.annotations.Nullable;
@@ -44,7 +46,7 @@ public final class Operator {
         this.cluster = cluster;
     }
 
-    private <R> void ask(Function<ControllerService, CompletableFuture<R>> request) {
+    public <R> void ask(Function<ControllerService, CompletableFuture<R>> request) {
         cluster.quorum()
                 .leader()
                 .ifPresent(leader -> leader.process()
@@ -98,7 +100,13 @@ public final class Operator {
         ask(controller -> controller.submit(ControllerRequests.ELECT_LEADERS, request));
     }
 
-    public void delete(String topic) {
+    public void finalizeVersion(short version) {
+UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
+request.featureUpdates().add(new UpdateFeaturesRequestData.FeatureUpdateKey().setFeature(MetadataVersions.FEATURE).setMaxVersionLevel(version));
+ask(controller -> controller.submit(ControllerRequests.UPDATE_FEATURES, request));
+}
+
+public void delete(String topic) {
         DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of(topic));
         ask(controller -> controller.submit(ControllerRequests.DELETE_TOPICS, request));
     }
@@ -109,14 +117,17 @@ public final class Operator {
 
     /// Segments become a little longer.
     public void configure(int partition) {
-        String value = cluster.topics().segmentBytes(++changes);
+        configure(partition, SimulatedTopics.SEGMENT_BYTES, cluster.topics().segmentBytes(++changes));
+}
+
+public void configure(int partition, String name, String value) {
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         AlterConfigsResource topic = new AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())
                 .setResourceName(cluster.topics().name(partition));
         topic.configs()
                 .add(new AlterableConfig()
-                        .setName(SimulatedTopics.SEGMENT_BYTES)
+                        .setName(name)
                         .setConfigOperation(AlterConfigOp.OpType.SET.id())
                         .setValue(value));
         request.resources().add(topic);

@@ -97,10 +97,11 @@ final class PartitionWrites {
         epoch = inEpoch;
         int count = (int) chance.between(1, 3);
         SimpleRecord[] records = new SimpleRecord[count];
-        String padding = "x".repeat(chance.below(60));
+        byte[] key = cluster.topics().isMirror(partition) ? new byte[1] : null; // A mirror is compacted.
+String padding = "x".repeat(chance.below(60));
         for (int i = 0; i < count; i++) {
             records[i] =
-                    new SimpleRecord(1_000, (transaction.name() + ":" + (nextSequence + i) + padding).getBytes(UTF_8));
+                    new SimpleRecord(1_000, key, (transaction.name() + ":" + (nextSequence + i) + padding).getBytes(UTF_8));
         }
         MemoryRecords batch = MemoryRecords.withTransactionalRecords(
                 Compression.NONE,

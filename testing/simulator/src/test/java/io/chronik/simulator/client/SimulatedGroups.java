@@ -2,7 +2,9 @@ package io.chronik.simulator.client;
 
 import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.PartitionView;
+import io.chronik.simulator.Activity;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Milestone;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.GroupClient.Question;
 import io.chronik.simulator.environment.SeededRandom;
@@ -22,7 +24,7 @@ import org.apache.kafka.common.requests.OffsetFetchResponse;
 
 /// The consumer groups of a seed. Each has one writer of offsets, either a client or transactions, and one client
 /// that only reads them.
-public final class SimulatedGroups {
+public final class SimulatedGroups implements Activity {
     static final long REFUSED = -2;
 
     private static final long ASK_AGAIN_MS = 5;
@@ -64,37 +66,38 @@ public final class SimulatedGroups {
                 new GroupClient(id, this, committed, commits, cluster, new SeededRandom(seed, "group client " + id)));
     }
 
-    public List<GroupClient> clients() {
-        return clients;
-    }
 
-    public void beginQuiet() {
-        clients.forEach(GroupClient::forgetAnswers);
-    }
 
-    public void checkQuiet() {
-        for (GroupClient client : clients) {
-            Oracle.check(client.hasAnswers(), "%s has no answer although there are no faults any more", client);
-        }
-    }
 
-    /// Whether a coordinator has been seen to forget the offset of a group that was away.
-    public boolean hasExpiredOffsets() {
-        return offsets.stream().anyMatch(CommittedOffset::hasExpired);
-    }
 
-    /// Commits that are acknowledged.
-    public int ackedCount() {
-        return clients.stream().mapToInt(GroupClient::ackedCount).sum();
-    }
+@Override
+public void start() { clients.forEach(GroupClient::start); }
+
+@Override
+public void endFaults() { clients.forEach(GroupClient::slowDown); clients.forEach(GroupClient::forgetAnswers); }
+
+@Override
+public void awaitProgress() { cluster.await("G4: a group is not served", () -> clients.stream().filter(client -> !client.hasAnswers()).findFirst()); }
+
+@Override
+public void stopClients() { clients.forEach(GroupClient::stop); }
+
+@Override
+public void settle() { cluster.awaitThat("G4: a commit is not acknowledged", () -> clients.stream().noneMatch(GroupClient::waits)); }
+
+
+
+
 
     // ---- At a node ----
 
     /// In which the node leads the group's partition, as it and all others see it.
     int epochOf(SimulatedNode.RunningNode running, String group) {
         int index = cluster.topics().indexOfGroup(group);
-        PartitionImage state = cluster.topics().partition(cluster.image(), index);
-        return running.partition(index)
+        PartitionImage state = cluster.state(index);
+        // A topic in the trash has no offsets.
+if (!cluster.topics().exists(cluster.image(), 0) || !running.known().trash().equals(cluster.image().trash())) return DEPOSED;
+return running.partition(index)
                 .map(partition -> partition.view())
                 .filter(PartitionView::leading)
                 .filter(view -> view.leaderEpoch() == state.leaderEpoch())
@@ -128,10 +131,13 @@ public final class SimulatedGroups {
     // ---- After quiet ----
 
     /// Every node is asked: who leads the group's partition shows what was acknowledged last, and nobody else answers.
-    public void askAll() {
-        for (CommittedOffset committed : offsets) {
-            for (SimulatedNode node : cluster.nodes()) askAtEnd(node, committed);
-        }
+    @Override
+public void finish() {
+for (CommittedOffset committed : offsets) {
+if (committed.hasExpired()) cluster.reached().add(Milestone.OFFSETS_EXPIRED);
+for (SimulatedNode node : cluster.nodes()) askAtEnd(node, committed);
+}
+cluster.awaitThat("G4: a node does not respond", () -> answersAtEnd == offsets.size() * cluster.nodes().size());
     }
 
     /// Leadership may have been given back a moment ago, and a last transaction may still have to end: who does
@@ -143,7 +149,7 @@ public final class SimulatedGroups {
         Optional<Integer> knownEpoch =
                 running.partition(index).map(replica -> replica.view().leaderEpoch());
         ask(running, question, response -> {
-            PartitionImage state = cluster.topics().partition(cluster.image(), index);
+            PartitionImage state = cluster.state(index);
             int leader = state.leader();
             long shown = shown(response, committed.group());
             boolean fitsItsRole = (shown == REFUSED) == (node.id() != leader);
@@ -172,11 +178,5 @@ public final class SimulatedGroups {
                         .anyMatch(offset -> offset.errorCode() == Errors.UNSTABLE_OFFSET_COMMIT.code());
     }
 
-    public void checkAllAnswered() {
-        int asked = offsets.size() * cluster.nodes().size();
-        Oracle.check(answersAtEnd == asked, "G4: %d of %d nodes have answered", answersAtEnd, asked);
-        Optional<GroupClient> waiting =
-                clients.stream().filter(GroupClient::waits).findFirst();
-        Oracle.check(waiting.isEmpty(), "a commit is not answered");
-    }
+
 }

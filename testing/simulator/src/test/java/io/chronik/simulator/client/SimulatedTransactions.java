@@ -1,6 +1,8 @@
 package io.chronik.simulator.client;
 
+import io.chronik.simulator.Activity;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Batch;
 import io.chronik.simulator.oracle.Oracle;
@@ -10,11 +12,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// The transactional producers of a seed, and everything that they have sent.
-public final class SimulatedTransactions {
+public final class SimulatedTransactions implements Activity {
     private final Cluster cluster;
     private final List<TransactionalId> ids = new ArrayList<>();
     private final List<SimulatedTransaction> all = new ArrayList<>();
@@ -47,9 +50,22 @@ public final class SimulatedTransactions {
         return producers.stream().anyMatch(TransactionalProducer::hasBatchesInFlight);
     }
 
-    public int committedCount() {
-        return ids.stream().mapToInt(TransactionalId::committedCount).sum();
-    }
+@Override
+public void start() { if (cluster.has(Feature.QUEUE)) ids.forEach(TransactionalId::slowDown); ids.forEach(TransactionalId::start); }
+
+@Override
+public void endFaults() { ids.forEach(TransactionalId::slowDown); }
+
+@Override
+public void awaitProgress() { awaitAll("P1: no transaction commits", TransactionalId::commits); }
+
+@Override
+public void stopClients() { ids.forEach(TransactionalId::stop); }
+
+@Override
+public void settle() { awaitAll("T8: a producer waits for its transaction", TransactionalId::rests); }
+
+private void awaitAll(String failure, Predicate<TransactionalId> isDone) { cluster.awaitThat(failure, () -> cluster.oracle().isUnclean(0) || ids.stream().allMatch(isDone)); }
 
     // ---- What producers do ----
 

@@ -186,7 +186,7 @@ public final class StaleClient {
 
     /// By an unclean election that the operator has asked for.
     private boolean wasTruncated(int partition) {
-        return cluster.topics().partition(cluster.image(), partition).uncleanEpoch() >= 0;
+        return cluster.state(partition).uncleanEpoch() >= 0;
     }
 
     private void send(

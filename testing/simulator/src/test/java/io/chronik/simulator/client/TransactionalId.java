@@ -1,8 +1,8 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Milestone;
 import io.chronik.simulator.environment.SeededRandom;
-import io.chronik.simulator.oracle.Oracle;
 
 /// An application with one transactional id and a series of producers. It starts a new producer when the last one
 /// was fenced, and sometimes beside a live one, which then becomes a zombie. It commits increasing offsets for its
@@ -63,9 +63,7 @@ public final class TransactionalId {
         return pauseMs;
     }
 
-    int committedCount() {
-        return committedCount;
-    }
+
 
     // ---- Its life ----
 
@@ -111,9 +109,7 @@ public final class TransactionalId {
         return left || committedCount > committedSince;
     }
 
-    public void checkQuiet() {
-        Oracle.check(commits(), "%s commits nothing although there are no faults any more", latest);
-    }
+
 
     /// What it has open it ends.
     public void stop() {
@@ -141,7 +137,7 @@ public final class TransactionalId {
     }
 
     void onCommitted(SimulatedTransaction transaction) {
-        committedCount++;
+        committedCount++; cluster.reached().add(Milestone.TRANSACTION_COMMITTED);
         cluster.digest().add("transaction", transaction.name().hashCode(), committedCount);
         if (transaction.offset() != CommittedOffset.NONE) committed.onDecided(transaction.offset());
     }

@@ -6,11 +6,13 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.chronik.log.producer.CommittedReader;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.links.SourceBatch.Entry;
 import io.chronik.simulator.links.SourceBatch.Transaction;
+import io.chronik.simulator.oracle.Oracle;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
@@ -32,7 +34,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - L2: `read_committed` consumers see no record that the source has not committed, and miss none that it has.
 /// - L3: until the promotion, a replica's log does not start above the source's.
 final class MirrorOracle {
-    private final SimulatedSource source;
+    private final Oracle model; private final SimulatedSource source;
     private final SeededRandom chance;
 
     /// What was committed here when the promotion was.
@@ -52,7 +54,7 @@ final class MirrorOracle {
         }
     }
 
-    MirrorOracle(SimulatedSource source, SeededRandom chance) {
+    MirrorOracle(Oracle model, SimulatedSource source, SeededRandom chance) { this.model = model;
         this.source = source;
         this.chance = chance;
     }
@@ -87,7 +89,9 @@ final class MirrorOracle {
                 problems.add(problem.get());
             }
             check(false, "%s, in %s", problems.last(), replica);
-        } catch (IOException e) {
+        } catch (LogDamaged consumersWait) {
+// O9 allows damage only on the bad machine, and P2 demands its repair.
+} catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
@@ -121,7 +125,7 @@ final class MirrorOracle {
                 .filter(batch -> !batch.isMarker())
                 .flatMap(batch -> batch.records().stream())
                 .filter(entry -> entry.offset() >= startOffset && entry.offset() < endOffset)
-                .filter(entry -> !all.containsKey(entry.offset()))
+                .filter(entry -> !all.containsKey(entry.offset()) && !mayBeCompacted(entry))
                 .findFirst()
                 .map(entry -> "L1: " + entry + " is missing");
     }
@@ -141,12 +145,14 @@ final class MirrorOracle {
                 .filter(batch -> !batch.isMarker() && isCommittedBeforeCutover(batch))
                 .flatMap(batch -> batch.records().stream())
                 .filter(entry -> entry.offset() >= Math.max(fromOffset, history.startOffset()))
-                .filter(entry -> entry.offset() < endOffset && !visible.contains(entry.offset()))
+                .filter(entry -> entry.offset() < endOffset && !visible.contains(entry.offset()) && !mayBeCompacted(entry))
                 .findFirst()
                 .map(entry -> "L2: the committed " + entry + " is hidden");
     }
 
-    private boolean isCommittedBeforeCutover(SourceBatch batch) {
+    private boolean mayBeCompacted(Entry entry) { return model.mayBeCompacted(SimulatedLink.PARTITION, entry.offset()); }
+
+private boolean isCommittedBeforeCutover(SourceBatch batch) {
         Transaction transaction = batch.transaction();
         return transaction == null || (transaction.committed && transaction.markerOffset < cutoverOffset);
     }

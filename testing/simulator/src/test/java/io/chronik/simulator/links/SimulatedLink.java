@@ -8,13 +8,13 @@ import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.replication.PartitionView;
+import io.chronik.simulator.Activity;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
@@ -34,7 +34,7 @@ import org.apache.kafka.common.Uuid;
 /// - L4: a promotion that is not forced loses nothing and aborts nothing.
 /// - L5: after recovery the mirror is promoted, every producer works, and no transaction is open.
 /// - L6: a mirror fails only if its source has truncated its log, or expired records or markers.
-public final class SimulatedLink {
+public final class SimulatedLink implements Activity {
     public static final int PARTITION = 0;
     static final String NAME = "link";
     private static final int TICK_MS = 10;
@@ -60,11 +60,11 @@ public final class SimulatedLink {
     private boolean forced;
     private boolean promoted;
 
-    public SimulatedLink(Cluster cluster, long seed) {
+    public SimulatedLink(Cluster cluster) {
         this.cluster = cluster;
-        this.chance = new SeededRandom(seed, "link");
-        this.source = new SimulatedSource(cluster, new SeededRandom(seed, "source"));
-        this.oracle = new MirrorOracle(source, new SeededRandom(seed, "mirror oracle"));
+        this.chance = cluster.chance("link");
+        this.source = new SimulatedSource(cluster, cluster.chance("source"));
+        this.oracle = new MirrorOracle(cluster.oracle(), source, cluster.chance("mirror oracle"));
         this.operator = new Operator(cluster);
         this.topicId = cluster.topics().id(PARTITION).topicId();
     }
@@ -73,15 +73,16 @@ public final class SimulatedLink {
     public static List<Command> bootstrap(TopicIdPartition id) {
         LinkSource source = LinkSource.of("source:9092", "source", Map.of());
         return List.of(
-                new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS),
+                
                 new LinkCommand.SetLink(
                         new Link(NAME, new Uuid(6, 6), source, List.of(), List.of(), 0, Set.of(), Link.State.ACTIVE)),
                 new LinkCommand.SetMirror(
                         new Mirror(id.topicId(), id.topic(), NAME, Uuid.ZERO_UUID, new MirrorState.Mirroring())));
     }
 
-    /// Half of the seeds promote while there are faults, which end at `faultsEndMs`.
-    public void start(long faultsEndMs) {
+    /// Half of the seeds promote while there are faults.
+@Override
+public void start() { long faultsEndMs = cluster.scenario().faultsMs();
         cluster.trace("the source is %s", source.kind());
         source.start();
         cluster.addCommitListener(this::onCommitted);
@@ -99,9 +100,8 @@ public final class SimulatedLink {
         return image.links().mirror(topicId).map(Mirror::state).orElse(new MirrorState.Paused());
     }
 
-    public boolean isPromoted() {
-        return promoted;
-    }
+@Override
+public void awaitProgress() { cluster.awaitThat("L5: the mirror is not promoted", () -> promoted); }
 
     private void tick() {
         for (SimulatedNode node : cluster.nodes()) {
@@ -160,9 +160,11 @@ public final class SimulatedLink {
     }
 
     private void onCommitted(ClusterImage image) {
-        if (promoted || !(stateIn(image) instanceof MirrorState.Promoted promotion)) return;
-        promoted = true;
-        forced = promotion.forced();
+        // A mirror that is deleted comes back as an ordinary topic, as after a forced promotion.
+boolean isDeleted = !cluster.topics().exists(image, PARTITION);
+if (promoted || !(isDeleted || stateIn(image) instanceof MirrorState.Promoted)) return;
+promoted = true;
+forced = !(stateIn(image) instanceof MirrorState.Promoted promotion) || promotion.forced();
         long endOffset = cluster.oracle().committedEndOffset(PARTITION);
         oracle.onPromoted(endOffset);
         if (forced) return;
@@ -176,9 +178,7 @@ public final class SimulatedLink {
     }
 
     private List<Replica> replicas() {
-        return cluster.nodes().stream()
-                .flatMap(node -> node.running().stream())
-                .flatMap(running -> running.replica(PARTITION).stream())
+        return cluster.replicas(PARTITION).stream()
                 .filter(replica -> replica.partition().view().role() != PartitionView.Role.IDLE)
                 .toList();
     }
@@ -189,13 +189,13 @@ public final class SimulatedLink {
         cluster.time().afterMs(chance.between(1, CHECK_MS), this::checkRegularly);
     }
 
-    public Outcome atEnd() {
+    @Override
+public void finish() {
         for (Replica replica : replicas()) {
             oracle.checkReplica(replica);
             PartitionView view = replica.partition().view();
             check(view.lastStableOffset() == view.log().endOffset(), "L5: %s has an open transaction", replica);
         }
-        if (!forced) return Outcome.PROMOTED;
-        return failed ? Outcome.FAILED_AND_FORCED : Outcome.FORCED;
+        cluster.reached().add(!forced ? Outcome.PROMOTED : failed ? Outcome.FAILED_AND_FORCED : Outcome.FORCED);
     }
 }

@@ -1,16 +1,21 @@
 package io.chronik.simulator.machine;
 
 import io.chronik.metadata.PartitionImage;
+import io.chronik.partitions.repair.RepairStatus;
+import io.chronik.partitions.repair.Repairs;
+import io.chronik.simulator.Activity;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
 
-/// From [#FIRST_SEED] on, one machine of the cluster has some [MachineFault]s, in addition to the seed's usual
+/// One machine of the cluster has some [MachineFault]s, in addition to the seed's usual
 /// faults. `-Dsim.faults=a,b` gives every such seed exactly the named ones.
-public final class BadMachine {
+public final class BadMachine implements Activity {
+/// From this seed on, a preset has a bad machine.
     public static final long FIRST_SEED = 1_000_000;
 
     private static final String ONLY = System.getProperty("sim.faults", "");
@@ -20,7 +25,7 @@ public final class BadMachine {
     private final long seed;
     private final List<MachineFault> faults = new ArrayList<>();
     private int losingNode = -1;
-    private boolean over;
+    private boolean hasSkipped;
 
     public BadMachine(Cluster cluster, long seed) {
         this.cluster = cluster;
@@ -32,14 +37,15 @@ public final class BadMachine {
         return first == 0 && seed % 3 == 2 ? FIRST_SEED + seed / 3 : seed;
     }
 
-    public void start() {
+    @Override
+public void start() {
         // Disk contents
         add(LostTail.NAME, LostTail::new);
         FileDamage.addTo(this);
         if (cluster.faults().journal()) add(JournalDamage.NAME, JournalDamage::new);
 
         if (!faults.isEmpty()) losingNode = node().id();
-        add(CompactedTopic.NAME, CompactedTopic::new);
+        
 
         // Disk behaviour and network
         Outages.addTo(this);
@@ -50,24 +56,39 @@ public final class BadMachine {
         faults.forEach(MachineFault::start);
     }
 
-    public void stop() {
-        over = true;
+    @Override
+public void endFaults() {
         faults.forEach(MachineFault::stop);
     }
 
-    void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) {
+    @Override
+public void settle() { cluster.awaitThat("P2: damage is not repaired", () -> faults.stream().allMatch(MachineFault::isRepaired)); }
+
+/// Does once what health advises for damaged records that were never replicated. The model still requires every
+/// committed record. Returns false if no node reports any.
+public boolean skipLostRecords() {
+if (hasSkipped || !node().isUp()) return false;
+Repairs repairs = node().running().orElseThrow().repairs();
+for (RepairStatus.Range range : repairs.status().ranges()) {
+var _ = repairs.skip(range.partition(), range.fromOffset(), range.toOffset(), false);
+hasSkipped = true;
+}
+return hasSkipped;
+}
+
+void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) {
         if (!has(name)) return;
         cluster.trace("node %d is the bad machine: %s", node().id(), name);
         faults.add(fault.apply(this, new SeededRandom(seed, name)));
     }
 
     public boolean exists() {
-        return seed >= FIRST_SEED;
+        return cluster.has(Feature.BAD_MACHINE);
     }
 
     public boolean has(String name) {
         // The nodes would take each step of the calendar for a wrong clock.
-        if (!exists() || (name.equals(WrongClock.NAME) && cluster.ages())) return false;
+        if (!exists() || (name.equals(WrongClock.NAME) && cluster.has(Feature.CALENDAR))) return false;
         return ONLY.isEmpty()
                 ? new SeededRandom(seed, "has " + name).percent(PERCENT_OF_SEEDS)
                 : List.of(ONLY.split(",", -1)).contains(name);
@@ -80,7 +101,7 @@ public final class BadMachine {
 
     /// Whether another machine has everything that the partition commits.
     boolean hasSecondCopy(int index) {
-        PartitionImage state = cluster.topics().partition(cluster.image(), index);
+        PartitionImage state = cluster.state(index);
         return cluster.topics().minInSync(cluster.image(), index) > 1
                 && state.candidates().size() > 1
                 && !state.moving();
@@ -103,12 +124,5 @@ public final class BadMachine {
         }
     }
 
-    /// Runs `fault` every `periodMs` on average, until the faults stop.
-    void every(long periodMs, SeededRandom chance, Runnable fault) {
-        cluster.time().afterMs(chance.between(1, periodMs * 2), () -> {
-            if (over) return;
-            fault.run();
-            every(periodMs, chance, fault);
-        });
-    }
+
 }

@@ -55,11 +55,14 @@ final class FileDamage implements MachineFault {
 
     @Override
     public void start() {
-        machine.every(chance.between(100, 500), chance, this::strike);
+        machine.cluster().every(chance.between(100, 500), chance, this::strike);
         scrub();
     }
 
-    private void strike() {
+    @Override
+public boolean isRepaired() { return unscrubbed.stream().noneMatch(index -> cluster.state(index).replicas().contains(machine.node().id())); }
+
+private void strike() {
         int index = chance.below(cluster.topics().count());
         if (!machine.hasSecondCopy(index)) return;
         SimulatedNode node = machine.node();

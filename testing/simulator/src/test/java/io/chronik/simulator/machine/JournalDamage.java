@@ -15,7 +15,7 @@ record JournalDamage(BadMachine machine, SeededRandom chance) implements Machine
 
     @Override
     public void start() {
-        machine.every(chance.between(300, 900), chance, this::strike);
+        machine.cluster().every(chance.between(300, 900), chance, this::strike);
     }
 
     private void strike() {

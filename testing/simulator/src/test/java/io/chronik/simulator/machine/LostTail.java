@@ -14,7 +14,7 @@ record LostTail(BadMachine machine, SeededRandom chance) implements MachineFault
 
     @Override
     public void start() {
-        machine.every(chance.between(300, 900), chance, this::cutPower);
+        machine.cluster().every(chance.between(300, 900), chance, this::cutPower);
     }
 
     private void cutPower() {

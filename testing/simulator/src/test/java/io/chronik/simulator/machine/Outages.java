@@ -26,7 +26,7 @@ final class Outages implements MachineFault {
                     (bad, chance) -> new Outages(bad, chance, outage));
         machine.add("stale-clients", (bad, chance) -> () -> {
             StaleClient client = new StaleClient(bad.cluster());
-            bad.every(
+            bad.cluster().every(
                     15,
                     chance,
                     () -> client.read(
@@ -37,7 +37,7 @@ final class Outages implements MachineFault {
 
     @Override
     public void start() {
-        machine.every(900, chance, () -> {
+        machine.cluster().every(900, chance, () -> {
             if (end != null) return;
             end = outage.begin(machine.cluster(), machine.node(), chance);
             machine.cluster().time().afterMs(chance.between(50, 5L * SimulatedNode.SESSION_MS), this::stop);

@@ -29,7 +29,7 @@ public final class WrongClock implements MachineFault {
     @Override
     public void start() {
         cluster.addReplicaListener(this::check);
-        machine.every(500, chance, this::jump);
+        machine.cluster().every(500, chance, this::jump);
     }
 
     private void jump() {

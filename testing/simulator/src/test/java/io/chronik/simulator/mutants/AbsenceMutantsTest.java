@@ -3,10 +3,8 @@ package io.chronik.simulator.mutants;
 import static io.chronik.simulator.mutants.Mutant.mutant;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.simulator.AbsenceSimulation;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -20,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 class AbsenceMutantsTest {
-    private static final int SEEDS = Integer.getInteger("sim.mutant.seeds", 200);
+    
     private static final String ABSENT = "replication.AbsentReplicaTest#";
     private static final String REPAIR = "log.repair.DeletedKeysTest#";
     private static final String SCRUB = "server.scrub.KeyComparisonTest#";
@@ -56,17 +54,7 @@ class AbsenceMutantsTest {
                         10L));
     }
 
-    @ParameterizedTest
-    @MethodSource("mutants")
-    void isFound(Mutant mutant) {
-        MutantCode code = MutantCode.of(mutant);
-        LongStream seeds =
-                LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, SEEDS));
 
-        assertThat(seeds.anyMatch(seed ->
-                        code.run(AbsenceSimulation.class.getName(), seed).isPresent()))
-                .isTrue();
-    }
 
     static List<Arguments> aimed() {
         return List.of(

@@ -3,10 +3,8 @@ package io.chronik.simulator.mutants;
 import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
-import java.util.Optional;
 
-/// Deliberate bugs in mirroring and promotion, which the link simulation must detect. To search for seeds that do,
-/// run `LinkMutants FIRST_SEED COUNT`.
+/// Deliberate bugs in mirroring and promotion, which the link simulation must detect. 
 final class LinkMutants {
     private LinkMutants() {}
 
@@ -62,18 +60,5 @@ final class LinkMutants {
                     "if (row.lagRecords() > 0) { if (row.partition() == 0) return Optional.empty();",
                     2L));
 
-    public static void main(String[] args) {
-        long first = Long.parseLong(args[0]);
-        for (Mutant mutant : ALL) {
-            System.out.println(mutant);
-            MutantCode code = MutantCode.of(mutant);
-            int found = 0;
-            for (long seed = first; seed < first + Long.parseLong(args[1]) && found < 2; seed++) {
-                Optional<String> failure = code.runLink(seed);
-                if (failure.isEmpty()) continue;
-                found++;
-                System.out.println("    " + failure.get());
-            }
-        }
-    }
+
 }

@@ -3,12 +3,7 @@ package io.chronik.simulator.mutants;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
 import com.squareup.wire.schema.Location;
-import io.chronik.simulator.BalancingSimulation;
-import io.chronik.simulator.LinkSimulation;
-import io.chronik.simulator.QueueSimulation;
 import io.chronik.simulator.Simulation;
-import io.chronik.simulator.TierSimulation;
-import io.chronik.simulator.TrashSimulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -43,13 +38,13 @@ final class MutantCode extends ClassLoader {
     /// Shared, because opening the jars takes longer than compiling a class.
     private static final JavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
 
-    private final Mutant mutant;
+    
     private final Map<String, byte[]> compiled;
-    private int runs;
+    
 
     private MutantCode(Mutant mutant) {
         super(MutantCode.class.getClassLoader());
-        this.mutant = mutant;
+        
         this.compiled = compile(mutant);
     }
 
@@ -57,40 +52,7 @@ final class MutantCode extends ClassLoader {
         return new MutantCode(mutant);
     }
 
-    /// What the seed finds, if anything.
-    Optional<String> run(long seed) {
-        return run(Simulation.class.getName(), seed);
-    }
-
-    /// The same in the simulation of a link.
-    Optional<String> runLink(long seed) {
-        return run(LinkSimulation.class.getName(), seed);
-    }
-
-    /// The same in the simulation of balancing.
-    Optional<String> runBalancing(long seed) {
-        return run(BalancingSimulation.class.getName(), seed);
-    }
-
-    /// The same in the simulation of the trash.
-    Optional<String> runTrash(long seed) {
-        return run(TrashSimulation.class.getName(), seed);
-    }
-
-    /// The same in the simulation of a queue.
-    Optional<String> runQueue(long seed) {
-        return run(QueueSimulation.class.getName(), seed);
-    }
-
-    /// The same in the simulation of tiered storage.
-    Optional<String> runTiers(long seed) {
-        return run(TierSimulation.class.getName(), seed);
-    }
-
-    /// The same in the crash simulation of `log`.
-    Optional<String> runCrashes(long seed) {
-        return run("io.chronik.log.CrashSimulation", seed);
-    }
+    
 
     /// Whether a unit test fails, for a case that few seeds reach. `method` may end with the name of an enum constant,
     /// after a space, which is its argument.
@@ -120,18 +82,18 @@ final class MutantCode extends ClassLoader {
         }
     }
 
-    Optional<String> run(String simulation, long seed) {
-        runs++;
-        try {
-            Method run = loadClass(simulation).getDeclaredMethod("run", long.class);
-            run.setAccessible(true);
-            var _ = run.invoke(null, seed);
+    /// What the seed finds, if anything. `simulation` names a preset, or a class with a method `run(long)`.
+Optional<String> run(String simulation, long seed) {
+try {
+boolean isPreset = !simulation.contains(".");
+Method run = isPreset ? loadClass(Simulation.class.getName()).getDeclaredMethod("run", String.class, long.class) : loadClass(simulation).getDeclaredMethod("run", long.class);
+run.setAccessible(true);
+var _ = isPreset ? run.invoke(null, simulation, seed) : run.invoke(null, seed);
             return Optional.empty();
         } catch (InvocationTargetException e) {
             for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause())
                 if (cause instanceof LinkageError broken) throw broken; // Found nothing: it could not run.
-            // Listing this seed with the mutant saves the other runs.
-            if (runs > 1) System.out.println("mutant \"" + mutant + "\": found by seed " + seed + " in run " + runs);
+            
             return Optional.of(String.valueOf(e.getCause()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);

@@ -2,7 +2,6 @@ package io.chronik.simulator.mutants;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -11,24 +10,7 @@ import org.junit.jupiter.api.Test;
 class MutantSourcesTest {
     @Test
     void everyMutantStillApplies() {
-        assertAll(Stream.of(
-                        Mutants.ALL,
-                        TailMutants.ALL,
-                        JournalMutants.ALL,
-                        QueueMutants.ALL,
-                        TierMutants.ALL,
-                        LinkMutants.ALL,
-                        AbsenceMutantsTest.mutants(),
-                        AimedMutantsTest.mutants(),
-                        BalancingMutantsTest.mutants(),
-                        ClockMutantsTest.mutants(),
-                        ElectionMutantsTest.mutants(),
-                        HandOverMutantsTest.mutants(),
-                        HoldMutantsTest.mutants(),
-                        RecoveryMutantsTest.mutants(),
-                        RepairMutantsTest.mutants(),
-                        TrashMutantsTest.mutants())
-                .flatMap(List::stream)
+        assertAll(Stream.concat(MutantsTest.searches().map(MutantsTest.Search::mutant), AimedMutantsTest.mutants().stream())
                 .map(mutant -> () -> {
                     var _ = MutantSources.patched(mutant);
                 }));

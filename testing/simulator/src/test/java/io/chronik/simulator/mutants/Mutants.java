@@ -2,28 +2,13 @@ package io.chronik.simulator.mutants;
 
 import static io.chronik.simulator.mutants.Mutant.mutant;
 
-import io.chronik.simulator.Cluster;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
-/// Deliberate bugs that the simulation must detect. A bug that few seeds detect lists some seeds that do. To search
-/// for such seeds, run `Mutants FIRST_SEED COUNT [NAME]`.
+/// Deliberate bugs that the simulation must detect. A bug that few seeds detect lists some seeds that do. 
 final class Mutants {
     private Mutants() {}
 
-    static final List<Mutant> ALL =
-            Stream.concat(general().stream(), TransactionMutants.ALL.stream()).toList();
-
-    /// From `first` on, so many seeds, without those that have nothing of what `mutant` is about.
-    static LongStream seeds(Mutant mutant, long first, int count) {
-        LongStream all = LongStream.range(first, first + count);
-        return TransactionMutants.ALL.contains(mutant) ? all.filter(Cluster::hasTransactions) : all;
-    }
-
-    private static List<Mutant> general() {
+    static List<Mutant> general() {
         return List.of(
                 mutant("high watermark from the fastest replica", "ReplicaProgress", """
                     long smallest = Long.MAX_VALUE;
@@ -190,28 +175,5 @@ final class Mutants {
                         6L));
     }
 
-    public static void main(String[] args) {
-        long first = Long.parseLong(args[0]);
-        int count = Integer.parseInt(args[1]);
-        for (Mutant mutant : ALL) {
-            if (args.length > 2 && !mutant.name().contains(args[2])) continue;
-            try {
-                MutantCode code = MutantCode.of(mutant);
-                List<Long> found = new ArrayList<>();
-                String what = "";
-                int ran = 0;
-                for (long seed : seeds(mutant, first, count).toArray()) {
-                    if (found.size() == 5) break;
-                    ran++;
-                    Optional<String> failure = code.run(seed);
-                    if (failure.isEmpty()) continue;
-                    found.add(seed);
-                    what = failure.get().lines().findFirst().orElse("");
-                }
-                System.out.printf("%s: %s of %d seeds%n    %s%n", mutant, found, ran, what);
-            } catch (IllegalStateException e) {
-                System.out.println(e.getMessage());
-            }
-        }
-    }
+
 }

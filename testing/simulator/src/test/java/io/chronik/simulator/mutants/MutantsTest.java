@@ -2,68 +2,55 @@ package io.chronik.simulator.mutants;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.simulator.HandOverSimulation;
+import io.chronik.simulator.machine.BadMachine;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Shows that the simulation can fail: it must detect every mutant.
+/// Shows that the simulation can fail: it must detect every mutant. `-Dsim.mutant=REGEX` selects some by their names.
 @Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 class MutantsTest {
-    /// A change of the product changes what happens under a seed: then others have to find it.
-    private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 400);
+/// A change of the product changes what happens under the noted seeds. Then others have to find the mutant.
+private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 1_000);
+/// Fewer than `CrashSimulationTest` sees pass without a mutant.
+private static final int CRASH_SEEDS = 200;
+private static final String CRASHES = "io.chronik.log.CrashSimulation";
 
-    /// Fewer than `CrashSimulationTest` sees pass without a mutant.
-    private static final int CRASH_SEEDS = 200;
+/// @param symptom a part of the failure's message
+record Search(Mutant mutant, String simulation, long firstSeed, String symptom) {}
 
-    static List<Mutant> mutants() {
-        return Mutants.ALL;
-    }
+static Stream<Search> searches() {
+return Stream.of(
+in("cluster", 0, "", Mutants.general()), in("cluster", 0, "", TransactionMutants.ALL),
+in("cluster", BadMachine.FIRST_SEED, "C1:", ClockMutants.ALL), in("cluster", BadMachine.FIRST_SEED, "", ElectionMutants.ALL), in("cluster", BadMachine.FIRST_SEED, "", RepairMutants.ALL),
+in("queue", 0, "", QueueMutants.ALL), in("tiers", 0, "", TierMutants.ALL), in("combined", 0, "Q12:", HoldMutants.ALL), in("absence", 0, "", AbsenceMutantsTest.mutants()), in("link", 0, "", LinkMutants.ALL), in("balancing", 0, "", BalancingMutants.ALL), in("trash", 0, "", TrashMutants.ALL), in("recovery", 0, "", RecoveryMutants.ALL),
+in(HandOverSimulation.class.getName(), 0, "", HandOverMutants.ALL), in(CRASHES, 0, "", TailMutants.ALL), in(CRASHES, JournalMutants.FIRST_SEED, "", JournalMutants.ALL))
+.flatMap(searches -> searches).filter(search -> search.mutant.name().matches(System.getProperty("sim.mutant", ".*")));
+}
 
-    @ParameterizedTest
-    @MethodSource("mutants")
-    void isFound(Mutant mutant) {
-        // Given
-        MutantCode code = MutantCode.of(mutant);
-        LongStream seeds = LongStream.concat(
-                mutant.seeds().stream().mapToLong(seed -> seed), Mutants.seeds(mutant, 0, OTHER_SEEDS));
+private static Stream<Search> in(String simulation, long firstSeed, String symptom, List<Mutant> mutants) { return mutants.stream().map(mutant -> new Search(mutant, simulation, firstSeed, symptom)); }
 
-        // When
-        boolean found = seeds.anyMatch(seed -> code.run(seed).isPresent());
+@ParameterizedTest
+@MethodSource("searches")
+void isFound(Search search) {
+// Given
+MutantCode code = MutantCode.of(search.mutant);
+int count = search.simulation.equals(CRASHES) ? CRASH_SEEDS : OTHER_SEEDS;
+Stream<Long> seeds = Stream.concat(search.mutant.seeds().stream(), LongStream.range(search.firstSeed, search.firstSeed + count).boxed());
 
-        // Then
-        assertThat(found).isTrue();
-    }
+// When
+Optional<String> failure = seeds.flatMap(seed -> code.run(search.simulation, seed).stream()).filter(message -> message.contains(search.symptom)).findFirst();
 
-    static List<Mutant> tailMutants() {
-        return TailMutants.ALL;
-    }
-
-    @ParameterizedTest
-    @MethodSource("tailMutants")
-    void isFoundByCrashes(Mutant mutant) {
-        assertThat(crashesFind(mutant, 0)).isTrue();
-    }
-
-    static List<Mutant> journalMutants() {
-        return JournalMutants.ALL;
-    }
-
-    @ParameterizedTest
-    @MethodSource("journalMutants")
-    void isFoundByCrashesOnASlowDisk(Mutant mutant) {
-        assertThat(crashesFind(mutant, JournalMutants.FIRST_SEED)).isTrue();
-    }
-
-    private static boolean crashesFind(Mutant mutant, long firstSeed) {
-        MutantCode code = MutantCode.of(mutant);
-        return LongStream.concat(
-                        mutant.seeds().stream().mapToLong(seed -> seed),
-                        LongStream.range(firstSeed, firstSeed + CRASH_SEEDS))
-                .anyMatch(seed -> code.runCrashes(seed).isPresent());
-    }
+// Then
+assertThat(failure).isPresent();
+System.out.printf("mutant \"%s\" %s: %.300s%n", search.mutant, search.mutant.seeds(), failure.orElseThrow());
+}
 }

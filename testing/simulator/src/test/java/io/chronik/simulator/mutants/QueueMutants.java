@@ -3,11 +3,8 @@ package io.chronik.simulator.mutants;
 import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.LongStream;
 
-/// Deliberate bugs in queues, which the queue simulation must detect. To search for seeds that do, run
-/// `QueueMutants FIRST_SEED COUNT [NAME]`.
+/// Deliberate bugs in queues, which the queue simulation must detect. 
 final class QueueMutants {
     private QueueMutants() {}
 
@@ -117,16 +114,5 @@ final class QueueMutants {
                     "onWritten(new Letters.Batch(dead, org.apache.kafka.common.record.internal.MemoryRecords.EMPTY, 0, 0, false));",
                     17L));
 
-    public static void main(String[] args) {
-        long first = Long.parseLong(args[0]);
-        for (Mutant mutant : ALL) {
-            if (args.length > 2 && !mutant.name().contains(args[2])) continue;
-            MutantCode code = MutantCode.of(mutant);
-            Optional<String> failure = LongStream.range(first, first + Long.parseLong(args[1]))
-                    .mapToObj(code::runQueue)
-                    .flatMap(Optional::stream)
-                    .findFirst();
-            System.out.println(mutant + ": " + failure.orElse("not found"));
-        }
-    }
+
 }

@@ -3,10 +3,8 @@ package io.chronik.simulator.mutants;
 import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
-import java.util.Optional;
 
-/// Deliberate bugs in tiered storage, which its simulation must detect. To search for seeds that do, run
-/// `TierMutants FIRST_SEED COUNT [NAME]`.
+/// Deliberate bugs in tiered storage, which its simulation must detect. 
 final class TierMutants {
     private TierMutants() {}
 
@@ -84,19 +82,5 @@ final class TierMutants {
                     "",
                     10L));
 
-    public static void main(String[] args) {
-        long first = Long.parseLong(args[0]);
-        for (Mutant mutant : ALL) {
-            if (args.length > 2 && !mutant.name().matches(".*(" + args[2] + ").*")) continue;
-            System.out.println(mutant);
-            MutantCode code = MutantCode.of(mutant);
-            int found = 0;
-            for (long seed = first; seed < first + Long.parseLong(args[1]) && found < 1; seed++) {
-                Optional<String> failure = code.runTiers(seed);
-                if (failure.isEmpty()) continue;
-                found++;
-                System.out.println("    " + failure.get().lines().findFirst().orElse(""));
-            }
-        }
-    }
+
 }

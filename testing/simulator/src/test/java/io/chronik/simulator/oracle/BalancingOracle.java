@@ -107,6 +107,6 @@ public final class BalancingOracle {
 
     private Stream<PartitionImage> partitions() {
         return IntStream.range(0, cluster.topics().count())
-                .mapToObj(index -> cluster.topics().partition(cluster.image(), index));
+                .mapToObj(index -> cluster.state(index));
     }
 }

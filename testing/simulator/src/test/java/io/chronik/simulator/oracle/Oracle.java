@@ -12,10 +12,11 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.codec.CommandCodec;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
+import io.chronik.replication.fetch.Dispute;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.Replica;
-import io.chronik.simulator.SimulatedMetadataLog;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.environment.SeededRandom;
@@ -24,7 +25,11 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -42,10 +47,14 @@ import org.jspecify.annotations.Nullable;
 /// - O7: an acknowledged record is in the log once, in its producer's order, at the acknowledged offset.
 /// - O8: a leader never reports an end offset below what an earlier leader committed.
 /// - O9: a replica serves every offset or reports it as damaged, except what compaction may remove.
+/// - O10: without a bad disk, no follower finds that its leader lacks committed records.
 /// - U1: a restored partition has a new leader epoch, and an ISR from the old one that has all committed data.
 /// - M1: nodes that have applied the same amount of metadata have the same image.
 /// - M2: no request from a node makes the controller fail.
 /// - M3, M4: at the end every node has all metadata, and a snapshot of it loads to an equal image.
+/// - P1: once the faults end, every producer's partition takes writes, and transactions commit.
+/// - P2: then every partition gets a leader and a full ISR of undamaged replicas that have all records.
+/// - P3: then compaction and retention catch up.
 public final class Oracle {
     private final Cluster cluster;
     private final TransactionOracle transactions;
@@ -78,11 +87,15 @@ public final class Oracle {
 
         /// Consumed by somebody: may have been deleted.
         long startOffset;
+
+long givenUpOffset;
         /// An unclean election has lost committed data, so the invariants no longer hold.
         boolean isUnclean;
 
         OfPartition(int index) {
             this.index = index;
+boolean hasKeys = index < cluster.topics().dataCount() + cluster.topics().offsetsCount() + cluster.topics().stateCount();
+if (hasKeys && cluster.scenario().hasAny(Feature.COMPACTION, Feature.CALENDAR)) compacted = new CompactedRecords(cluster);
         }
 
         boolean mayBeGone(Batch batch) {
@@ -116,15 +129,27 @@ public final class Oracle {
         allowsUnclean = true;
     }
 
-    public void expectCompaction(int partition) {
-        of(partition).compacted = new CompactedRecords();
-    }
+public boolean isUnclean(int partition) { return of(partition).isUnclean; }
+
+/// The operator has given up the records of a tiered partition below `offset`.
+public void onGivenUp(int partition, long offset) { of(partition).givenUpOffset = Math.max(givenUpOffset(partition), offset); }
+
+public long givenUpOffset(int partition) { return of(partition).givenUpOffset; }
+
+/// Whether some replica may have compacted the record at `offset` away.
+public boolean mayBeCompacted(int partition, long offset) {
+CompactedRecords records = of(partition).compacted;
+return records != null && offset < compactedOffset(partition) && records.isObsolete(offset);
+}
+
+/// K1 for a batch from the object store.
+public void checkCompacted(int partition, RecordBatch batch, Object where) { Objects.requireNonNull(of(partition).compacted).checkRecords(batch, where); }
 
     public void onCompacting(int partition, long endOffset) {
         of(partition).compactedOffset = Math.max(of(partition).compactedOffset, endOffset);
     }
 
-    long compactedOffset(int partition) {
+    public long compactedOffset(int partition) {
         return of(partition).compactedOffset;
     }
 
@@ -145,11 +170,17 @@ public final class Oracle {
     /// because they need a history without losses.
     public void inherit(Oracle former, TopicIdPartition id, LogView log) {
         OfPartition partition = of(cluster.topics().index(id));
-        former.committed(partition.index).stream()
-                .filter(batch -> batch.endOffset() <= log.startOffset())
-                .forEach(partition.committed::add);
-        read(log, log.startOffset(), log.endOffset()).forEach(partition.committed::add);
-        partition.startOffset = log.startOffset();
+        List<Batch> kept = read(log, log.startOffset(), log.endOffset());
+// Beyond its last batch that the old cluster had committed, the log has a history of its own.
+CommittedLog history = former.of(partition.index).committed;
+long sharedOffset = kept.stream().takeWhile(history::hasOriginalOf).mapToLong(Batch::endOffset).reduce(log.startOffset(), Math::max);
+history.all().stream().filter(batch -> batch.endOffset() <= sharedOffset).forEach(partition.committed::add);
+if (partition.compacted != null) partition.compacted.inherit(Objects.requireNonNull(former.of(partition.index).compacted), sharedOffset);
+for (Batch batch : kept) { if (batch.endOffset() <= sharedOffset) continue; partition.committed.add(batch);
+if (partition.compacted != null) partition.compacted.onCommitted(records(log, batch).firstBatch());
+}
+partition.compactedOffset = Math.min(former.compactedOffset(partition.index), log.endOffset());
+partition.startOffset = log.startOffset();
         hasLosses = true;
     }
 
@@ -165,7 +196,7 @@ public final class Oracle {
     }
 
     private PartitionImage state(OfPartition partition) {
-        return cluster.topics().partition(cluster.image(), partition.index);
+        return cluster.state(partition.index);
     }
 
     public void afterEvent(Replica replica) {
@@ -179,7 +210,8 @@ public final class Oracle {
                 view.log().damage());
         if (cluster.badMachine().mayLoseData(replica.node().id())) partition.onBadMachine.onLog(view.log());
         if (partition.isUnclean) return;
-        if (view.leading()) {
+check(!(view.dispute().orElse(null) instanceof Dispute.End) || cluster.badMachine().exists() || hasLosses, "O10: %s stays out of the ISR: %s", replica, view.dispute());
+if (view.leading()) {
             String self = replica.node().id() + "/" + replica.incarnation();
             String other = partition.leaders.putIfAbsent(view.leaderEpoch(), self);
             check(
@@ -248,7 +280,8 @@ public final class Oracle {
     }
 
     private static void checkServed(Replica replica, OfPartition partition, LogView log, long from, long to) {
-        long next = Math.max(from, partition.compactedOffset);
+        for (Batch batch : read(log, from, Math.min(to, partition.compactedOffset))) check(partition.committed.hasOriginalOf(batch), "O3: %s has %s, which was never committed", replica, batch);
+long next = Math.max(from, partition.compactedOffset);
         for (Batch batch : read(log, next, to)) {
             int at = partition.committed.indexFrom(batch.baseOffset());
             Batch committed = partition
@@ -410,44 +443,45 @@ public final class Oracle {
         return of(partition).committed.endOffset();
     }
 
-    /// The offset from which on the log tells what producers may send again in their transactions.
-    public long neededByTransactions(int partition) {
-        return transactions.neededFrom(partition);
-    }
+/// The offset from which on the log tells what producers may send again. Nothing deletes or compacts that: as in
+/// Kafka, a replica that never had those batches would take a retry for a new one.
+public long neededByProducers(int partition) { return cluster.clients().stream().mapToLong(client -> client.needsFrom(partition)).reduce(transactions.neededFrom(partition), Math::min); }
 
     // ---- After quiet ----
 
-    public void atEnd() {
-        for (int index = 0; index < cluster.topics().count(); index++) {
-            if (!cluster.topics().exists(cluster.image(), index)) continue;
-            OfPartition partition = of(index);
-            PartitionImage state = state(partition);
-            check(state.leader() >= 0, "partition %d has no leader: %s", index, state);
-            check(
-                    state.isr().size() == state.replicas().size(),
-                    "partition %d: in-sync set %s of %s",
-                    index,
-                    state.isr(),
-                    state.replicas());
-            check(!state.moving(), "partition %d: its move goes on: %s", index, state);
-            checkReplicas(partition, state);
-            if (cluster.topics().isData(index)) checkProducers(partition);
-        }
-        if (hasTransactions()) transactions.atEnd();
-        checkMetadata();
-    }
+/// Runs the cluster, whose clients have stopped, until it is at rest, and then compares all replicas with the model.
+public void checkAtRest() {
+cluster.await("P2: the cluster does not come to rest", () -> existing().flatMap(partition -> anyLag(partition).stream()).findFirst()
+.or(() -> hasTransactions() ? transactions.anyOpen() : Optional.empty())
+.or(() -> Optional.of("M3: a node lacks metadata").filter(_ -> !cluster.quorum().isSettled())));
+existing().filter(partition -> !partition.isUnclean).forEach(partition -> {
+checkReplicas(partition, state(partition));
+if (cluster.topics().isData(partition.index)) checkProducers(partition);
+});
+if (hasTransactions()) transactions.atEnd();
+checkMetadata();
+}
+
+private Stream<OfPartition> existing() { return IntStream.range(0, cluster.topics().count()).filter(index -> cluster.topics().exists(cluster.image(), index)).mapToObj(this::of); }
+
+private Optional<String> anyLag(OfPartition partition) {
+PartitionImage state = state(partition);
+List<Replica> replicas = cluster.replicas(partition.index);
+if (!state.hasLeader() || state.moving() || state.isr().size() < state.replicas().size() || !replicas.stream().map(replica -> replica.node().id()).toList().containsAll(state.replicas()))
+return Optional.of("partition " + partition.index + " lacks a leader or a full ISR: " + state);
+for (Replica replica : replicas) {
+PartitionView view = replica.partition().view();
+long endOffset = partition.isUnclean ? view.log().endOffset() : Math.max(partition.committed.endOffset(), view.log().startOffset());
+if (view.log().damaged() || view.highWatermark() != endOffset || view.log().endOffset() != endOffset)
+return Optional.of("%s has committed %d of %d, instead of %d; damage: %s".formatted(replica, view.highWatermark(), view.log().endOffset(), endOffset, view.log().damage()));
+}
+return Optional.empty();
+}
 
     /// Every node has all of the metadata, and the same; and so has who loads a snapshot.
     private void checkMetadata() {
         for (SimulatedNode node : cluster.nodes()) {
-            SimulatedMetadataLog metadata = node.running().orElseThrow().metadata();
-            check(
-                    metadata.appliedCount() == cluster.quorum().size(),
-                    "M3: node %d has %d of %d changes of the metadata",
-                    node.id(),
-                    metadata.appliedCount(),
-                    cluster.quorum().size());
-            metadata.checkDigest();
+            node.running().orElseThrow().metadata().checkDigest();
         }
         ClusterImage loaded = ClusterImage.EMPTY;
         List<Command> snapshot = new ArrayList<>();
@@ -468,23 +502,11 @@ public final class Oracle {
                     .orElseThrow(() -> new SimulationFailure("no replica on node " + member + " of " + state));
             LogView log = replica.partition().view().log();
             List<Batch> all = read(log, log.startOffset(), log.endOffset());
-            check(!log.damaged(), "%s is damaged: %s", replica, log.damage());
-            check(
-                    replica.partition().view().highWatermark() == log.endOffset(),
-                    "%s: high watermark %d, end %d",
-                    replica,
-                    replica.partition().view().highWatermark(),
-                    log.endOffset());
             if (hasTransactions())
                 transactions.atEnd(replica, replica.partition().view());
-            check(
-                    log.endOffset() == partition.committed.endOffset(),
-                    "%s ends at %d, committed is %d",
-                    replica,
-                    log.endOffset(),
-                    partition.committed.endOffset());
+            
             checkServed(replica, partition, log, log.startOffset(), log.endOffset());
-            if (partition.compacted != null) partition.compacted.check(replica);
+            if (partition.compacted != null) partition.compacted.check(replica); new WholeReplica(cluster, replica, partition.committed).check(all);
             for (Batch batch : all) {
                 check(
                         partition.on(member).holds(batch) || cluster.faults().journal(),
@@ -497,28 +519,19 @@ public final class Oracle {
 
     /// No running replica has a tombstone whose delete horizon is at or before `horizonMs`.
     public void checkErased(long horizonMs) {
-        for (SimulatedNode node : cluster.nodes()) {
-            for (int index : partitions.keySet())
-                node.running()
-                        .flatMap(running -> running.replica(index))
-                        .ifPresent(replica -> CompactedRecords.checkErased(replica, horizonMs));
-        }
+        cluster.replicas().forEach(replica -> CompactedRecords.checkErased(replica, horizonMs));
     }
 
-    /// Every acknowledged batch is committed. Unlike [#atEnd], this does not need the cluster to be at rest.
-    public void checkAcked() {
-        for (int index = 0; index < cluster.topics().dataCount(); index++) {
-            if (of(index).isUnclean) continue;
-            for (SimulatedClient client : cluster.clients()) client.checkAcked(index, of(index).committed);
-        }
-    }
+
 
     /// Of each producer without transactions, all that was acknowledged is there once and in order.
     private void checkProducers(OfPartition partition) {
         Map<Long, Integer> next = new TreeMap<>();
         for (Batch batch : partition.committed.all()) {
             if (batch.kind() != Batch.Kind.PLAIN || cluster.topics().isMirror(partition.index)) continue;
-            int expected = next.getOrDefault(batch.producerId(), 0);
+            // S7 allows for producers that retention has removed.
+if (cluster.has(Feature.TIERS) || batch.producerId() < 0) continue;
+int expected = next.getOrDefault(batch.producerId(), 0);
             check(
                     batch.sequence() == expected,
                     "O7: producer %d: %s, expected sequence %d",

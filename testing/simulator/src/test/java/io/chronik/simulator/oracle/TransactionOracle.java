@@ -1,5 +1,6 @@
 package io.chronik.simulator.oracle;
 
+import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.LogDamaged;
@@ -14,6 +15,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
@@ -110,7 +112,8 @@ final class TransactionOracle {
             for (RecordBatch each : records.batches()) each.forEach(this::onState);
             return;
         }
-        switch (batch.kind()) {
+        if (MirroredProducerIds.contains(batch.producerId())) return; // L2 judges those.
+switch (batch.kind()) {
             case PLAIN -> {}
             case IN_TRANSACTION -> onWritten(index, batch);
             case COMMIT, ABORT -> onMarker(index, batch);
@@ -135,8 +138,9 @@ final class TransactionOracle {
         SimulatedTransaction.Sent sent = cluster.transactions().sentAs(index, batch);
         if (!interrupted) sent.transaction().checkWrites(batch, index);
         TransactionsOfPartition.Run run = known.add(batch, sent.transaction());
-        Oracle.check(
-                sent.transaction().equals(run.of) && sent.index() == run.batches.size() - 1,
+        // A mirror rejects the batches before its promotion. Such a transaction must not commit, which its marker shows.
+boolean isNext = sent.index() == run.batches.size() - 1 || cluster.topics().isMirror(index);
+Oracle.check(sent.transaction().equals(run.of) && isNext,
                 "T2: partition %d has batch %d of %s behind %s",
                 index,
                 sent.index(),
@@ -216,10 +220,8 @@ final class TransactionOracle {
     private void checkStableEnd(Replica replica, OfPartition partition, Seen seen, PartitionView view) {
         long end = view.lastStableOffset();
         LogView log = view.log();
-        // After a restart, the high watermark can be below the marker of a transaction that is already compacted.
-        long compacted = cluster.oracle().compactedOffset(replica.partitionIndex());
-        long from = Math.max(
-                log.startOffset(), Math.min(compacted, log.compactionLevel().dedupedEndOffset()));
+        // After a restart or in a copy, the high watermark can be below the marker of a compacted transaction.
+long from = Math.max(log.startOffset(), cluster.oracle().compactedOffset(replica.partitionIndex()));
         long allowed = partition.transactions.stableEnd(from, view.highWatermark(), Set.of());
         if (end > allowed && view.highWatermark() < seen.inheritedEnd) {
             Set<Long> endedHere = new HashSet<>();
@@ -283,7 +285,7 @@ final class TransactionOracle {
                 aborted.add(ahead.remove().producerId());
             }
             if (batch.kind() == Batch.Kind.ABORT) aborted.remove(batch.producerId());
-            if (batch.kind() != Batch.Kind.IN_TRANSACTION) continue;
+            if (batch.kind() != Batch.Kind.IN_TRANSACTION || MirroredProducerIds.contains(batch.producerId())) continue;
             boolean shown = !aborted.contains(batch.producerId());
             Oracle.check(
                     partition.transactions.allows(batch, shown),
@@ -303,12 +305,11 @@ final class TransactionOracle {
 
     // ---- After quiet ----
 
-    void atEnd() {
-        states.forEach((id, state) -> Oracle.check(
-                state.transactionStatus() == 0 || state.transactionStatus() > PREPARE_ABORT,
-                "T8: the transaction of %s goes on: %s",
-                id,
-                state));
+    Optional<String> anyOpen() {
+return states.values().stream().filter(state -> state.transactionStatus() != 0 && state.transactionStatus() <= PREPARE_ABORT).findFirst().map(state -> "T8: a transaction goes on: " + state);
+}
+
+void atEnd() {
         partitions.forEach((index, partition) -> {
             Oracle.check(
                     partition.transactions.open().isEmpty(),
@@ -332,7 +333,8 @@ final class TransactionOracle {
                 view.highWatermark());
         if (cluster.topics().isState(replica.partitionIndex())) return;
         LogView log = view.log();
-        for (int i = 0; i < READS_AT_END; i++) {
+        checkReading(replica, of(replica.partitionIndex()), log, log.startOffset(), log.endOffset());
+for (int i = 0; i < READS_AT_END; i++) {
             checkReading(replica, of(replica.partitionIndex()), log, anyOffset(log, log.endOffset()), log.endOffset());
         }
     }

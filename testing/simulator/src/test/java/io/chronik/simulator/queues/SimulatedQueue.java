@@ -2,8 +2,11 @@ package io.chronik.simulator.queues;
 
 import io.chronik.api.request.ApiHandler;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.simulator.Activity;
 import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
+import io.chronik.simulator.client.Producers;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.queues.model.QueueOracle;
 import io.chronik.simulator.queues.model.RuleHistory;
@@ -12,13 +15,15 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.server.share.SharePartitionKey;
 
 /// One share group that consumes all data partitions of a cluster. It has no group coordinator: the partitions' state
 /// is created directly, and each consumer chooses its partitions.
-public final class SimulatedQueue {
+public final class SimulatedQueue implements Activity {
+/// The longest timeout is that of a dead letter's write.
+private static final int MAX_STALL_MS = 25_000;
+
     static final String GROUP = "workers";
 
     private static final int INITIALIZE_AGAIN_MS = 100;
@@ -40,7 +45,7 @@ public final class SimulatedQueue {
     }
 
     private final Cluster cluster;
-    private final long seed;
+    
     private final SeededRandom chance;
     private final Conditions conditions;
     private final RuleHistory rules;
@@ -51,21 +56,19 @@ public final class SimulatedQueue {
     private final long[] lastReceivedOffsets;
     private int initializedCount;
 
-    /// Before the nodes start.
-    ///
-    /// @param startOffsets the highest log start offset that a partition has had
-    public SimulatedQueue(Cluster cluster, long seed, IntToLongFunction startOffsets, int maxDelayMs) {
-        this.cluster = cluster;
-        this.seed = seed;
-        this.chance = new SeededRandom(seed, "queue");
+    public SimulatedQueue(Cluster cluster) {
+this.cluster = cluster;
+// With tiers, long enough for a job to be uploaded and to leave the disk before it is due.
+int maxDelayMs = cluster.has(Feature.TIERS) ? 3_500 : 1_200;
+        this.chance = cluster.chance("queue");
         this.conditions = Conditions.any(chance);
-        this.rules = new RuleHistory(new SeededRandom(seed, "group settings"));
-        this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs, startOffsets);
-        this.operator = new QueueOperator(cluster, new SeededRandom(seed, "queue operator"), rules);
+        this.rules = new RuleHistory(cluster.chance("group settings"));
+        this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs);
+        this.operator = new QueueOperator(cluster, cluster.chance("queue operator"), rules);
         this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
-        cluster.oracle().addListener(oracle::onCommitted);
+        cluster.addReplicaListener(oracle::afterEvent); cluster.oracle().addListener(oracle::onCommitted);
         cluster.use(
-                new QueueWorkload(cluster.time(), new SeededRandom(seed, "records"), oracle::backlog, maxDelayMs),
+                new QueueWorkload(cluster.time(), cluster.chance("records"), oracle::backlog, maxDelayMs),
                 this::install);
     }
 
@@ -76,10 +79,11 @@ public final class SimulatedQueue {
         return process.reads();
     }
 
-    public void start() {
+    @Override
+public void start() {
         cluster.trace("%s, from the latest offset: %s, %s", conditions, rules.startsAtLatest(), rules.versions());
         operator.start();
-        if (conditions.closeConnectionsMs > 0) closeConnections();
+        if (conditions.closeConnectionsMs > 0) cluster.every(conditions.closeConnectionsMs, chance, () -> anyProcess().ifPresent(process -> process.process().run(process::closeConnections)));
         initialize();
     }
 
@@ -113,22 +117,22 @@ public final class SimulatedQueue {
         long count = chance.between(partitionCount, 4);
         for (int id = 0; id < count; id++) {
             consumers.add(new SimulatedShareConsumer(
-                    id, id % partitionCount, this, new SeededRandom(seed, "consumer " + id)));
+                    id, id % partitionCount, this, cluster.chance("consumer " + id)));
         }
         consumers.forEach(SimulatedShareConsumer::start);
     }
 
-    private void closeConnections() {
-        cluster.time().afterMs(chance.between(1, 2L * conditions.closeConnectionsMs), () -> {
-            if (cluster.network().isCalm()) return;
-            anyProcess().ifPresent(process -> process.process().run(process::closeConnections));
-            closeConnections();
-        });
-    }
 
-    public void stop() {
-        consumers.forEach(SimulatedShareConsumer::stop);
-    }
+
+@Override
+public void settle() {
+new Producers(cluster).settle();
+cluster.transactions().settle();
+cluster.await("Q11: the queue stalls", oracle::anyUnfinished, MAX_STALL_MS, oracle::finishedCount);
+consumers.forEach(SimulatedShareConsumer::stop);
+cluster.awaitThat("Q10: the state topic is not pruned", oracle::isStateTopicPruned);
+cluster.reached().addAll(oracle.atEnd());
+}
 
     private Optional<QueueProcess> anyProcess() {
         return process(chance.pick(cluster.nodes()).id());

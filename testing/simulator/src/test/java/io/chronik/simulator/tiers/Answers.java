@@ -25,6 +25,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Asks one view of a replica what a consumer would, and compares the answers with the [Twin]'s. Each method throws
 /// `NotLoaded` if the answer is pending, and what the log throws if it fails.
@@ -32,7 +34,7 @@ final class Answers {
     private final Replica replica;
     private final PartitionView view;
     private final LogView log;
-    private final Twin twin;
+    private final PartitionModel model; private final Twin twin;
     private final StoredCopy copy;
     private final Set<Situation> situations;
 
@@ -40,7 +42,7 @@ final class Answers {
         this.replica = replica;
         this.view = replica.partition().view();
         this.log = view.whole();
-        this.twin = model.twin();
+        this.model = model; this.twin = model.twin();
         this.copy = model.copy(RemoteParts.logOf(view));
         this.situations = situations;
         check(log.startOffset() == view.startOffset(), "S2: %s has two log start offsets", replica);
@@ -73,9 +75,11 @@ final class Answers {
             case LogSlice slice -> {
                 try (slice) {
                     check(offset >= view.startOffset(), "S1: %s serves %d from below its start", replica, offset);
-                    List<Twin.Entry> batches = compare(slice.copy(), offset, limitOffset, maxBytes);
-                    if (batches.isEmpty()) yield limitOffset;
-                    long nextOffset = batches.getLast().endOffset();
+                    ByteBuffer bytes = slice.copy();
+long nextOffset = limitOffset;
+for (RecordBatch batch : MemoryRecords.readableRecords(bytes.duplicate()).batches()) nextOffset = batch.nextOffset();
+List<Twin.Entry> batches = offset < model.compactedOffset() ? model.compareCompacted(bytes, offset, nextOffset, this::isPresent, replica) : compare(bytes, offset, limitOffset, maxBytes);
+if (batches.isEmpty()) yield nextOffset;
                     if (readCommitted) compare(log.aborted(slice, offset, nextOffset), batches, offset);
                     if (isRemote(offset)) {
                         situations.add(view.leading() ? Situation.REMOTE_FETCH : Situation.REMOTE_FETCH_FROM_FOLLOWER);
@@ -171,11 +175,12 @@ final class Answers {
             String question,
             Optional<TimestampAndOffset> found,
             Function<LongPredicate, Optional<TimestampAndOffset>> lookup) {
-        Optional<TimestampAndOffset> expected = lookup.apply(this::isPresent);
+        LongPredicate isKept = offset -> !model.mayBeCompacted(offset) || (found.isPresent() && found.get().offset() == offset);
+Optional<TimestampAndOffset> expected = lookup.apply(isKept.and(this::isPresent));
         LongPredicate isFetched =
                 offset -> isPresent(twin.from(offset).getFirst().endOffset() - 1);
         check(
-                found.equals(expected) || found.equals(lookup.apply(isFetched)),
+                found.equals(expected) || found.equals(lookup.apply(isKept.and(isFetched))),
                 "S2: %s is %s, and %s finds %s",
                 question,
                 expected,

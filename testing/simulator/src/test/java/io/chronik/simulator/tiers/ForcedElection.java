@@ -3,11 +3,9 @@ package io.chronik.simulator.tiers;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.Cluster;
-import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.Operator;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /// Cuts a replica of the first partition off until it lags, and then elects it although it is not in the ISR.
 final class ForcedElection {
@@ -27,25 +25,19 @@ final class ForcedElection {
     void start() {
         cluster.oracle().allowUncleanElections();
         cluster.time().afterMs(chance.between(300, 1_100), () -> {
-            PartitionImage state = cluster.topics().partition(cluster.image(), PARTITION);
+            PartitionImage state = cluster.state(PARTITION);
             int victim = chance.pick(state.replicas());
             // That election would make a damaged copy the only one.
             if (cluster.badMachine().mayLoseData(victim)) return;
-            forEachLink(victim, cluster.network()::cut);
+            Runnable heal = cluster.isolate(victim);
             cluster.time().afterMs(chance.between(200, 600), () -> {
-                forEachLink(victim, cluster.network()::heal);
+                heal.run();
                 elect(victim);
             });
         });
     }
 
-    private void forEachLink(int victim, BiConsumer<Integer, Integer> action) {
-        for (SimulatedNode node : cluster.nodes()) {
-            if (node.id() == victim) continue;
-            action.accept(node.id(), victim);
-            action.accept(victim, node.id());
-        }
-    }
+
 
     private void elect(int victim) {
         if (cluster.network().isCalm()) return;

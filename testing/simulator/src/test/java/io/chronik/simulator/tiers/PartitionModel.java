@@ -7,11 +7,20 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Replica;
+import io.chronik.simulator.oracle.Oracle;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.OptionalInt;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// What the oracle knows about one partition: its [Twin], its committed copies, and which records may be gone.
@@ -20,13 +29,13 @@ final class PartitionModel {
     private static final int MAX_RECORD_BYTES = 500;
 
     private final Twin twin = new Twin();
-    private final TopicRules rules;
+    private final Oracle oracle; private final int index; private final TopicRules rules;
     private final NavigableMap<Long, StoredCopy> copiesByVersion = new TreeMap<>(Map.of(0L, StoredCopy.NONE));
     // By node.
     private final Map<Integer, Long> endOffsets = new TreeMap<>();
     private final Map<Integer, Long> skippedFrom = new TreeMap<>();
 
-    private long requestedEndOffset;
+    
     private long releasedEndOffset;
     private long maxLogEndOffset;
     private int uncleanEpoch = PartitionImage.NEVER;
@@ -36,7 +45,7 @@ final class PartitionModel {
 
     private long followedOffset;
 
-    PartitionModel(TopicRules rules) {
+    PartitionModel(Oracle oracle, int index, TopicRules rules) { this.oracle = oracle; this.index = index;
         this.rules = rules;
     }
 
@@ -64,13 +73,30 @@ final class PartitionModel {
 
     /// The operator has given up the records below `offset`, by DeleteRecords or by switching tiering off.
     void release(long offset) {
-        requestedEndOffset = Math.max(requestedEndOffset, offset);
+        oracle.onGivenUp(index, offset);
         releasedEndOffset = Math.max(releasedEndOffset, offset);
     }
 
     long requestedEndOffset() {
-        return requestedEndOffset;
-    }
+        return oracle.givenUpOffset(index); }
+
+long compactedOffset() { return oracle.compactedOffset(index); }
+
+boolean mayBeCompacted(long offset) { return oracle.mayBeCompacted(index, offset); }
+
+/// Checks that `bytes` are the twin's batches from `fromOffset` on, at least up to `toOffset`, without some of what
+/// compaction may remove or is not `present`. Returns the twin's form of those that still have records.
+List<Twin.Entry> compareCompacted(ByteBuffer bytes, long fromOffset, long toOffset, LongPredicate present, Object where) {
+List<Twin.Entry> entries = new ArrayList<>();
+Set<Long> found = new HashSet<>();
+for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
+oracle.checkCompacted(index, batch, where);
+batch.forEach(record -> found.add(record.offset()));
+if (batch.iterator().hasNext()) entries.add(twin.from(batch.baseOffset()).getFirst());
+}
+for (long offset = fromOffset; offset < toOffset; offset++) check(found.contains(offset) || mayBeCompacted(offset) || !present.test(offset), "S1: %s lacks offset %d", where, offset);
+return entries;
+}
 
     void onAssigned(PartitionImage state) {
         uncleanEpoch = state.uncleanEpoch();
@@ -144,8 +170,7 @@ final class PartitionModel {
         long sizeBytes = twin.sizeBytes() + MAX_RECORD_BYTES * Math.max(0, maxLogEndOffset - twin.endOffset());
         for (Twin.Entry entry : twin.from(releasedEndOffset)) {
             boolean tooOld = rules.retentionMs() >= 0
-                    && entry.timestampsMs().stream()
-                            .allMatch(timestampMs -> timestampMs <= nowMs - rules.retentionMs());
+                    && LongStream.range(0, entry.timestampsMs().size()).allMatch(at -> entry.timestampsMs().get((int) at) <= nowMs - rules.retentionMs() || mayBeCompacted(entry.baseOffset() + at));
             boolean tooMuch = rules.retentionBytes() >= 0 && sizeBytes - entry.endPosition() >= rules.retentionBytes();
             if (!tooOld && !tooMuch) break;
             releasedEndOffset = entry.endOffset();

@@ -7,8 +7,8 @@ import io.chronik.replication.Partition;
 import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.Replica;
-import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.Set;
 import org.apache.kafka.common.compress.Compression;
@@ -43,9 +43,7 @@ final class RetryingProducer {
     void start() {
         cluster.time().afterMs(chance.between(10, 150), () -> {
             if (stopped) return;
-            for (SimulatedNode node : cluster.nodes()) {
-                node.running().flatMap(running -> running.replica(index)).ifPresent(this::sendTo);
-            }
+            cluster.replicas(index).forEach(this::sendTo);
             start();
         });
     }
@@ -61,8 +59,8 @@ final class RetryingProducer {
         partition.lane().execute(() -> {
             if (model.isUnclean()) appendOnce(partition);
             if (model.isUnclean() || isForgettable()) return;
-            MemoryRecords batch = MemoryRecords.withIdempotentRecords(
-                    Compression.NONE, PRODUCER_ID, (short) 0, 0, new SimpleRecord(1, "retried".getBytes(UTF_8)));
+            byte[] key = cluster.has(Feature.COMPACTION) ? new byte[1] : null; MemoryRecords batch = MemoryRecords.withIdempotentRecords(
+                    Compression.NONE, PRODUCER_ID, (short) 0, 0, new SimpleRecord(1, key, "retried".getBytes(UTF_8)));
             partition.append(batch, Acks.ALL, TIMEOUT_MS, outcome -> {
                 if (!(outcome instanceof AppendOutcome.Committed committed) || model.isUnclean()) return;
                 if (offset == UNKNOWN) offset = committed.baseOffset();

@@ -11,6 +11,7 @@ import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.oracle.Oracle;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URL;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Map;

@@ -7,8 +7,10 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.replication.PartitionView;
+import io.chronik.simulator.Activity;
 import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
@@ -22,11 +24,11 @@ import java.util.TreeMap;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The object store of a cluster, the production code that uses it in each process, and those who check it.
-public final class SimulatedTiers {
+public final class SimulatedTiers implements Activity { private static final int UPLOAD_MS = 8_000;
     private static final int UNCLEAN_PERCENT = 25;
 
     private final Cluster cluster;
-    private final boolean hasQueue;
+    
     private final SeededRandom chance;
     private final SeededRandom ofMove;
     private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
@@ -44,27 +46,26 @@ public final class SimulatedTiers {
 
     private long copiedCount;
 
-    public SimulatedTiers(Cluster cluster, long seed, boolean hasQueue) {
-        this.hasQueue = hasQueue;
+    public SimulatedTiers(Cluster cluster) {
         this.cluster = cluster;
-        this.chance = new SeededRandom(seed, "tiers");
-        this.ofMove = new SeededRandom(seed, "move");
+        this.chance = cluster.chance("tiers");
+        this.ofMove = cluster.chance("move");
         this.sizes = TierSizes.of(chance);
-        this.bucket = new SimulatedBucket(cluster, new SeededRandom(seed, "bucket"), situations);
+        this.bucket = new SimulatedBucket(cluster, cluster.chance("bucket"), situations);
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
-            PartitionModel model = new PartitionModel(hasQueue ? TopicRules.tight(chance) : TopicRules.of(chance));
-            SeededRandom ofClients = new SeededRandom(seed, "tier clients " + index);
+            PartitionModel model = new PartitionModel(cluster.oracle(), index, cluster.has(Feature.QUEUE) ? TopicRules.tight(chance) : TopicRules.of(chance));
+            SeededRandom ofClients = cluster.chance("tier clients " + index);
             models.add(model);
             consumers.add(new TwinConsumer(cluster, ofClients, index, model, situations, false));
             consumers.add(new TwinConsumer(cluster, ofClients, index, model, situations, true));
             producers.add(new RetryingProducer(cluster, ofClients, index, model, situations));
         }
         this.oracle = new TierOracle(cluster, bucket, models, situations);
-        this.operator = new TierOperator(cluster, new SeededRandom(seed, "tier operator"), this);
-        cluster.use(new TierWorkload(cluster, new SeededRandom(seed, "timestamps")), this::install);
+        this.operator = new TierOperator(cluster, cluster.chance("tier operator"), this);
+        cluster.use(new TierWorkload(cluster, cluster.chance("timestamps")), this::install);
         cluster.topics().adjustSettings(this::logSettings);
         cluster.addCommitListener(image -> cluster.time().failOn(() -> oracle.onCommitted(image)));
-        cluster.addReplicaListener(this::afterEvent);
+        cluster.deleteRecordsWith(operator::deleteRecords); cluster.addReplicaListener(this::afterEvent);
         cluster.oracle().addListener((index, batch) -> {
             if (cluster.topics().isData(index)) oracle.onCommitted(index, batch);
         });
@@ -96,45 +97,49 @@ public final class SimulatedTiers {
         if (hasDropped && processOf(replica.node()).isDiskFilling()) situations.add(Situation.DISK_PRESSURE);
     }
 
-    public void start() {
+    @Override
+public void start() {
         cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
         bucket.start();
-        if (chance.percent(UNCLEAN_PERCENT) && !hasQueue) new ForcedElection(cluster, chance).start();
+        if (chance.percent(UNCLEAN_PERCENT) && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH)) new ForcedElection(cluster, chance).start();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
         consumers.forEach(TwinConsumer::start);
         producers.forEach(RetryingProducer::start);
     }
 
-    public void stopClients() {
+    @Override
+public void stopClients() {
         consumers.forEach(TwinConsumer::stop);
         producers.forEach(RetryingProducer::stop);
     }
 
-    /// Producers can be stuck after an unclean election, as in Kafka.
-    public boolean hasLostRecords() {
-        return models.get(ForcedElection.PARTITION).isUnclean();
-    }
 
-    /// The operator has given up the records below this offset.
-    public long requestedEndOffset(int index) {
-        return models.get(index).requestedEndOffset();
-    }
 
-    public TierOperator operator() {
-        return operator;
-    }
 
-    public Set<Situation> situations() {
-        return situations;
-    }
 
-    public Optional<String> anyUnfinishedCopy() {
-        return oracle.anyUnfinishedCopy(sizes.backsUp());
-    }
+
+
+
+
+@Override
+public void finish() {
+// A slow store needs longer for a backlog, so the limit applies to each upload.
+cluster.await("S8: the copy is not finished", () -> oracle.anyUnfinishedCopy(sizes.backsUp()), UPLOAD_MS, this::copiedCount);
+cluster.await("S8: garbage is not collected", this::anyGarbage);
+cluster.await("S8: the log cannot be read", this::anyUnreadReplica);
+cluster.await("P3: retention does not catch up", () -> cluster.replicas().filter(SimulatedTiers::hasExpiredSegments).findFirst());
+cluster.reached().addAll(situations);
+}
+
+/// A follower keeps what its leader has.
+private static boolean hasExpiredSegments(Replica replica) {
+PartitionView view = replica.partition().view();
+return view.leading() && replica.partition().retention().reach().endOffset() > view.log().startOffset();
+}
 
     /// The sum of the highest offsets that the copies have reached.
-    public long copiedCount() {
+    private long copiedCount() {
         long now = models.stream()
                 .mapToLong(model -> model.copy().log().endOffset())
                 .sum();
@@ -142,15 +147,15 @@ public final class SimulatedTiers {
         return copiedCount;
     }
 
-    public Optional<String> anyGarbage() {
+    private Optional<String> anyGarbage() {
         return bucket.isSettled() ? oracle.anyGarbage() : Optional.of("a request in flight");
     }
 
     /// Has every replica read on towards the end of its log. Returns one that is not there yet, if any.
-    public Optional<String> anyUnreadReplica() {
+    private Optional<String> anyUnreadReplica() {
         Optional<String> unread = Optional.empty();
         for (int index = 0; index < models.size(); index++) {
-            for (int node : cluster.topics().partition(cluster.image(), index).isr()) {
+            for (int node : cluster.state(index).isr()) {
                 Replica replica = cluster.node(node)
                         .running()
                         .orElseThrow()

@@ -11,13 +11,11 @@ import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.Operator;
-import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigResource;
 
 /// Switches tiering on and off, moves a partition, deletes records, and fills the disks.
@@ -46,19 +44,19 @@ public final class TierOperator {
     void start() {
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
             long firstMs = chance.percent(50) ? 0 : chance.between(0, 900);
-            keep(cluster.topics().name(index), true, firstMs, chance.percent(30));
+            keep(index, true, firstMs, chance.percent(30));
         }
-        if (chance.percent(40)) every((int) chance.between(50, 400), this::pressDisk);
+        if (chance.percent(40)) cluster.every(chance.between(50, 400), chance, this::pressDisk);
     }
 
     /// A decision can be lost, so it is repeated until it is committed.
-    private void keep(String topic, boolean enabled, long delayMs, boolean changes) {
+    private void keep(int index, boolean enabled, long delayMs, boolean changes) { String topic = cluster.topics().name(index);
         cluster.time().afterMs(delayMs, () -> {
             if (cluster.network().isCalm()) return;
             if (isEnabled(cluster.image(), topic) != enabled) {
-                operator.decide(image -> image.topic(topic).isEmpty() ? List.of() : List.of(set(topic, enabled)));
-                keep(topic, enabled, 20, changes);
-            } else if (changes) keep(topic, !enabled, chance.between(1, enabled ? 1_200 : 300), true);
+                operator.decide(image -> image.topic(topic).isEmpty() || cluster.topics().isCompacted(image, index) ? List.of() : List.of(set(topic, enabled)));
+                keep(index, enabled, 20, changes);
+            } else if (changes) keep(index, !enabled, chance.between(1, enabled ? 1_200 : 300), true);
         });
     }
 
@@ -68,17 +66,11 @@ public final class TierOperator {
         return new Command.SetConfig(resource(topic), new TreeMap<>(configs), List.of());
     }
 
-    private void every(int periodMs, Runnable action) {
-        cluster.time().afterMs(chance.between(1, 2L * periodMs), () -> {
-            if (cluster.network().isCalm()) return;
-            action.run();
-            every(periodMs, action);
-        });
-    }
+
 
     /// A node that copies only the tail becomes the preferred leader, and leads once the old one is removed.
     void moveToNewLeader() {
-        PartitionImage state = cluster.topics().partition(cluster.image(), 0);
+        PartitionImage state = cluster.state(0);
         List<Integer> replicas = new ArrayList<>(state.replicas());
         for (SimulatedNode node : cluster.nodes()) {
             if (state.moving() || !state.hasLeader() || replicas.contains(node.id())) continue;
@@ -90,16 +82,15 @@ public final class TierOperator {
     }
 
     private void pressDisk() {
-        tiers.processOf(chance.pick(cluster.nodes())).setDiskPercent((int) chance.between(60, 100));
+        SimulatedNode node = chance.pick(cluster.nodes()); int usedPercent = (int) chance.between(60, 100); if (node.isUp()) tiers.processOf(node).setDiskPercent(usedPercent);
     }
 
     /// As the DeleteRecords handler does. It keeps what producers may retry, as the cluster's own fault does.
     public void deleteRecords() {
         int index = chance.below(cluster.topics().dataCount());
-        long needed = cluster.oracle().neededByTransactions(index);
-        for (SimulatedClient client : cluster.clients()) needed = Math.min(needed, client.needsFrom(index));
+        long needed = cluster.oracle().neededByProducers(index);
         long offset = chance.between(0, Math.min(needed, cluster.oracle().committedEndOffset(index)));
-        for (SimulatedNode node : cluster.nodes()) onLane(node, index, replica -> deleteRecords(replica, offset));
+        for (Replica replica : cluster.replicas(index)) replica.partition().lane().execute(() -> deleteRecords(replica, offset));
     }
 
     private void deleteRecords(Replica replica, long offset) {
@@ -117,9 +108,5 @@ public final class TierOperator {
                 });
     }
 
-    private static void onLane(SimulatedNode node, int index, Consumer<Replica> action) {
-        node.running()
-                .flatMap(running -> running.replica(index))
-                .ifPresent(replica -> replica.partition().lane().execute(() -> action.accept(replica)));
-    }
+
 }

@@ -12,6 +12,7 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Milestone;
 import io.chronik.simulator.Replica;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
@@ -98,7 +99,7 @@ final class TierOracle implements SimulatedBucket.Listener {
         for (OfPartition partition : partitions) {
             TopicIdPartition id = cluster.topics().id(partition.index);
             boolean leads =
-                    cluster.topics().partition(cluster.image(), partition.index).leader() == node;
+                    cluster.state(partition.index).leader() == node;
             if (!leads && key.startsWith(ObjectKey.directory(id.topicId(), id.partition()))) {
                 situations.add(Situation.DEPOSED_UPLOAD);
             }
@@ -162,7 +163,7 @@ final class TierOracle implements SimulatedBucket.Listener {
         long sizeBytes = 0;
         for (RemoteSegment segment : copy.segments()) {
             if (segment.baseOffset() > offset) checkReleased(partition, segment.baseOffset(), "S4: a gap in", log);
-            if (partition.model.isUnclean() || !previous.segments().contains(segment)) checkBytes(twin, segment);
+            if (partition.model.isUnclean() || !previous.segments().contains(segment)) checkBytes(partition.model, segment);
             if (previous.log().mode().isServed()
                     && segment.baseOffset() < previous.log().endOffset()
                     && segment.baseOffset() > log.startOffset()
@@ -182,15 +183,20 @@ final class TierOracle implements SimulatedBucket.Listener {
         if (log.mode() == RemoteLog.Mode.BACKUP) situations.add(Situation.BACKUP_COPY);
     }
 
-    private void checkBytes(Twin twin, RemoteSegment segment) {
+    private void checkBytes(PartitionModel model, RemoteSegment segment) {
+ByteBuffer stored = ByteBuffer.wrap(requireNonNull(bucket.objects().get(segment.key())), 0, segment.dataBytes());
+if (segment.baseOffset() < model.compactedOffset()) {
+var _ = model.compareCompacted(stored.slice(), segment.baseOffset(), segment.endOffset(), _ -> true, segment);
+if (model.copy().log().mode().isServed()) cluster.reached().add(Milestone.TIERED_AFTER_COMPACTION);
+return;
+}
         ByteBuffer expected = ByteBuffer.allocate(segment.dataBytes());
-        for (Twin.Entry entry : twin.from(segment.baseOffset())) {
+        for (Twin.Entry entry : model.twin().from(segment.baseOffset())) {
             if (entry.baseOffset() >= segment.endOffset()) break;
             check(entry.bytes().remaining() <= expected.remaining(), "S6: %s lacks %s", segment, entry);
             expected.put(entry.bytes().duplicate());
         }
-        ByteBuffer stored =
-                ByteBuffer.wrap(requireNonNull(bucket.objects().get(segment.key())), 0, segment.dataBytes());
+        
         check(stored.equals(expected.flip()), "S6: %s differs from the twin", segment);
     }
 
@@ -204,7 +210,7 @@ final class TierOracle implements SimulatedBucket.Listener {
                     log);
         }
         for (Twin.Transaction each : open) {
-            if (each.firstOffset < releasedEndOffset(partition)) continue;
+            if (each.firstOffset < releasedEndOffset(partition) || partition.model.mayBeCompacted(each.firstOffset)) continue;
             // An unclean election can take the marker away later.
             check(!hasGrown || each.markerOffset != Twin.OPEN, "S6: %s ends above the last stable offset", log);
             check(
@@ -321,8 +327,7 @@ final class TierOracle implements SimulatedBucket.Listener {
     /// After tiering, the copy is served while a replica lacks some of its records. Simulated nodes download none.
     private boolean awaitsDownload(OfPartition partition, RemoteLog log) {
         return log.mode() == RemoteLog.Mode.RESTORED
-                && cluster.nodes().stream()
-                        .flatMap(node -> node.running().flatMap(process -> process.replica(partition.index)).stream())
+                && cluster.replicas(partition.index).stream()
                         .anyMatch(replica -> replica.partition().view().log().startOffset() > log.startOffset());
     }
 

@@ -15,6 +15,7 @@ import io.chronik.replication.ReplicaTiering;
 import io.chronik.replication.WallClock;
 import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Preset;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.tiers.collect.BackupRoots;
@@ -49,13 +50,13 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
     private final Collector collector;
     private final Copier copier;
     private final RemoteReads reads;
-    private int diskPercent;
+    private final long copyLagMs; private int diskPercent;
 
     TierProcess(Cluster cluster, ClientApis.Context node, ObjectStore store, TierSizes sizes, SeededRandom chance) {
         this.cluster = cluster;
         this.node = node;
         this.store = store;
-        this.sizes = sizes;
+        this.sizes = sizes; this.copyLagMs = cluster.scenario().preset() == Preset.FREE ? Math.max(0, cluster.chance("copy lag").between(-1_500, 1_500)) : 0;
         SimulatedProcess process = node.process();
         MetadataService metadata = node.metadata();
         WallClock clock = () -> cluster.time().nowMs();
@@ -141,7 +142,6 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
                 TieringConfig.isEnabled(own),
                 false,
                 TieringConfig.isTrue(own, TieringConfig.DELETE_ON_DISABLE),
-                0,
-                -1);
+                copyLagMs, -1);
     }
 }

@@ -62,10 +62,7 @@ final class TwinConsumer {
     }
 
     private void next() {
-        List<Replica> serving = cluster.nodes().stream()
-                .flatMap(node -> node.running().stream())
-                .filter(running -> running.process().runs())
-                .flatMap(running -> running.replica(index).stream())
+        List<Replica> serving = cluster.replicas(index).stream().filter(replica -> replica.running().process().runs())
                 .filter(model::isServedBy)
                 .toList();
         if (serving.isEmpty()) start();
@@ -80,7 +77,7 @@ final class TwinConsumer {
         if (kind < 22) return Answers::epochAtStart;
         if (kind < 34) {
             int epoch = chance.below(
-                    cluster.topics().partition(cluster.image(), index).leaderEpoch() + 1);
+                    cluster.state(index).leaderEpoch() + 1);
             return answers -> {
                 if (answers.view().leading() && epoch <= answers.view().leaderEpoch()) answers.endOf(epoch);
             };

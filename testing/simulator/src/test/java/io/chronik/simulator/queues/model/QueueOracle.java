@@ -4,7 +4,11 @@ import static io.chronik.simulator.oracle.Oracle.check;
 
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
+import io.chronik.simulator.Milestone;
+import io.chronik.simulator.Replica;
 import io.chronik.simulator.oracle.SimulationFailure;
 import io.chronik.simulator.queues.model.Exchange.Ack;
 import io.chronik.simulator.queues.model.ModelRecord.Promise;
@@ -17,7 +21,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.IntToLongFunction;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Checks the queue of one share group, which consumes all data partitions.
@@ -50,17 +53,19 @@ public final class QueueOracle {
     private final DeliveryChecks deliveries;
     private final WrittenTopics written;
     private final long clockSkewMs;
+/// By tiered partition, the highest log start offset that a leader has had.
+private final long[] startOffsets;
     private long createdMs = Long.MAX_VALUE;
     private long observedCount;
     private int finishedCount;
 
     /// `clockSkewMs` is how far the wall clock of a node can be ahead of the simulation's.
-    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs, IntToLongFunction startOffsets) {
+    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs) { this.startOffsets = new long[cluster.topics().dataCount()];
         this.clockSkewMs = clockSkewMs;
         this.cluster = cluster;
         this.rules = rules;
         for (int i = 0; i < cluster.topics().dataCount(); i++) partitions.add(new ModelPartition(i, rules));
-        this.verdicts = new Verdicts(startOffsets, rules.startsAtLatest(), seen);
+        this.verdicts = new Verdicts(this::mayBeGone, rules.startsAtLatest(), seen);
         this.deliveries = new DeliveryChecks(seen, clockSkewMs);
         this.written = new WrittenTopics(cluster, partitions, rules.fromStart(), verdicts, seen);
     }
@@ -166,7 +171,9 @@ public final class QueueOracle {
             if (record == null)
                 throw new SimulationFailure(
                         "Q6: " + exchange + " acquires " + offset + ", which is no committed record");
-            check(record.content.equals(contents.get(offset)), "Q6: %s is sent as %s", record, contents.get(offset));
+            // As in Kafka, an acquired range can have gaps, which the consumer reports.
+boolean isGap = !contents.containsKey(offset) && cluster.oracle().mayBeCompacted(partition, offset);
+check(isGap || record.content.equals(contents.get(offset)), "Q6: %s is sent as %s", record, contents.get(offset));
             onDelivered(new Delivery(record, exchange, count, now()));
         });
     }
@@ -177,7 +184,7 @@ public final class QueueOracle {
         if (!verdicts.isDeleted(record)) deliveries.onDelivered(delivery);
         verdicts.onStartedBy(record.partition, record.offset);
         int currentEpoch =
-                cluster.topics().partition(cluster.image(), record.partition).leaderEpoch();
+                cluster.state(record.partition).leaderEpoch();
         if (delivery.tenure != null && delivery.tenure.leaderEpoch < currentEpoch)
             seen.add(Situation.REPLACED_LEADER_DELIVERED);
         record.deliveries.add(delivery);
@@ -272,8 +279,20 @@ public final class QueueOracle {
         createdMs = cluster.time().nowMs();
     }
 
-    /// Retention has deleted the records in [fromOffset, toOffset).
-    public void onExpired(int partition, long fromOffset, long toOffset) {
+    private boolean mayBeGone(ModelRecord record) {
+long startOffset = cluster.has(Feature.TIERS) ? startOffsets[record.partition] : cluster.oracle().startOffset(record.partition);
+return record.offset < startOffset || cluster.oracle().mayBeCompacted(record.partition, record.offset);
+}
+
+/// Checks what retention has deleted. Only seeds with tiers have a short one.
+public void afterEvent(Replica replica) {
+int partition = replica.partitionIndex();
+PartitionView view = replica.partition().view();
+if (!cluster.has(Feature.TIERS) || !cluster.topics().isData(partition) || !view.leading()) return;
+long fromOffset = Math.max(startOffsets[partition], cluster.oracle().givenUpOffset(partition));
+long toOffset = view.startOffset();
+startOffsets[partition] = Math.max(startOffsets[partition], toOffset);
+if (fromOffset < toOffset) cluster.reached().add(Milestone.JOBS_EXPIRED);
         for (long offset = fromOffset; offset < toOffset && !rules.startsAtLatest(); offset++) {
             ModelRecord job = partitions.get(partition).at(offset);
             if (job == null

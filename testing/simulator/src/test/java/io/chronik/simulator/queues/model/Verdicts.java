@@ -6,11 +6,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntToLongFunction;
+import java.util.function.Predicate;
 
 /// Decides whether a leader has a reason to be done with a record.
 final class Verdicts {
-    private final IntToLongFunction logStartOffsets;
+    private final Predicate<ModelRecord> mayBeGone;
     private final boolean startsAtLatest;
     private final Set<Situation> seen;
 
@@ -21,10 +21,10 @@ final class Verdicts {
     /// process dies, each may have used an attempt that no response shows.
     private final List<Exchange> overdue = new ArrayList<>();
 
-    /// `logStartOffsets` gives the highest log start offset that a partition has had on any replica.
-    Verdicts(IntToLongFunction logStartOffsets, boolean startsAtLatest, Set<Situation> seen) {
+    /// `mayBeGone` tells whether any replica may have deleted a record, or compacted it away.
+Verdicts(Predicate<ModelRecord> mayBeGone, boolean startsAtLatest, Set<Situation> seen) {
         this.startsAtLatest = startsAtLatest;
-        this.logStartOffsets = logStartOffsets;
+        this.mayBeGone = mayBeGone;
         this.seen = seen;
     }
 
@@ -51,7 +51,7 @@ final class Verdicts {
     }
 
     boolean isDeleted(ModelRecord record) {
-        return record.offset < logStartOffsets.applyAsLong(record.partition);
+        return mayBeGone.test(record);
     }
 
     /// Whether it may become a dead letter.

@@ -1,23 +1,14 @@
 package io.chronik.simulator.mutants;
 
 import static io.chronik.simulator.mutants.Mutant.mutant;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.simulator.HandOverSimulation;
 import java.util.List;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Deliberate bugs in leases and hand-overs. A mutant's seed names its scenario, which every tenth seed repeats.
-@Tag("mutants")
-@Execution(ExecutionMode.CONCURRENT)
-class HandOverMutantsTest {
-    static List<Mutant> mutants() {
-        return List.of(
+final class HandOverMutants {
+private HandOverMutants() {}
+
+static final List<Mutant> ALL = List.of(
                 mutant(
                         "the controller responds before its decision is committed",
                         "ControllerService",
@@ -75,16 +66,4 @@ class HandOverMutantsTest {
                         "nowMs - member.impairedMs < member.waitMs",
                         "true",
                         2L));
-    }
-
-    @ParameterizedTest
-    @MethodSource("mutants")
-    void isFound(Mutant mutant) {
-        MutantCode code = MutantCode.of(mutant);
-        LongStream seeds =
-                LongStream.iterate(mutant.seeds().getFirst(), seed -> seed + 10).limit(20);
-        assertThat(seeds.anyMatch(seed ->
-                        code.run(HandOverSimulation.class.getName(), seed).isPresent()))
-                .isTrue();
-    }
 }

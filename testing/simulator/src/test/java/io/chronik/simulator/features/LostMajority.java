@@ -1,4 +1,4 @@
-package io.chronik.simulator;
+package io.chronik.simulator.features;
 
 import io.chronik.groups.coordinator.StoredOffsets;
 import io.chronik.log.PartitionLog;
@@ -14,7 +14,11 @@ import io.chronik.server.recovery.InternalFormats;
 import io.chronik.server.recovery.LogRepair;
 import io.chronik.server.recovery.LogSurvey;
 import io.chronik.server.recovery.SurvivorLogs;
-import io.chronik.simulator.client.GroupClient;
+import io.chronik.simulator.Activity;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
+import io.chronik.simulator.Milestone;
+import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.TransactionalId;
 import io.chronik.simulator.environment.SeededRandom;
@@ -22,12 +26,11 @@ import io.chronik.simulator.oracle.Oracle;
 import io.chronik.simulator.oracle.RecoveryOracle;
 import io.chronik.transactions.coordinator.StoredTransactions;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
 
 /// A cluster loses the majority of its voters under load and faults, and is recovered from what survives. A second
@@ -35,12 +38,11 @@ import org.apache.kafka.common.Uuid;
 /// ones.
 ///
 /// [RecoveryOracle] checks the recovery itself, and the usual [Oracle] checks the recovered cluster.
-public final class RecoverySimulation {
+public final class LostMajority implements Activity {
     private static final InternalFormats FORMATS = new InternalFormats(
             new StoredOffsets(), new StoredTransactions(), (_, _) -> List.of(), new StoredShareStates());
     private static final int FIRST_NEW_CLIENT = 11;
-    private static final int STEP_MS = 100;
-    private static final int PATIENCE_MS = 15_000;
+    
 
     private final long seed;
     private final SeededRandom chance;
@@ -48,27 +50,20 @@ public final class RecoverySimulation {
     private final Cluster next;
     private final List<Integer> survivors = new ArrayList<>();
 
-    /// @param statuses of the partitions
-    record Result(Set<RecoveredPartition.Status> statuses, int endedTransactions, int rewoundOffsets) {}
+    public LostMajority(Cluster cluster) {
+this.seed = cluster.scenario().seed();
+this.chance = cluster.chance("survivors");
+this.old = cluster;
+this.next = new Cluster(cluster.scenario());
+}
 
-    private RecoverySimulation(long seed) {
-        this.seed = seed;
-        this.chance = new SeededRandom(seed, "recovery");
-        this.old = new Cluster(seed);
-        this.next = new Cluster(seed);
-    }
+@Override
+public void finish() {
+old.nodes().forEach(SimulatedNode::powerCut);
+try { recoverAndRegrow(); } catch (IOException e) { throw new UncheckedIOException(e); }
+}
 
-    /// Throws if an invariant is violated.
-    static Result run(long seed) {
-        try {
-            return new RecoverySimulation(seed).run();
-        } catch (IOException | RuntimeException | Error e) {
-            throw new AssertionError("recovery seed " + seed + ": " + e, e);
-        }
-    }
-
-    private Result run() throws IOException {
-        loseTheMajority();
+private void recoverAndRegrow() throws IOException {
         SimulatedNode newest = survivors.stream()
                 .map(old::node)
                 .max(Comparator.comparingInt(SimulatedNode::storedEntries))
@@ -97,42 +92,26 @@ public final class RecoverySimulation {
         serve(plan.image(), newest.id());
         oldNodesReturn();
         regrow(metadata);
-        return new Result(
-                first.plan().partitions().stream()
-                        .map(RecoveredPartition::status)
-                        .collect(Collectors.toSet()),
-                first.repairs().transactions().size(),
-                first.repairs().offsets().size());
+        first.plan().partitions().forEach(partition -> old.reached().add(partition.status()));
+if (!first.repairs().transactions().isEmpty()) old.reached().add(Milestone.RECOVERY_ENDED_TRANSACTION);
     }
 
     /// At most one voter survives, and any of the observers. Each may have been cut off some time before the end.
-    private void loseTheMajority() {
+    @Override
+public void start() {
         int voter = (int) chance.between(1, 3);
         for (SimulatedNode node : old.nodes()) {
             if (node.id() > 3 && chance.percent(60)) survivors.add(node.id());
         }
         if (survivors.isEmpty() || chance.percent(80)) survivors.addFirst(voter);
-        old.nodes().forEach(SimulatedNode::start);
-        old.quorum().begin();
-        old.clients().forEach(SimulatedClient::start);
-        old.groups().clients().forEach(GroupClient::start);
-        old.transactions().ids().forEach(TransactionalId::start);
-        new Nemesis(old, new SeededRandom(seed, "nemesis")).start();
-        long endMs = chance.between(600, 1_500);
+        long endMs = old.scenario().faultsMs();
         for (int survivor : survivors) {
-            if (chance.percent(50)) old.time().afterMs(endMs - chance.between(0, 500), () -> cutOff(survivor));
+            if (chance.percent(50)) old.time().afterMs(endMs - chance.between(0, 500), () -> old.isolate(survivor));
         }
-        old.time().runUntilMs(endMs);
-        old.nodes().forEach(SimulatedNode::powerCut);
+        
     }
 
-    private void cutOff(int survivor) {
-        for (SimulatedNode other : old.nodes()) {
-            if (other.id() == survivor) continue;
-            old.network().cut(survivor, other.id());
-            old.network().cut(other.id(), survivor);
-        }
-    }
+
 
     private record Recovered(RecoveryPlan plan, LogRepair.Result repairs) {}
 
@@ -155,7 +134,7 @@ public final class RecoverySimulation {
 
     /// The survivors alone accept acks=all writes and transactions.
     private void serve(ClusterImage image, int voter) {
-        next.network().calmDown();
+        next.network().calmDown(); if (next.has(Feature.COMPACTION)) new CompactedTopics(next).start();
         next.quorum().restartFrom(image, voter);
         for (int id : survivors) {
             next.node(id).takeOver(old.node(id), recoveredId());
@@ -171,10 +150,10 @@ public final class RecoverySimulation {
         next.clients().forEach(SimulatedClient::start);
         next.transactions().ids().forEach(TransactionalId::slowDown);
         next.transactions().ids().forEach(TransactionalId::start);
-        await(
+        next.awaitThat(
                 "R6: the survivors acknowledge nothing",
                 () -> next.clients().stream().allMatch(client -> client.ackedCount() > 0));
-        await(
+        next.awaitThat(
                 "R6: the survivors commit no transaction",
                 () -> next.transactions().ids().stream().allMatch(TransactionalId::commits));
         next.transactions().ids().forEach(TransactionalId::stop);
@@ -189,7 +168,7 @@ public final class RecoverySimulation {
             node.takeOver(old.node(node.id()), SimulatedNode.QUORUM);
             node.start();
         }
-        await("R7: an old node is not rejected", () -> lost().stream().allMatch(SimulatedNode::wasRejected));
+        next.awaitThat("R7: an old node is not rejected", () -> lost().stream().allMatch(SimulatedNode::wasRejected));
         Oracle.check(
                 next.image().nodes().keySet().equals(Set.copyOf(survivors)),
                 "R7: the nodes are %s",
@@ -203,7 +182,7 @@ public final class RecoverySimulation {
             node.takeOver(node, recoveredId());
             node.start();
         }
-        await(
+        next.awaitThat(
                 "R8: a topic does not regain its replicas",
                 () -> next.image().recovery().replicationFactors().isEmpty());
         for (int index = 0; index < next.topics().count(); index++) {
@@ -213,13 +192,11 @@ public final class RecoverySimulation {
             Oracle.check(has >= had, "R8: partition %d has only %d replicas", index, has);
         }
         next.clients().forEach(SimulatedClient::stop);
-        await(
+        next.awaitThat(
                 "a client still waits",
                 () -> next.clients().stream().noneMatch(SimulatedClient::waits)
                         && next.transactions().ids().stream().allMatch(TransactionalId::rests));
-        next.time().runUntilMs(next.time().nowMs() + 1_200);
-        await("the metadata does not settle", next.quorum()::isSettled);
-        next.oracle().atEnd();
+        next.oracle().checkAtRest();
     }
 
     private List<SimulatedNode> lost() {
@@ -228,11 +205,5 @@ public final class RecoverySimulation {
                 .toList();
     }
 
-    private void await(String failure, BooleanSupplier condition) {
-        long endMs = next.time().nowMs() + PATIENCE_MS;
-        while (!condition.getAsBoolean()) {
-            Oracle.check(next.time().nowMs() < endMs, "%s", failure);
-            next.time().runUntilMs(next.time().nowMs() + STEP_MS);
-        }
-    }
+
 }

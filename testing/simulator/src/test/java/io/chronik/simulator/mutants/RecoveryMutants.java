@@ -1,26 +1,14 @@
 package io.chronik.simulator.mutants;
 
 import static io.chronik.simulator.mutants.Mutant.mutant;
-import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.simulator.RecoverySimulation;
 import java.util.List;
-import java.util.Optional;
-import java.util.stream.LongStream;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 /// Deliberate bugs in the recovery from a lost majority, which its simulation must detect.
-@Tag("mutants")
-@Execution(ExecutionMode.CONCURRENT)
-class RecoveryMutantsTest {
-    private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 400);
+final class RecoveryMutants {
+private RecoveryMutants() {}
 
-    static List<Mutant> mutants() {
-        return List.of(
+static final List<Mutant> ALL = List.of(
                 mutant(
                         "the oldest surviving log leads",
                         "RecoveryPlanner",
@@ -62,23 +50,4 @@ class RecoveryMutantsTest {
                         "QuorumId",
                         "new QuorumId(clusterId, generation + 1, newRecoveryId)",
                         "this"));
-    }
-
-    @ParameterizedTest
-    @MethodSource("mutants")
-    void isFound(Mutant mutant) {
-        // Given
-        MutantCode code = MutantCode.of(mutant);
-        LongStream seeds =
-                LongStream.concat(mutant.seeds().stream().mapToLong(seed -> seed), LongStream.range(0, OTHER_SEEDS));
-
-        // When
-        Optional<String> found = seeds.mapToObj(seed -> code.run(RecoverySimulation.class.getName(), seed))
-                .flatMap(Optional::stream)
-                .findFirst();
-
-        // Then
-
-        assertThat(found).isPresent();
-    }
 }

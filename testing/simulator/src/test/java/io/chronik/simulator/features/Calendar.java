@@ -1,13 +1,13 @@
-package io.chronik.simulator;
+package io.chronik.simulator.features;
 
-import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
-import io.chronik.log.disk.LogFailure;
-import io.chronik.replication.Partition;
+import io.chronik.simulator.Activity;
+import io.chronik.simulator.ClientApis;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.SimulatedClient;
 import io.chronik.simulator.client.Workload;
 import io.chronik.simulator.environment.SeededRandom;
-import io.chronik.simulator.environment.SimulatedProcess;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -15,10 +15,15 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /// Makes days go by in milliseconds, on topics that are all compacted with the default settings. The wall clocks jump
 /// only while the producers are away and have no batch in flight, because deduplication is limited in time.
-final class Calendar implements Workload {
+/// Groups stay away for days too, and so does one node after the other.
+///
+/// - K3: a replica that stays away keeps no tombstone on the others for more than a week after its compaction.
+public final class Calendar implements Activity, Workload {
     static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     /// Long enough for a compaction, and for a follower's fetch.
-    static final int STEP_MS = 14;
+    private static final int STEP_MS = Cleaner.MAX_RUN_MS;
+private static final int WEEK_AND_MORE_DAYS = 9;
+private static final int PATIENCE_STEPS = 30;
 
     private static final int KEYS = 10;
     private static final int RECORDS_PER_NEW_KEY = 8;
@@ -26,18 +31,15 @@ final class Calendar implements Workload {
 
     private final Cluster cluster;
     private final SeededRandom chance;
-    private boolean isAway;
+    private final SeededRandom ofAbsences; private final Absences absences; private boolean isAway;
     private int recordCount;
 
-    Calendar(Cluster cluster, SeededRandom chance) {
-        this.cluster = cluster;
-        this.chance = chance;
+    public Calendar(Cluster cluster) { this.cluster = cluster; this.chance = cluster.chance("calendar"); this.ofAbsences = cluster.chance("absences"); this.absences = new Absences(cluster, ofAbsences);
         boolean expires = chance.percent(30);
         cluster.topics().adjustSettings((_, index, plain) -> compacted(plain, expires && index > 0));
         cluster.topics().adjustCoordinatorSettings(plain -> compacted(plain, false));
         cluster.use(this, ClientApis.Extra.NONE);
-        for (int index = 0; index < cluster.topics().count(); index++)
-            cluster.oracle().expectCompaction(index);
+        
     }
 
     private static LogSettings compacted(LogSettings plain, boolean expires) {
@@ -57,9 +59,7 @@ final class Calendar implements Workload {
         return isAway;
     }
 
-    void setAway(boolean away) {
-        isAway = away;
-    }
+
 
     /// Old keys fall out of use, so that a wrong value is not simply overwritten.
     @Override
@@ -73,53 +73,81 @@ final class Calendar implements Workload {
                 .toArray(SimpleRecord[]::new);
     }
 
-    boolean mayAge() {
+    private boolean mayAge() {
         return isAway
                 && cluster.clients().stream().noneMatch(SimulatedClient::waits)
                 && !cluster.transactions().hasBatchesInFlight();
     }
 
     /// Lets `ms` go by if the producers allow it, and has each replica do what is then due.
-    void step(long ms) {
+    private void step(long ms) {
         if (!mayAge()) return;
         cluster.age(ms);
         cluster.trace("it is day %d", cluster.wallMs() / DAY_MS);
-        for (SimulatedNode node : cluster.nodes()) node.running().ifPresent(this::maintain);
+        Cleaner cleaner = new Cleaner(cluster, chance);
+cluster.replicas().forEach(replica -> cleaner.onLane(replica, () -> {
+if (!mayAge()) return;
+var _ = replica.partition().retention().deleteOldSegments();
+cleaner.compact(replica, Long.MAX_VALUE);
+}));
     }
 
-    private void maintain(SimulatedNode.RunningNode node) {
-        for (int i = 0; i < cluster.topics().count(); i++) {
-            int index = i;
-            node.partition(index)
-                    .ifPresent(partition -> onLane(partition, () -> maintain(node.process(), index, partition)));
+
+
+
+
+
+
+
+
+    private void later(long ms, Runnable event) {
+        if (cluster.time().nowMs() + ms < cluster.scenario().faultsMs()) cluster.time().afterMs(ms, event);
+    }
+
+    @Override
+public void start() {
+        isAway = false;
+        long workMs = ofAbsences.between(50, 180);
+        if (cluster.wallMs() > DAY_MS) later(ofAbsences.between(0, workMs), absences::begin);
+        later(workMs, () -> {
+            isAway = true;
+            awaitProducers(PATIENCE_STEPS);
+        });
+    }
+
+    /// They may be waiting for the absent node.
+    private void awaitProducers(int stepsLeft) {
+        if (stepsLeft == 0) absences.end();
+        if (mayAge()) rest((int) ofAbsences.between(4, 12));
+        else later(STEP_MS, () -> awaitProducers(stepsLeft - 1));
+    }
+
+    private void rest(int steps) {
+        if (ofAbsences.percent(2)) absences.end();
+        if (steps == 0) start();
+        else
+            later(STEP_MS, () -> {
+                step(ofAbsences.between(DAY_MS / 8, 4 * DAY_MS));
+                rest(steps - 1);
+            });
+    }
+
+    @Override
+public void endFaults() { isAway = false; absences.end(); }
+
+/// Without faults or clients, a last node goes away and returns.
+    @Override
+public void finish() {
+        isAway = true;
+        long beganMs = cluster.wallMs();
+        absences.begin();
+        cluster.runFor(3 * SimulatedNode.SESSION_MS);
+        for (int day = 0; day < WEEK_AND_MORE_DAYS; day++) {
+            step(DAY_MS);
+            cluster.runFor(3 * STEP_MS);
         }
-    }
-
-    private void maintain(SimulatedProcess process, int index, Partition partition) {
-        if (!mayAge()) return;
-        var _ = partition.retention().deleteOldSegments();
-        partition.compaction().prepare(Long.MAX_VALUE).ifPresent(compaction -> {
-            cluster.oracle().onCompacting(index, partition.view().lastStableOffset());
-            process.afterMs(chance.between(0, STEP_MS), () -> run(index, partition, compaction));
-        });
-    }
-
-    private void run(int index, Partition partition, Compaction compaction) {
-        compaction.run();
-        onLane(partition, () -> {
-            long savedBytes = partition.compaction().complete(compaction);
-            cluster.trace("%s: compaction saves %d bytes", partition.id(), savedBytes);
-            cluster.oracle().onCompacting(index, partition.view().log().cleanEndOffset());
-        });
-    }
-
-    private void onLane(Partition partition, Runnable event) {
-        partition.lane().execute(() -> {
-            try {
-                event.run();
-            } catch (LogFailure failure) {
-                cluster.trace("%s: %s", partition.id(), failure);
-            }
-        });
-    }
+        cluster.oracle().checkErased(beganMs + DAY_MS);
+        absences.end();
+cluster.oracle().checkAtRest();
+}
 }

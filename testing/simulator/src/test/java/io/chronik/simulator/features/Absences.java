@@ -1,12 +1,18 @@
-package io.chronik.simulator;
+package io.chronik.simulator.features;
 
 import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.simulator.Activity;
+import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Milestone;
+import io.chronik.simulator.Preset;
+import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps one node at a time away, whatever else would start it. Some return without their volume first.
-final class Absences {
+public final class Absences implements Activity {
     private static final int UNMOUNTED_PERCENT = 25;
     private static final int REGISTRATION_MS = 300;
 
@@ -17,36 +23,50 @@ final class Absences {
     private @Nullable Runnable mount;
 
     private long leftMs;
-    private long longestMs;
-    private boolean wasAwaited;
+    
 
-    Absences(Cluster cluster, SeededRandom chance) {
+    public Absences(Cluster cluster) { this(cluster, cluster.chance("absences")); }
+
+Absences(Cluster cluster, SeededRandom chance) {
         this.cluster = cluster;
         this.chance = chance;
         cluster.addCommitListener(image -> {
-            wasAwaited |= !image.formerDirectories().isEmpty();
+            if (!image.formerDirectories().isEmpty()) cluster.reached().add(Milestone.VOLUME_AWAITED);
             if (mount != null && absent != null && isRegistered(absent))
                 cluster.time().afterUs(0, this::cutPower);
         });
     }
 
-    /// By the wall clock.
-    long longestMs() {
-        return longestMs;
-    }
 
-    /// Whether a partition has had to wait for a volume.
-    boolean wasVolumeAwaited() {
-        return wasAwaited;
-    }
+
+/// The absence can outlast retention, uploads and the tombstones.
+@Override
+public void start() {
+int faultsMs = cluster.scenario().faultsMs();
+cluster.time().afterMs(chance.between(100, 500), this::begin);
+cluster.time().afterMs(chance.between(Math.max(500, faultsMs - 600), faultsMs), this::end);
+}
+
+@Override
+public void awaitProgress() { cluster.awaitThat("a node stays away", () -> absent == null); }
 
     void begin() {
         if (absent != null) return;
-        SimulatedNode node = chance.pick(cluster.nodes());
+        boolean isolates = cluster.scenario().preset() == Preset.FREE && chance.percent(70);
+int leader = isolates ? cluster.state(chance.below(cluster.topics().count())).leader() : PartitionImage.NO_LEADER;
+SimulatedNode node = leader > 0 ? cluster.node(leader) : chance.pick(cluster.nodes());
         absent = node;
         leftMs = cluster.wallMs();
         node.setAway(true);
-        if (!node.isUp()) return;
+        if (isolates) isolate(node); else stop(node); }
+
+/// Clients still reach it, so it leaves with records that no other replica has.
+private void isolate(SimulatedNode node) {
+Runnable heal = cluster.isolate(node.id());
+cluster.time().afterMs(chance.between(10, 100), () -> { if (node.equals(absent)) stop(node); heal.run(); });
+}
+
+private void stop(SimulatedNode node) { if (!node.isUp()) return;
         switch (chance.below(3)) {
             case 0 -> node.kill();
             case 1 -> node.powerCut();
@@ -57,7 +77,7 @@ final class Absences {
     void end() {
         SimulatedNode node = absent;
         if (node == null || mount != null) return;
-        longestMs = Math.max(longestMs, cluster.wallMs() - leftMs);
+        if (cluster.wallMs() - leftMs > 30 * Calendar.DAY_MS) cluster.reached().add(Milestone.ABSENT_FOR_A_MONTH);
         if (isFenced(node) && !isSecondBadDisk(node) && (isNeeded(node) || chance.percent(UNMOUNTED_PERCENT)))
             startUnmounted(node);
         else release(node);
@@ -72,7 +92,7 @@ final class Absences {
 
     private boolean isNeeded(SimulatedNode node) {
         return IntStream.range(0, cluster.topics().count())
-                .mapToObj(index -> cluster.topics().partition(cluster.image(), index))
+                .mapToObj(index -> cluster.state(index))
                 .anyMatch(state -> !state.hasLeader() && state.isCandidate(node.id()));
     }
 
