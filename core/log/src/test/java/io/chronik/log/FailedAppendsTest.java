@@ -90,6 +90,25 @@ class FailedAppendsTest {
     }
 
     @Test
+    void theEmptySegmentOfAFailedAppendGetsADurableNameAfterTheLogIsReopened() throws IOException {
+        // Given
+        logs.syncBeforeOpen(true);
+        log = logs.open(TestSettings.segmentBytes(450));
+        refuse("No space left on device", EnumSet.of(Operation.WRITE));
+        assertRefused();
+        log.close();
+        disk.faults(SimulatedDisk.Faults.NONE);
+        log = logs.open(TestLogs.ID, TestSettings.segmentBytes(450));
+
+        // When
+        append("after");
+        TestLogs.sync(log);
+
+        // Then
+        assertThat(disk.durableNames(logs.directory())).contains("00000000000000000001.log");
+    }
+
+    @Test
     void takesNothingMoreWhenItIsNotKnownWhatIsOnTheDisk() {
         // Given
         refuse("Input/output error", EnumSet.of(Operation.WRITE, Operation.SYNC));

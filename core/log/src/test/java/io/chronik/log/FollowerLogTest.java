@@ -69,6 +69,20 @@ class FollowerLogTest {
     }
 
     @Test
+    void aGapAmongTheNewestBatchesDoesNotBelongToTheBatchBeforeIt() throws IOException {
+        // Given
+        ByteBuffer bytes = fetched();
+        bytes.putLong(2 * second(bytes), 10);
+        var _ = follower.appendAsFollower(MemoryRecords.readableRecords(bytes), 2000);
+
+        // When
+        try (LogSlice slice = follower.view().locate(4, Long.MAX_VALUE, 1, true)) {
+            // Then
+            assertThat(Batches.values(slice.copy())).containsExactly("10=a2", "11=b2");
+        }
+    }
+
+    @Test
     void offsetsGoBeyondWhatAnIntAndAnIndexEntryHold() throws IOException {
         // Given the gaps of a compacted log, of which the first ends at the last offset that a segment can have
         follower.configure(

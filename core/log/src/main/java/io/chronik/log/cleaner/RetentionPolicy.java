@@ -26,7 +26,9 @@ public final class RetentionPolicy {
         for (SegmentInfo segment : segments) total += segment.sizeBytes();
         int count = 0;
         for (SegmentInfo segment : segments) {
-            if (segment.sizeBytes() == 0 || segment.nextOffset() > highWatermark) break;
+            // An empty segment is the active one, or has lost its file. No repair comes for one below the start.
+            boolean isAwaited = segment.sizeBytes() == 0 && (count == segments.size() - 1 || !isBelowStart(segment));
+            if (isAwaited || segment.nextOffset() > highWatermark) break;
             if (!isBelowStart(segment) && !isTooOld(segment) && !isTooMuch(segment, total)) break;
             total -= segment.sizeBytes();
             count++;

@@ -155,8 +155,9 @@ public final class SegmentFile {
     }
 
     /// Records a batch at `position`. Called on the log's lane, while the file is kept open.
-    public void addRecent(int relativeOffset, int position) {
-        recent = RecentBatches.append(recent, relativeOffset, position);
+    /// After a gap it forgets the earlier batches, the last of which would seem to contain the missing offsets.
+    public void addRecent(int relativeOffset, int position, boolean followsGap) {
+        recent = RecentBatches.append(followsGap ? null : recent, relativeOffset, position);
     }
 
     public @Nullable RecentBatches recent() {

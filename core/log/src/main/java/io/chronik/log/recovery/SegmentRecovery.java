@@ -404,7 +404,8 @@ final class SegmentRecovery {
     private void makeDurable() throws IOException {
         if (changed) syncChecked();
         if (changed || (!foundDurable && !checked.isEmpty())) files.directory().sync();
-        for (Segment segment : checked) segment.onNameDurable();
+        // A failed append of this process may have left an empty segment, which no sync has covered.
+        for (Segment segment : checked) if (!segment.isEmpty()) segment.onNameDurable();
         if (scannedBytes > 0) {
             // After a crash every active log has something to scan, so the normal case is not logged at INFO.
             (changed || !damage.ranges().isEmpty() ? LOG.atInfo() : LOG.atDebug())

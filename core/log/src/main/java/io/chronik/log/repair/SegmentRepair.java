@@ -149,8 +149,7 @@ public final class SegmentRepair implements AutoCloseable {
             found = found.withGap(seen, gapOffset, from, epoch).begin(epoch, from);
             gapOffset = to;
             if (from == BatchHeader.baseOffset(batch, 0) && to > BatchHeader.lastOffset(batch, 0)) out.add(batch);
-            else if (BatchHeader.recordCount(batch, 0) == 0
-                    || settings.compaction().enabled()) out.add(GapBatch.of(from, to, epoch));
+            else if (BatchHeader.recordCount(batch, 0) == 0 || mayBeCompacted()) out.add(GapBatch.of(from, to, epoch));
             else throw new IOException("the copy has other batch boundaries at offset " + from);
         }
         found = found.withGap(seen, gapOffset, patch.toOffset(), Integer.MAX_VALUE);
@@ -202,7 +201,7 @@ public final class SegmentRepair implements AutoCloseable {
             long to = Math.min(cursor.nextOffset(), endOffset);
             if (hole == null) out.add(cursor.batch());
             else if (to > log.startOffset()) leave(hole, to, out);
-            else if (!settings.compaction().enabled()) markDamaged(to, out); // The start offset can get lost.
+            else if (!mayBeCompacted()) markDamaged(to, out); // The start offset can get lost.
             doneOffset = to;
         }
     }
@@ -258,9 +257,18 @@ public final class SegmentRepair implements AutoCloseable {
         return result != null;
     }
 
+    /// Whether the segment or its patches may have gaps. Those stay when compaction is switched off.
+    private boolean mayBeCompacted() {
+        return settings.compaction().enabled()
+                || log.compactionLevel().reachesBeyond(source.baseOffset())
+                || sources.stream()
+                        .flatMap(from -> from.level().stream())
+                        .anyMatch(level -> level.reachesBeyond(source.baseOffset()));
+    }
+
     /// Whether the patches were compacted otherwise than the records that they replace.
     private boolean differsInCompaction() {
-        return settings.compaction().enabled()
+        return mayBeCompacted()
                 && !sources.isEmpty()
                 && (Objects.requireNonNull(result).sizeBytes() != source.sizeBytes() || isPartOfWholeCopy());
     }

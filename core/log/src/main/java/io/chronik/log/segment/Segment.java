@@ -83,7 +83,7 @@ public final class Segment implements SegmentInfo {
         segment.maxTimestampOffset = metadata.maxTimestampOffset;
         segment.untimedMs = metadata.untimedMs;
         segment.indexSeal = metadata.index;
-        segment.nameDurable = true;
+        segment.nameDurable = !segment.isEmpty();
 
         return segment;
     }
@@ -232,7 +232,8 @@ public final class Segment implements SegmentInfo {
 
     /// Like [#onAppended], for a batch that has just been written at the end of the file.
     public void onWritten(ByteBuffer buffer, int at, int indexIntervalBytes, long nowMs) {
-        file.addRecent((int) (BatchHeader.baseOffset(buffer, at) - baseOffset), sizeBytes);
+        long offset = BatchHeader.baseOffset(buffer, at);
+        file.addRecent((int) (offset - baseOffset), sizeBytes, offset > nextOffset);
         onAppended(buffer, at, sizeBytes, indexIntervalBytes);
         if (BatchHeader.maxTimestamp(buffer, at) < 0) onUntimed(nowMs);
         writtenMs = nowMs;

@@ -36,6 +36,14 @@ class RetentionPolicyTest {
         assertThat(deletable(new RetentionSettings(true, 0, 0), 0, 19)).isEqualTo(1);
     }
 
+    @Test
+    void aLostSegmentBelowTheStartOffsetDoesNotStopRetention() {
+        var policy = new RetentionPolicy(new RetentionSettings(true, 0, -1), 10, 20, NOW_MS);
+
+        assertThat(policy.deletable(List.of(new Info(10, 0, 0), new Info(20, 100, 0), new Info(20, 0, 0))))
+                .isEqualTo(2);
+    }
+
     private static int deletable(RetentionSettings settings, long startOffset, long highWatermark) {
         return new RetentionPolicy(settings, startOffset, highWatermark, NOW_MS).deletable(SEGMENTS);
     }

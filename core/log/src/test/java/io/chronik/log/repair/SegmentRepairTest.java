@@ -1304,4 +1304,30 @@ class SegmentRepairTest {
     private static LogHistory historyOf(LogView log) {
         return new LogHistory(log.epochs(), log.compactionLevel(), Optional.empty());
     }
+
+    @Test
+    void aGapAtTheLogStartIsRepairedForGoodAfterCompactionIsSwitchedOff() throws IOException {
+        // Given
+        Replica own = withOneKey();
+        Replica peer = withOneKey();
+        peer.compact(NOW_MS);
+        own.log.configure(PLAIN);
+        own.log.advanceStartOffset(5);
+        own.disk.remove(own.logs.segment(0));
+
+        // When
+        own.repairFrom(peer, NOW_MS);
+
+        // Then
+        own.scrub();
+        assertThat(own.log.view().damage()).isEmpty();
+    }
+
+    private static Replica withOneKey() throws IOException {
+        Replica replica = new Replica(COMPACTED);
+        for (int i = 0; i < BATCHES; i++)
+            replica.append(MemoryRecords.withRecords(Compression.NONE, Batches.record(NOW_MS, "key", "value")));
+        TestLogs.sync(replica.log);
+        return replica;
+    }
 }

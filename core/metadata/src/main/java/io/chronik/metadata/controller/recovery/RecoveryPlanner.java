@@ -160,7 +160,8 @@ public final class RecoveryPlanner {
     private RecoveredPartition recover(TopicIdPartition id, PartitionImage state) {
         List<Survivor> holders = holders(id, state);
         Survivor best = holders.stream()
-                .max(Comparator.comparing(survivor -> survivor.log(id), NEWEST_LAST))
+                .max(Comparator.<Survivor>comparingInt(survivor -> epochOf(survivor, id, state))
+                        .thenComparing(survivor -> survivor.log(id), NEWEST_LAST))
                 .orElseGet(() -> List.copyOf(survivors.values()).get(partitions.size() % survivors.size()));
         Survivor.Log log = best.log(id);
         List<Integer> replicas = Stream.concat(
@@ -187,6 +188,18 @@ public final class RecoveryPlanner {
         apply(new TierCommand.SetRemoteLog(id.topicId(), id.partition(), copy));
         var stored = new Survivor.Log(copy.startOffset(), copy.endOffset(), copy.lastEpoch(), false, List.of());
         return new RecoveredPartition(id, Status.FROM_STORE, state, after, best.nodeId(), stored);
+    }
+
+    /// A leader commits the records of earlier epochs without writing any of its own. So an in-sync log counts as one
+    /// of
+    /// the current epoch, and wins over the uncommitted records of a leader in between.
+    private int epochOf(Survivor survivor, TopicIdPartition id, PartitionImage state) {
+        Survivor.Log log = survivor.log(id);
+        boolean isInSync = state.isr().contains(survivor.nodeId())
+                && isRegisteredDisk(survivor)
+                && !log.damaged()
+                && log.lastEpoch() >= 0;
+        return Math.max(log.lastEpoch(), isInSync ? state.leaderEpoch() : -1);
     }
 
     /// The surviving replicas in order of preference, and then the survivors that have the partition's files although
