@@ -11,8 +11,7 @@ nightly_stage() {
     upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 &&
       one_test testing/integration-tests/upgrade.sh e0a2483 && one_test testing/integration-tests/upgrade.sh 1145487 ;;
     years) one_test testing/integration-tests/years.sh "$(scaled 12)" ;;
-    # Fewer seeds than the minimum would not reach all cases, which the tests check.
-    simulations) simulations "$planned" -Dsim.{seeds,queue.seeds,tier.seeds,combined.seeds,absence.seeds}="$(scaled 21000 200)" -Dsim.{trash,recovery,handover}.seeds="$(scaled 1000 50)" ;;
+    simulations) nightly_simulations ;;
     fuzz)
       grep -vE '^(testing/simulator|core/metadata|services/(sql|iceberg|postgres|search)) ' "$planned" | fuzz 100 &&
         grep -E '^(core/metadata|services/(sql|iceberg|postgres|search)) ' "$planned" | fuzz 25

@@ -44,7 +44,19 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// The group and transaction request handlers of one simulated process, wired as in a real node.
 public final class ClientApis {
-    private static final Settings USUAL = Settings.of(Map.of("offsets.commit.timeout.ms", "400", "group.consumer.session.timeout.ms", Integer.toString(GroupMembers.SESSION_MS), "group.consumer.min.session.timeout.ms", "100", "group.consumer.heartbeat.interval.ms", "50", "group.consumer.min.heartbeat.interval.ms", "50", "group.consumer.assignment.interval.ms", "0"));
+    private static final Settings USUAL = Settings.of(Map.of(
+            "offsets.commit.timeout.ms",
+            "400",
+            "group.consumer.session.timeout.ms",
+            Integer.toString(GroupMembers.SESSION_MS),
+            "group.consumer.min.session.timeout.ms",
+            "100",
+            "group.consumer.heartbeat.interval.ms",
+            "50",
+            "group.consumer.min.heartbeat.interval.ms",
+            "50",
+            "group.consumer.assignment.interval.ms",
+            "0"));
     /// State lasts as long as by default, but the timers that look for it do not follow the `Calendar`.
     private static final Settings AGING = Settings.of(Map.of(
             "offsets.commit.timeout.ms",

@@ -44,11 +44,11 @@ public final class Cluster {
     private static final boolean TRACE = Boolean.getBoolean("sim.trace");
 
     /// Disks that are slow stay so after the faults, and a transaction waits for several of their syncs.
-private static final int PATIENCE_MS = 8_000;
-private static final int POLL_MS = 20;
+    private static final int PATIENCE_MS = 8_000;
+    private static final int POLL_MS = 20;
 
-private final Scenario scenario;
-private final Set<Enum<?>> reached = new HashSet<>();
+    private final Scenario scenario;
+    private final Set<Enum<?>> reached = new HashSet<>();
 
     private final VirtualTime time = new VirtualTime();
     private final EventDigest digest = new EventDigest();
@@ -74,23 +74,24 @@ private final Set<Enum<?>> reached = new HashSet<>();
     private double runnablePerCpu;
 
     public Cluster(Scenario scenario) {
-this.scenario = scenario;
-long seed = scenario.seed();
-boolean mirror = has(Feature.LINK);
-boolean grows = has(Feature.GROWTH);
-boolean queue = has(Feature.QUEUE);
-SeededRandom chance = chance("cluster");
-this.badMachine = new BadMachine(this, seed);
-this.oracle = new Oracle(this, chance("oracle"));
-this.faults = scenario.faults();
-this.network = new SimulatedNetwork(time, chance("network"), faults);
-int nodeCount = (int) chance.between(grows || has(Feature.NEW_REPLICAS) ? 4 : 3, 5);
-SeededRandom ofGroups = scenario.chance(Feature.GROUPS);
-int offsetsCount = scenario.hasAny(Feature.GROUPS, Feature.MEMBERS) ? (int) ofGroups.between(1, 2) : 0;
-SeededRandom ofTransactions = scenario.chance(Feature.TRANSACTIONS);
-int stateCount = has(Feature.TRANSACTIONS) ? (int) ofTransactions.between(1, 2) : 0;
-if (stateCount > 0 && offsetsCount == 0 && !queue && !has(Feature.TIERS) && ofTransactions.percent(60)) offsetsCount = 1;
-this.topics = new SimulatedTopics(
+        this.scenario = scenario;
+        long seed = scenario.seed();
+        boolean mirror = has(Feature.LINK);
+        boolean grows = has(Feature.GROWTH);
+        boolean queue = has(Feature.QUEUE);
+        SeededRandom chance = chance("cluster");
+        this.badMachine = new BadMachine(this, seed);
+        this.oracle = new Oracle(this, chance("oracle"));
+        this.faults = scenario.faults();
+        this.network = new SimulatedNetwork(time, chance("network"), faults);
+        int nodeCount = (int) chance.between(grows || has(Feature.NEW_REPLICAS) ? 4 : 3, 5);
+        SeededRandom ofGroups = scenario.chance(Feature.GROUPS);
+        int offsetsCount = scenario.hasAny(Feature.GROUPS, Feature.MEMBERS) ? (int) ofGroups.between(1, 2) : 0;
+        SeededRandom ofTransactions = scenario.chance(Feature.TRANSACTIONS);
+        int stateCount = has(Feature.TRANSACTIONS) ? (int) ofTransactions.between(1, 2) : 0;
+        if (stateCount > 0 && offsetsCount == 0 && !queue && !has(Feature.TIERS) && ofTransactions.percent(60))
+            offsetsCount = 1;
+        this.topics = new SimulatedTopics(
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 (int) (grows ? chance.between(6, 10) : 0),
@@ -99,8 +100,11 @@ this.topics = new SimulatedTopics(
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
         if (queue) topics.bootstrap().addAll(QueueOperator.bootstrap());
-        scenario.version().ifPresent(version -> topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, version)));
-if (mirror) topics.addMirror(); if (has(Feature.COMPACTION)) topics.compactFirst();
+        scenario.version()
+                .ifPresent(version ->
+                        topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, version)));
+        if (mirror) topics.addMirror();
+        if (has(Feature.COMPACTION)) topics.compactFirst();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
         for (int id = 1; id <= nodeCount; id++)
@@ -202,64 +206,97 @@ if (mirror) topics.addMirror(); if (has(Feature.COMPACTION)) topics.compactFirst
     }
 
     /// Replaces the way in which the operator deletes records.
-public void deleteRecordsWith(Runnable deletion) { recordDeletion = deletion; }
+    public void deleteRecordsWith(Runnable deletion) {
+        recordDeletion = deletion;
+    }
 
-Optional<Runnable> recordDeletion() { return Optional.ofNullable(recordDeletion); }
+    Optional<Runnable> recordDeletion() {
+        return Optional.ofNullable(recordDeletion);
+    }
 
-/// Cuts a node off from all others. The result connects it again.
-public Runnable isolate(int node) {
-List<Integer> others = nodes.stream().map(SimulatedNode::id).filter(id -> id != node).toList();
-for (int other : others) { network.cut(node, other); network.cut(other, node); }
-return () -> others.forEach(other -> { network.heal(node, other); network.heal(other, node); });
-}
+    /// Cuts a node off from all others. The result connects it again.
+    public Runnable isolate(int node) {
+        List<Integer> others =
+                nodes.stream().map(SimulatedNode::id).filter(id -> id != node).toList();
+        for (int other : others) {
+            network.cut(node, other);
+            network.cut(other, node);
+        }
+        return () -> others.forEach(other -> {
+            network.heal(node, other);
+            network.heal(other, node);
+        });
+    }
 
-public void runFor(long ms) { time.runUntilMs(time.nowMs() + ms); }
+    public void runFor(long ms) {
+        time.runUntilMs(time.nowMs() + ms);
+    }
 
-/// Runs `action` every `periodMs` on average, until the faults end.
-public void every(long periodMs, SeededRandom chance, Runnable action) {
-time.afterMs(chance.between(1, 2 * periodMs), () -> {
-if (network.isCalm()) return;
-action.run();
-every(periodMs, chance, action);
-});
-}
+    /// Runs `action` every `periodMs` on average, until the faults end.
+    public void every(long periodMs, SeededRandom chance, Runnable action) {
+        time.afterMs(chance.between(1, 2 * periodMs), () -> {
+            if (network.isCalm()) return;
+            action.run();
+            every(periodMs, chance, action);
+        });
+    }
 
-public void awaitThat(String failure, BooleanSupplier isDone) { await(failure, () -> Optional.of("timed out").filter(_ -> !isDone.getAsBoolean())); }
+    public void awaitThat(String failure, BooleanSupplier isDone) {
+        await(failure, () -> Optional.of("timed out").filter(_ -> !isDone.getAsBoolean()));
+    }
 
-/// Runs until nothing is `remaining`, and fails if that takes too long.
-public void await(String failure, Supplier<Optional<?>> remaining) { await(failure, remaining, PATIENCE_MS, () -> 0); }
+    /// Runs until nothing is `remaining`, and fails if that takes too long.
+    public void await(String failure, Supplier<Optional<?>> remaining) {
+        await(failure, remaining, PATIENCE_MS, () -> 0);
+    }
 
-/// The time limit begins again whenever `progress` rises.
-public void await(String failure, Supplier<Optional<?>> remaining, long limitMs, LongSupplier progress) {
-long sinceMs = time.nowMs();
-for (Optional<?> left; (left = remaining.get()).isPresent(); ) {
-boolean isLate = time.nowMs() - sinceMs > limitMs;
-Oracle.check(!isLate || badMachine.skipLostRecords(), "%s: %s", failure, left.get());
-long before = progress.getAsLong();
-runFor(POLL_MS);
-if (isLate || progress.getAsLong() > before) sinceMs = time.nowMs();
-}
-}
+    /// The time limit begins again whenever `progress` rises.
+    public void await(String failure, Supplier<Optional<?>> remaining, long limitMs, LongSupplier progress) {
+        long sinceMs = time.nowMs();
+        for (Optional<?> left; (left = remaining.get()).isPresent(); ) {
+            boolean isLate = time.nowMs() - sinceMs > limitMs;
+            Oracle.check(!isLate || badMachine.skipLostRecords(), "%s: %s", failure, left.get());
+            long before = progress.getAsLong();
+            runFor(POLL_MS);
+            if (isLate || progress.getAsLong() > before) sinceMs = time.nowMs();
+        }
+    }
 
-public Scenario scenario() { return scenario; }
+    public Scenario scenario() {
+        return scenario;
+    }
 
-public boolean has(Feature feature) { return scenario.features().contains(feature); }
+    public boolean has(Feature feature) {
+        return scenario.features().contains(feature);
+    }
 
-public SeededRandom chance(String name) { return new SeededRandom(scenario.seed(), name); }
+    public SeededRandom chance(String name) {
+        return new SeededRandom(scenario.seed(), name);
+    }
 
-/// The cases that the run has reached. Activities add to it.
-public Set<Enum<?>> reached() { return reached; }
+    /// The cases that the run has reached. Activities add to it.
+    public Set<Enum<?>> reached() {
+        return reached;
+    }
 
-/// The committed state of a partition.
-public PartitionImage state(int index) { return topics.partition(image(), index); }
+    /// The committed state of a partition.
+    public PartitionImage state(int index) {
+        return topics.partition(image(), index);
+    }
 
-/// The open replicas of a partition.
-public List<Replica> replicas(int index) { return nodes.stream().flatMap(node -> node.running().flatMap(running -> running.replica(index)).stream()).toList(); }
+    /// The open replicas of a partition.
+    public List<Replica> replicas(int index) {
+        return nodes.stream()
+                .flatMap(node -> node.running().flatMap(running -> running.replica(index)).stream())
+                .toList();
+    }
 
-/// The open replicas of all partitions.
-public Stream<Replica> replicas() { return IntStream.range(0, topics.count()).boxed().flatMap(index -> replicas(index).stream()); }
+    /// The open replicas of all partitions.
+    public Stream<Replica> replicas() {
+        return IntStream.range(0, topics.count()).boxed().flatMap(index -> replicas(index).stream());
+    }
 
-public Workload workload() {
+    public Workload workload() {
         return workload;
     }
 
@@ -270,8 +307,6 @@ public Workload workload() {
     public VirtualTime time() {
         return time;
     }
-
-
 
     /// Moves the wall clocks of all machines on at once. Timers and timeouts do not notice it.
     public void age(long ms) {

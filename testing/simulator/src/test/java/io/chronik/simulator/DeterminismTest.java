@@ -24,7 +24,12 @@ class DeterminismTest {
         }
     }
 
-private static List<String> digests() { return LongStream.range(0, SEEDS).mapToObj(seed -> ShrunkCaps.call(seed, _ -> Simulation.run("free", seed)).digest()).toList(); }
+    private static List<String> digests() {
+        return LongStream.range(0, SEEDS)
+                .mapToObj(seed ->
+                        ShrunkCaps.call(seed, _ -> Simulation.run("free", seed)).digest())
+                .toList();
+    }
 
     @Test
     void aSeedIsTheSameInAnotherJvm() throws IOException, InterruptedException {
@@ -43,6 +48,6 @@ private static List<String> digests() { return LongStream.range(0, SEEDS).mapToO
 
         // Then
         assertThat(other.waitFor()).isZero();
-        assertThat(theirs).hasSize(SEEDS ).doesNotHaveDuplicates().isEqualTo(digests());
+        assertThat(theirs).hasSize(SEEDS).doesNotHaveDuplicates().isEqualTo(digests());
     }
 }

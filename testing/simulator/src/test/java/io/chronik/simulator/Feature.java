@@ -21,51 +21,56 @@ import java.util.function.Function;
 
 /// What a seed can add to a cluster that has idempotent producers and faults. Activities start in this order.
 public enum Feature {
-GROUPS(25, Cluster::groups),
-TRANSACTIONS(35, Cluster::transactions),
-MEMBERS(12, GroupMembers::new),
-TIERS(28, SimulatedTiers::new),
-QUEUE(14, SimulatedQueue::new),
-LINK(14, SimulatedLink::new),
-COMPACTION(60, CompactedTopics::new),
-POLICY_CHANGES(60, PolicyChanges::new),
-NEW_REPLICAS(50, NewReplicas::new),
-GROWTH(6, Growth::new),
-TRASH(15, TrashOperator::new),
-ABSENCES(45, Absences::new),
-CALENDAR(2, Calendar::new),
-UPGRADE(30, Upgrade::new),
-BAD_MACHINE(25, Cluster::badMachine),
-RECOVERY(6, LostMajority::new);
+    GROUPS(25, Cluster::groups),
+    TRANSACTIONS(35, Cluster::transactions),
+    MEMBERS(12, GroupMembers::new),
+    TIERS(28, SimulatedTiers::new),
+    QUEUE(14, SimulatedQueue::new),
+    LINK(14, SimulatedLink::new),
+    COMPACTION(60, CompactedTopics::new),
+    POLICY_CHANGES(60, PolicyChanges::new),
+    NEW_REPLICAS(50, NewReplicas::new),
+    GROWTH(6, Growth::new),
+    TRASH(15, TrashOperator::new),
+    ABSENCES(45, Absences::new),
+    CALENDAR(2, Calendar::new),
+    UPGRADE(30, Upgrade::new),
+    BAD_MACHINE(25, Cluster::badMachine),
+    RECOVERY(6, LostMajority::new);
 
-/// Of the free seeds.
-final int percent;
+    /// Of the free seeds.
+    final int percent;
 
-@SuppressWarnings("ImmutableEnumChecker") // A reference to a constructor or an accessor has no state.
-final Function<Cluster, Activity> activity;
+    @SuppressWarnings("ImmutableEnumChecker") // A reference to a constructor or an accessor has no state.
+    final Function<Cluster, Activity> activity;
 
-Feature(int percent, Function<Cluster, Activity> activity) { this.percent = percent; this.activity = activity; }
+    Feature(int percent, Function<Cluster, Activity> activity) {
+        this.percent = percent;
+        this.activity = activity;
+    }
 
-/// The features that the model cannot judge beside this one. `docs/contributing/simulation.md` has the reasons.
-List<Feature> excluded() {
-return switch (this) {
-case LINK -> List.of(TIERS, QUEUE);
-case CALENDAR -> List.of(MEMBERS, TIERS, QUEUE, LINK, COMPACTION, POLICY_CHANGES, ABSENCES);
-case RECOVERY -> List.of(TIERS, LINK, TRASH, CALENDAR, BAD_MACHINE);
-default -> List.of();
-};
-}
+    /// The features that the model cannot judge beside this one. `docs/contributing/simulation.md` has the reasons.
+    List<Feature> excluded() {
+        return switch (this) {
+            case LINK -> List.of(TIERS, QUEUE);
+            case CALENDAR -> List.of(MEMBERS, TIERS, QUEUE, LINK, COMPACTION, POLICY_CHANGES, ABSENCES);
+            case RECOVERY -> List.of(TIERS, LINK, TRASH, CALENDAR, BAD_MACHINE);
+            default -> List.of();
+        };
+    }
 
-/// The oldest metadata version with which the feature keeps its guarantees.
-short oldestVersion() {
-return switch (this) {
-case QUEUE -> MetadataVersions.QUEUES;
-case TIERS -> MetadataVersions.TIERS;
-case BAD_MACHINE, ABSENCES, CALENDAR -> MetadataVersions.LONG_ABSENCES;
-default -> MetadataVersions.OPERATIONS;
-};
-}
+    /// The oldest metadata version with which the feature keeps its guarantees.
+    short oldestVersion() {
+        return switch (this) {
+            case QUEUE -> MetadataVersions.QUEUES;
+            case TIERS -> MetadataVersions.TIERS;
+            case BAD_MACHINE, ABSENCES, CALENDAR -> MetadataVersions.LONG_ABSENCES;
+            default -> MetadataVersions.OPERATIONS;
+        };
+    }
 
-/// Its first number decides whether the seed has the feature.
-SeededRandom chance(long seed) { return new SeededRandom(seed, name().toLowerCase(Locale.ROOT)); }
+    /// Its first number decides whether the seed has the feature.
+    SeededRandom chance(long seed) {
+        return new SeededRandom(seed, name().toLowerCase(Locale.ROOT));
+    }
 }

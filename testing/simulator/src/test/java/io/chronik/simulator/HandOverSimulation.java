@@ -39,8 +39,8 @@ public final class HandOverSimulation {
     /// Ten consecutive seeds have one scenario each.
     static void run(long seed) {
         SeededRandom chance = new SeededRandom(seed, "hand-over");
-        Cluster cluster = Stream.generate(
-                        () -> new Cluster(Preset.CLUSTER.draw(chance.between(BadMachine.FIRST_SEED, 2 * BadMachine.FIRST_SEED))))
+        Cluster cluster = Stream.generate(() -> new Cluster(
+                        Preset.CLUSTER.draw(chance.between(BadMachine.FIRST_SEED, 2 * BadMachine.FIRST_SEED))))
                 .filter(HandOverSimulation::isSuitable)
                 .findFirst()
                 .orElseThrow();
@@ -56,10 +56,7 @@ public final class HandOverSimulation {
                 && !cluster.faults().journal()
                 && !cluster.topics().hasCoordinators()
                 && IntStream.range(0, cluster.topics().count())
-                        .allMatch(index -> cluster.state(index)
-                                        .replicas()
-                                        .size()
-                                >= 3);
+                        .allMatch(index -> cluster.state(index).replicas().size() >= 3);
     }
 
     private void play(int scenario) {
@@ -80,7 +77,7 @@ public final class HandOverSimulation {
         pass(5);
         cluster.clients().forEach(SimulatedClient::stop);
         pass(8);
-        
+
         Oracle.check(
                 cluster.image().nodes().values().stream().allMatch(NodeImage::mayLead), "H5: a node has not returned");
         cluster.oracle().checkAtRest();
@@ -192,14 +189,11 @@ public final class HandOverSimulation {
 
     private List<Integer> leaderEpochs() {
         return IntStream.range(0, cluster.topics().count())
-                .mapToObj(index ->
-                        cluster.state(index).leaderEpoch())
+                .mapToObj(index -> cluster.state(index).leaderEpoch())
                 .toList();
     }
 
     private void pass(int sessions) {
         cluster.runFor(sessions * SESSION_MS);
     }
-
-
 }

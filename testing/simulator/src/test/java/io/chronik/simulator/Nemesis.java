@@ -55,7 +55,7 @@ public final class Nemesis {
     /// Everything is up and connected again.
     public void stop() {
         over = true;
-        
+
         cluster.network().calmDown();
         for (SimulatedNode node : cluster.nodes()) {
             node.running().ifPresentOrElse(running -> running.process().resume(), node::start);
@@ -173,8 +173,7 @@ public final class Nemesis {
     /// Another leader although the present one lives.
     private void moveLeader() {
         int partition = anyPartition();
-        List<Integer> replicas = new ArrayList<>(
-                cluster.state(partition).replicas());
+        List<Integer> replicas = new ArrayList<>(cluster.state(partition).replicas());
         if (chance.percent(80)) {
             Collections.rotate(replicas, 1);
             operator.reassign(partition, replicas);
@@ -197,15 +196,17 @@ public final class Nemesis {
         operator.reassign(partition, ids.subList(0, Math.max(minInSync, Math.min(ids.size(), wanted))));
     }
 
-private void deleteRecords() {
-int index = chance.below(cluster.topics().dataCount());
-long needed = cluster.oracle().neededByProducers(index);
-for (Replica replica : cluster.replicas(index)) {
-Partition partition = replica.partition();
-replica.running().process().run(() -> partition.lane().execute(() -> {
-long before = chance.between(0, partition.view().highWatermark() / 2);
-var _ = partition.retention().deleteRecordsBefore(Math.min(before, needed));
-}));
-}
-}
+    private void deleteRecords() {
+        int index = chance.below(cluster.topics().dataCount());
+        long needed = cluster.oracle().neededByProducers(index);
+        for (Replica replica : cluster.replicas(index)) {
+            Partition partition = replica.partition();
+            replica.running()
+                    .process()
+                    .run(() -> partition.lane().execute(() -> {
+                        long before = chance.between(0, partition.view().highWatermark() / 2);
+                        var _ = partition.retention().deleteRecordsBefore(Math.min(before, needed));
+                    }));
+        }
+    }
 }

@@ -72,8 +72,7 @@ class OverloadSimulationTest {
             return new Standing(
                     cluster.quorum().epoch(),
                     IntStream.range(0, cluster.topics().count())
-                            .mapToObj(index -> cluster.state(index)
-                                    .leaderEpoch())
+                            .mapToObj(index -> cluster.state(index).leaderEpoch())
                             .toList(),
                     cluster.nodes().stream().map(SimulatedNode::clientDropCount).toList());
         }
@@ -99,6 +98,4 @@ class OverloadSimulationTest {
     private static SimulatedProcess process(SimulatedNode node) {
         return node.running().orElseThrow().process();
     }
-
-
 }

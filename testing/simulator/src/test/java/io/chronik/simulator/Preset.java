@@ -16,43 +16,69 @@ import java.util.Set;
 
 /// The odds with which a seed draws its features. [#FREE] draws any, and the others concentrate on a few.
 public enum Preset {
-FREE(2_000, 600), CLUSTER(3_000, 600), QUEUE(2_500, 125), TIERS(2_000, 200), COMBINED(2_000, 60), COMBINED_ABSENCE(2_000, 60), ABSENCE(3_000, 60), LINK(3_000, 100), BALANCING(4_500, 25), TRASH(3_000, 36), RECOVERY(1_500, 50);
+    FREE(2_000, 600),
+    CLUSTER(3_000, 600),
+    QUEUE(2_500, 125),
+    TIERS(2_000, 200),
+    COMBINED(2_000, 60),
+    COMBINED_ABSENCE(2_000, 60),
+    ABSENCE(3_000, 60),
+    LINK(3_000, 100),
+    BALANCING(4_500, 25),
+    TRASH(3_000, 36),
+    RECOVERY(1_500, 50);
 
-final int faultsMs;
-/// Enough to reach all cases that [SimulationTest] expects.
-final int seedCount;
+    final int faultsMs;
+    /// Enough to reach all cases that [SimulationTest] expects.
+    final int seedCount;
 
-Preset(int faultsMs, int seedCount) { this.faultsMs = faultsMs; this.seedCount = seedCount; }
+    Preset(int faultsMs, int seedCount) {
+        this.faultsMs = faultsMs;
+        this.seedCount = seedCount;
+    }
 
-static Preset named(String name) { return valueOf(name.toUpperCase(Locale.ROOT)); }
+    static Preset named(String name) {
+        return valueOf(name.toUpperCase(Locale.ROOT));
+    }
 
-public Scenario draw(long seed) {
-Set<Feature> features = EnumSet.noneOf(Feature.class);
-for (Feature feature : Feature.values()) {
-// A free seed must not select a feature by a number that the feature uses for a setting.
-if (!feature.chance(this == FREE ? ~seed : seed).percent(percent(feature, seed))) continue;
-feature.excluded().forEach(features::remove);
-features.add(feature);
-}
-if (!features.contains(COMPACTION)) features.remove(Feature.POLICY_CHANGES);
-return new Scenario(this, seed, features);
-}
+    public Scenario draw(long seed) {
+        Set<Feature> features = EnumSet.noneOf(Feature.class);
+        for (Feature feature : Feature.values()) {
+            // A free seed must not select a feature by a number that the feature uses for a setting.
+            if (!feature.chance(this == FREE ? ~seed : seed).percent(percent(feature, seed))) continue;
+            feature.excluded().forEach(features::remove);
+            features.add(feature);
+        }
+        if (!features.contains(COMPACTION)) features.remove(Feature.POLICY_CHANGES);
+        return new Scenario(this, seed, features);
+    }
 
-private int percent(Feature feature, long seed) {
-boolean isBad = seed >= BadMachine.FIRST_SEED;
-if (feature == BAD_MACHINE && this != FREE) return isBad ? 100 : 0;
-Map<Feature, Integer> odds = switch (this) {
-case FREE -> Map.of(feature, feature.percent);
-case CLUSTER -> Map.of(GROUPS, 20, TRANSACTIONS, 20, COMPACTION, isBad ? 30 : 0);
-case QUEUE -> Map.of(Feature.QUEUE, 100, TRANSACTIONS, 20);
-case TIERS -> Map.of(Feature.TIERS, 100, TRANSACTIONS, 35);
-case COMBINED, COMBINED_ABSENCE -> Map.of(Feature.QUEUE, 100, Feature.TIERS, 100, TRANSACTIONS, 35, Feature.TRASH, 30, ABSENCES, this == COMBINED ? 0 : 100);
-case ABSENCE -> Map.of(CALENDAR, 100, GROUPS, 60, TRANSACTIONS, 60);
-case LINK -> Map.of(Feature.LINK, 100);
-case BALANCING -> Map.of(GROWTH, 100, GROUPS, 20, TRANSACTIONS, 20);
-case TRASH -> Map.of(Feature.TRASH, 100, TRANSACTIONS, 35);
-case RECOVERY -> Map.of(Feature.RECOVERY, 100, GROUPS, 20, TRANSACTIONS, 20);
-};
-return odds.getOrDefault(feature, 0);
-}
+    private int percent(Feature feature, long seed) {
+        boolean isBad = seed >= BadMachine.FIRST_SEED;
+        if (feature == BAD_MACHINE && this != FREE) return isBad ? 100 : 0;
+        Map<Feature, Integer> odds = switch (this) {
+            case FREE -> Map.of(feature, feature.percent);
+            case CLUSTER -> Map.of(GROUPS, 20, TRANSACTIONS, 20, COMPACTION, isBad ? 30 : 0);
+            case QUEUE -> Map.of(Feature.QUEUE, 100, TRANSACTIONS, 20);
+            case TIERS -> Map.of(Feature.TIERS, 100, TRANSACTIONS, 35);
+            case COMBINED, COMBINED_ABSENCE ->
+                Map.of(
+                        Feature.QUEUE,
+                        100,
+                        Feature.TIERS,
+                        100,
+                        TRANSACTIONS,
+                        35,
+                        Feature.TRASH,
+                        30,
+                        ABSENCES,
+                        this == COMBINED ? 0 : 100);
+            case ABSENCE -> Map.of(CALENDAR, 100, GROUPS, 60, TRANSACTIONS, 60);
+            case LINK -> Map.of(Feature.LINK, 100);
+            case BALANCING -> Map.of(GROWTH, 100, GROUPS, 20, TRANSACTIONS, 20);
+            case TRASH -> Map.of(Feature.TRASH, 100, TRANSACTIONS, 35);
+            case RECOVERY -> Map.of(Feature.RECOVERY, 100, GROUPS, 20, TRANSACTIONS, 20);
+        };
+        return odds.getOrDefault(feature, 0);
+    }
 }

@@ -9,42 +9,56 @@ import java.util.Set;
 
 /// What a seed has drawn. Each activity draws its own settings and actions from the same seed.
 public record Scenario(Preset preset, long seed, Set<Feature> features) {
-/// Beside an absent node, most faults stop the producers, and with them the calendar.
-private static final int RARE = 4;
+    /// Beside an absent node, most faults stop the producers, and with them the calendar.
+    private static final int RARE = 4;
 
-public boolean hasAny(Feature... wanted) {
-for (Feature feature : wanted) if (features.contains(feature)) return true;
-return false;
-}
+    public boolean hasAny(Feature... wanted) {
+        for (Feature feature : wanted) if (features.contains(feature)) return true;
+        return false;
+    }
 
-/// The feature's random numbers after the one that has selected it.
-SeededRandom chance(Feature feature) {
-SeededRandom chance = feature.chance(seed);
-var _ = chance.percent(0);
-return chance;
-}
+    /// The feature's random numbers after the one that has selected it.
+    SeededRandom chance(Feature feature) {
+        SeededRandom chance = feature.chance(seed);
+        var _ = chance.percent(0);
+        return chance;
+    }
 
-/// When the faults end.
-public int faultsMs() {
-return hasAny(Feature.RECOVERY) ? (int) chance(Feature.RECOVERY).between(600, preset.faultsMs) : preset.faultsMs;
-}
+    /// When the faults end.
+    public int faultsMs() {
+        return hasAny(Feature.RECOVERY)
+                ? (int) chance(Feature.RECOVERY).between(600, preset.faultsMs)
+                : preset.faultsMs;
+    }
 
-/// Half of the free seeds have few faults, so that long chains of an operator's actions complete.
-Faults faults() {
-boolean isMild = preset == Preset.FREE && new SeededRandom(seed, "rarity").percent(50);
-return Faults.of(new SeededRandom(seed, "faults"), isMild || hasAny(Feature.CALENDAR) ? RARE : 1, isMild ? RARE * RARE : 1);
-}
+    /// Half of the free seeds have few faults, so that long chains of an operator's actions complete.
+    Faults faults() {
+        boolean isMild = preset == Preset.FREE && new SeededRandom(seed, "rarity").percent(50);
+        return Faults.of(
+                new SeededRandom(seed, "faults"),
+                isMild || hasAny(Feature.CALENDAR) ? RARE : 1,
+                isMild ? RARE * RARE : 1);
+    }
 
-/// The metadata version at the start. If it is empty, the controller chooses it, as in a new cluster.
-Optional<Short> version() {
-short oldest = features.stream().map(Feature::oldestVersion).max(Short::compare).orElse(MetadataVersions.OPERATIONS);
-return switch (preset) {
-case FREE -> Optional.of(hasAny(Feature.UPGRADE) ? (short) chance(Feature.UPGRADE).between(oldest, Upgrade.NEWEST - 1) : Upgrade.NEWEST);
-case COMBINED -> Optional.of(MetadataVersions.LONG_ABSENCES);
-default -> Optional.of(oldest).filter(_ -> oldest > MetadataVersions.OPERATIONS || hasAny(Feature.LINK));
-};
-}
+    /// The metadata version at the start. If it is empty, the controller chooses it, as in a new cluster.
+    Optional<Short> version() {
+        short oldest = features.stream()
+                .map(Feature::oldestVersion)
+                .max(Short::compare)
+                .orElse(MetadataVersions.OPERATIONS);
+        return switch (preset) {
+            case FREE ->
+                Optional.of(
+                        hasAny(Feature.UPGRADE)
+                                ? (short) chance(Feature.UPGRADE).between(oldest, Upgrade.NEWEST - 1)
+                                : Upgrade.NEWEST);
+            case COMBINED -> Optional.of(MetadataVersions.LONG_ABSENCES);
+            default -> Optional.of(oldest).filter(_ -> oldest > MetadataVersions.OPERATIONS || hasAny(Feature.LINK));
+        };
+    }
 
-@Override
-public String toString() { return preset + " seed " + seed + " " + features; }
+    @Override
+    public String toString() {
+        return preset + " seed " + seed + " " + features;
+    }
 }

@@ -17,10 +17,10 @@ final class ShrunkCaps {
 
     private ShrunkCaps() {}
 
-static <T> T call(long seed, LongFunction<T> simulation) {
-if (IS_OFF) return simulation.apply(seed);
-return ScopedValue.where(RUNNING, true).call(() -> Cap.withSeed(seed, () -> simulation.apply(seed)));
-}
+    static <T> T call(long seed, LongFunction<T> simulation) {
+        if (IS_OFF) return simulation.apply(seed);
+        return ScopedValue.where(RUNNING, true).call(() -> Cap.withSeed(seed, () -> simulation.apply(seed)));
+    }
 
     static void run(long seed, LongConsumer simulation) {
         var _ = call(seed, _ -> {

@@ -12,6 +12,7 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.config.TailOptions;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.ClientRequest;
@@ -330,6 +331,10 @@ public final class SimulatedNode {
             VirtualSyncer syncer = new VirtualSyncer(process, chance, logs, cluster.faults());
             this.store = new SimulatedStore(logs, syncer, directoryId, cluster.oracle()::onOpened);
             this.image = new AppliedImage(process.quietLane()::execute);
+            image.addListener(delta -> {
+                if (MetadataVersions.finalized(delta.after()) >= MetadataVersions.WHOLE_COPIES)
+                    logs.useCurrentStateFormat();
+            });
             this.metadata = new SimulatedMetadataLog(cluster, SimulatedNode.this, process, chance, image);
             this.controller = new ControllerService(
                     load.loadAware().on(process.quietLane()),
@@ -476,9 +481,11 @@ public final class SimulatedNode {
             return peers;
         }
 
-        public PartitionRegistry registry() { return registry; }
+        public PartitionRegistry registry() {
+            return registry;
+        }
 
-public Repairs repairs() {
+        public Repairs repairs() {
             return repairs;
         }
 

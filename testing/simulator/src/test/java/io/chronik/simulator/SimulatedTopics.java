@@ -166,27 +166,31 @@ public final class SimulatedTopics implements TopicSettingsSource {
     }
 
     /// Before the nodes start. It applies after the earlier adjustments.
-public void adjustSettings(Adjustment next) {
-Adjustment earlier = adjustment;
-adjustment = (image, index, plain) -> next.apply(image, index, earlier.apply(image, index, plain));
+    public void adjustSettings(Adjustment next) {
+        Adjustment earlier = adjustment;
+        adjustment = (image, index, plain) -> next.apply(image, index, earlier.apply(image, index, plain));
     }
 
     /// The same for `__consumer_offsets` and `__transaction_state`.
-public void adjustCoordinatorSettings(UnaryOperator<LogSettings> next) {
+    public void adjustCoordinatorSettings(UnaryOperator<LogSettings> next) {
         ofCoordinators = next;
     }
 
     /// Makes the first topic start with compaction.
-void compactFirst() {
-var configs = new TreeMap<>(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete"));
-bootstrap.add(new Command.SetConfig(new ConfigResource(ConfigResource.Type.TOPIC, name(0)), configs, List.of()));
-}
+    void compactFirst() {
+        var configs = new TreeMap<>(Map.of(TopicConfig.CLEANUP_POLICY_CONFIG, "compact,delete"));
+        bootstrap.add(
+                new Command.SetConfig(new ConfigResource(ConfigResource.Type.TOPIC, name(0)), configs, List.of()));
+    }
 
-public boolean isCompacted(ClusterImage image, int index) {
-return image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, id(image, index).topic())).getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "").contains("compact");
-}
+    public boolean isCompacted(ClusterImage image, int index) {
+        return image.configOf(new ConfigResource(
+                        ConfigResource.Type.TOPIC, id(image, index).topic()))
+                .getOrDefault(TopicConfig.CLEANUP_POLICY_CONFIG, "")
+                .contains("compact");
+    }
 
-/// Also after its promotion.
+    /// Also after its promotion.
     public boolean isMirror(int index) {
         return hasMirror && index == SimulatedLink.PARTITION;
     }

@@ -17,39 +17,44 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Runs the seeds of each [Preset]. `-Dsim.scale` multiplies their number.
 @Tag("simulation")
 class SimulationTest {
-@ParameterizedTest
-@EnumSource
-void everySeedKeepsTheGuarantees(Preset preset) {
-double scale = Double.parseDouble(System.getProperty("sim.scale", "1"));
+    @ParameterizedTest
+    @EnumSource
+    void everySeedKeepsTheGuarantees(Preset preset) {
+        double scale = Double.parseDouble(System.getProperty("sim.scale", "1"));
 
-Seeds seeds = Seeds.run(preset, 0, (int) (scale * preset.seedCount));
+        Seeds seeds = Seeds.run(preset, 0, (int) (scale * preset.seedCount));
 
-assertThat(seeds.failures).isEmpty();
-assumeTrue(scale >= 1, "too few seeds to reach all cases");
-assertThat(seeds.reached).containsAll(expectedOf(preset));
-}
+        assertThat(seeds.failures).isEmpty();
+        assumeTrue(scale >= 1, "too few seeds to reach all cases");
+        assertThat(seeds.reached).containsAll(expectedOf(preset));
+    }
 
-private static List<Enum<?>> expectedOf(Preset preset) {
-return switch (preset) {
-case FREE -> List.copyOf(EnumSet.range(Milestone.OFFSET_COMMITTED, Milestone.UNDELETED));
-case CLUSTER -> List.of(Milestone.OFFSET_COMMITTED, Milestone.TRANSACTION_COMMITTED);
-case QUEUE -> List.of(io.chronik.simulator.queues.model.Situation.values());
-case TIERS -> List.of(Situation.values());
-case COMBINED, COMBINED_ABSENCE -> List.of(Milestone.UNDELETED, Milestone.JOBS_EXPIRED);
-case ABSENCE -> List.of(Milestone.ABSENT_FOR_A_MONTH, Milestone.OFFSETS_EXPIRED, Milestone.VOLUME_AWAITED);
-case LINK -> List.of(SimulatedLink.Outcome.values());
-case BALANCING -> List.of(Milestone.MOVED_UNDER_FAULTS);
-case TRASH -> List.of(Milestone.UNDELETED, Milestone.PURGED, Milestone.MARKER_MISSED_IN_TRASH);
-case RECOVERY -> List.of(RecoveredPartition.Status.IN_SYNC, RecoveredPartition.Status.BEHIND, RecoveredPartition.Status.NO_REPLICA, Milestone.RECOVERY_ENDED_TRANSACTION);
-};
-}
+    private static List<Enum<?>> expectedOf(Preset preset) {
+        return switch (preset) {
+            case FREE -> List.copyOf(EnumSet.range(Milestone.OFFSET_COMMITTED, Milestone.UNDELETED));
+            case CLUSTER -> List.of(Milestone.OFFSET_COMMITTED, Milestone.TRANSACTION_COMMITTED);
+            case QUEUE -> List.of(io.chronik.simulator.queues.model.Situation.values());
+            case TIERS -> List.of(Situation.values());
+            case COMBINED, COMBINED_ABSENCE -> List.of(Milestone.UNDELETED, Milestone.JOBS_EXPIRED);
+            case ABSENCE -> List.of(Milestone.ABSENT_FOR_A_MONTH, Milestone.OFFSETS_EXPIRED, Milestone.VOLUME_AWAITED);
+            case LINK -> List.of(SimulatedLink.Outcome.values());
+            case BALANCING -> List.of(Milestone.MOVED_UNDER_FAULTS);
+            case TRASH -> List.of(Milestone.UNDELETED, Milestone.PURGED, Milestone.MARKER_MISSED_IN_TRASH);
+            case RECOVERY ->
+                List.of(
+                        RecoveredPartition.Status.IN_SYNC,
+                        RecoveredPartition.Status.BEHIND,
+                        RecoveredPartition.Status.NO_REPLICA,
+                        Milestone.RECOVERY_ENDED_TRANSACTION);
+        };
+    }
 
-@ParameterizedTest(name = "{3}")
-@CsvFileSource(resources = "/failed-seeds.csv")
-void aSeedThatOnceFailedPasses(String preset, long seed, String caps, String shown) {
-assertThatNoException().as(shown).isThrownBy(() -> {
-if (caps.equals("normal")) Simulation.run(preset, seed);
-else ShrunkCaps.run(seed, _ -> Simulation.run(preset, seed));
-});
-}
+    @ParameterizedTest(name = "{3}")
+    @CsvFileSource(resources = "/failed-seeds.csv")
+    void aSeedThatOnceFailedPasses(String preset, long seed, String caps, String shown) {
+        assertThatNoException().as(shown).isThrownBy(() -> {
+            if (caps.equals("normal")) Simulation.run(preset, seed);
+            else ShrunkCaps.run(seed, _ -> Simulation.run(preset, seed));
+        });
+    }
 }

@@ -47,9 +47,11 @@ final class CoordinatorLink {
         over = true;
     }
 
-    boolean isConnectedTo(int node) { return wire != null && wire.node() == node; }
+    boolean isConnectedTo(int node) {
+        return wire != null && wire.node() == node;
+    }
 
-void ask(ApiKeys api, int version, ApiMessage data, BiConsumer<Errors, AbstractResponse> answer) {
+    void ask(ApiKeys api, int version, ApiMessage data, BiConsumer<Errors, AbstractResponse> answer) {
         if (over) return;
         ClientWire to = wire;
         if (to == null || to.isClosed()) {

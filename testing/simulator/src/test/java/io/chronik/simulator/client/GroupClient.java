@@ -48,7 +48,7 @@ public final class GroupClient {
     private boolean stopped;
     private long offset;
     private boolean acknowledged = true;
-    
+
     private boolean answered;
 
     GroupClient(
@@ -85,8 +85,6 @@ public final class GroupClient {
     boolean waits() {
         return !acknowledged;
     }
-
-
 
     void forgetAnswers() {
         answered = false;

@@ -101,12 +101,15 @@ public final class Operator {
     }
 
     public void finalizeVersion(short version) {
-UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
-request.featureUpdates().add(new UpdateFeaturesRequestData.FeatureUpdateKey().setFeature(MetadataVersions.FEATURE).setMaxVersionLevel(version));
-ask(controller -> controller.submit(ControllerRequests.UPDATE_FEATURES, request));
-}
+        UpdateFeaturesRequestData request = new UpdateFeaturesRequestData();
+        request.featureUpdates()
+                .add(new UpdateFeaturesRequestData.FeatureUpdateKey()
+                        .setFeature(MetadataVersions.FEATURE)
+                        .setMaxVersionLevel(version));
+        ask(controller -> controller.submit(ControllerRequests.UPDATE_FEATURES, request));
+    }
 
-public void delete(String topic) {
+    public void delete(String topic) {
         DeleteTopicsRequestData request = new DeleteTopicsRequestData().setTopicNames(List.of(topic));
         ask(controller -> controller.submit(ControllerRequests.DELETE_TOPICS, request));
     }
@@ -118,9 +121,9 @@ public void delete(String topic) {
     /// Segments become a little longer.
     public void configure(int partition) {
         configure(partition, SimulatedTopics.SEGMENT_BYTES, cluster.topics().segmentBytes(++changes));
-}
+    }
 
-public void configure(int partition, String name, String value) {
+    public void configure(int partition, String name, String value) {
         IncrementalAlterConfigsRequestData request = new IncrementalAlterConfigsRequestData();
         AlterConfigsResource topic = new AlterConfigsResource()
                 .setResourceType(ConfigResource.Type.TOPIC.id())

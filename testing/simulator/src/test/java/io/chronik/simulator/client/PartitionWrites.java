@@ -98,10 +98,10 @@ final class PartitionWrites {
         int count = (int) chance.between(1, 3);
         SimpleRecord[] records = new SimpleRecord[count];
         byte[] key = cluster.topics().isMirror(partition) ? new byte[1] : null; // A mirror is compacted.
-String padding = "x".repeat(chance.below(60));
+        String padding = "x".repeat(chance.below(60));
         for (int i = 0; i < count; i++) {
-            records[i] =
-                    new SimpleRecord(1_000, key, (transaction.name() + ":" + (nextSequence + i) + padding).getBytes(UTF_8));
+            records[i] = new SimpleRecord(
+                    1_000, key, (transaction.name() + ":" + (nextSequence + i) + padding).getBytes(UTF_8));
         }
         MemoryRecords batch = MemoryRecords.withTransactionalRecords(
                 Compression.NONE,

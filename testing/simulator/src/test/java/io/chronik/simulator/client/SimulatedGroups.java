@@ -66,28 +66,34 @@ public final class SimulatedGroups implements Activity {
                 new GroupClient(id, this, committed, commits, cluster, new SeededRandom(seed, "group client " + id)));
     }
 
+    @Override
+    public void start() {
+        clients.forEach(GroupClient::start);
+    }
 
+    @Override
+    public void endFaults() {
+        clients.forEach(GroupClient::slowDown);
+        clients.forEach(GroupClient::forgetAnswers);
+    }
 
+    @Override
+    public void awaitProgress() {
+        cluster.await(
+                "G4: a group is not served",
+                () -> clients.stream().filter(client -> !client.hasAnswers()).findFirst());
+    }
 
+    @Override
+    public void stopClients() {
+        clients.forEach(GroupClient::stop);
+    }
 
-@Override
-public void start() { clients.forEach(GroupClient::start); }
-
-@Override
-public void endFaults() { clients.forEach(GroupClient::slowDown); clients.forEach(GroupClient::forgetAnswers); }
-
-@Override
-public void awaitProgress() { cluster.await("G4: a group is not served", () -> clients.stream().filter(client -> !client.hasAnswers()).findFirst()); }
-
-@Override
-public void stopClients() { clients.forEach(GroupClient::stop); }
-
-@Override
-public void settle() { cluster.awaitThat("G4: a commit is not acknowledged", () -> clients.stream().noneMatch(GroupClient::waits)); }
-
-
-
-
+    @Override
+    public void settle() {
+        cluster.awaitThat(
+                "G4: a commit is not acknowledged", () -> clients.stream().noneMatch(GroupClient::waits));
+    }
 
     // ---- At a node ----
 
@@ -96,8 +102,9 @@ public void settle() { cluster.awaitThat("G4: a commit is not acknowledged", () 
         int index = cluster.topics().indexOfGroup(group);
         PartitionImage state = cluster.state(index);
         // A topic in the trash has no offsets.
-if (!cluster.topics().exists(cluster.image(), 0) || !running.known().trash().equals(cluster.image().trash())) return DEPOSED;
-return running.partition(index)
+        if (!cluster.topics().exists(cluster.image(), 0)
+                || !running.known().trash().equals(cluster.image().trash())) return DEPOSED;
+        return running.partition(index)
                 .map(partition -> partition.view())
                 .filter(PartitionView::leading)
                 .filter(view -> view.leaderEpoch() == state.leaderEpoch())
@@ -132,12 +139,14 @@ return running.partition(index)
 
     /// Every node is asked: who leads the group's partition shows what was acknowledged last, and nobody else answers.
     @Override
-public void finish() {
-for (CommittedOffset committed : offsets) {
-if (committed.hasExpired()) cluster.reached().add(Milestone.OFFSETS_EXPIRED);
-for (SimulatedNode node : cluster.nodes()) askAtEnd(node, committed);
-}
-cluster.awaitThat("G4: a node does not respond", () -> answersAtEnd == offsets.size() * cluster.nodes().size());
+    public void finish() {
+        for (CommittedOffset committed : offsets) {
+            if (committed.hasExpired()) cluster.reached().add(Milestone.OFFSETS_EXPIRED);
+            for (SimulatedNode node : cluster.nodes()) askAtEnd(node, committed);
+        }
+        cluster.awaitThat(
+                "G4: a node does not respond",
+                () -> answersAtEnd == offsets.size() * cluster.nodes().size());
     }
 
     /// Leadership may have been given back a moment ago, and a last transaction may still have to end: who does
@@ -177,6 +186,4 @@ cluster.awaitThat("G4: a node does not respond", () -> answersAtEnd == offsets.s
                         .flatMap(topic -> topic.partitions().stream())
                         .anyMatch(offset -> offset.errorCode() == Errors.UNSTABLE_OFFSET_COMMIT.code());
     }
-
-
 }

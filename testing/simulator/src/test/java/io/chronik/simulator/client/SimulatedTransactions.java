@@ -50,22 +50,36 @@ public final class SimulatedTransactions implements Activity {
         return producers.stream().anyMatch(TransactionalProducer::hasBatchesInFlight);
     }
 
-@Override
-public void start() { if (cluster.has(Feature.QUEUE)) ids.forEach(TransactionalId::slowDown); ids.forEach(TransactionalId::start); }
+    @Override
+    public void start() {
+        if (cluster.has(Feature.QUEUE)) ids.forEach(TransactionalId::slowDown);
+        ids.forEach(TransactionalId::start);
+    }
 
-@Override
-public void endFaults() { ids.forEach(TransactionalId::slowDown); }
+    @Override
+    public void endFaults() {
+        ids.forEach(TransactionalId::slowDown);
+    }
 
-@Override
-public void awaitProgress() { awaitAll("P1: no transaction commits", TransactionalId::commits); }
+    @Override
+    public void awaitProgress() {
+        awaitAll("P1: no transaction commits", TransactionalId::commits);
+    }
 
-@Override
-public void stopClients() { ids.forEach(TransactionalId::stop); }
+    @Override
+    public void stopClients() {
+        ids.forEach(TransactionalId::stop);
+    }
 
-@Override
-public void settle() { awaitAll("T8: a producer waits for its transaction", TransactionalId::rests); }
+    @Override
+    public void settle() {
+        awaitAll("T8: a producer waits for its transaction", TransactionalId::rests);
+    }
 
-private void awaitAll(String failure, Predicate<TransactionalId> isDone) { cluster.awaitThat(failure, () -> cluster.oracle().isUnclean(0) || ids.stream().allMatch(isDone)); }
+    private void awaitAll(String failure, Predicate<TransactionalId> isDone) {
+        cluster.awaitThat(
+                failure, () -> cluster.oracle().isUnclean(0) || ids.stream().allMatch(isDone));
+    }
 
     // ---- What producers do ----
 

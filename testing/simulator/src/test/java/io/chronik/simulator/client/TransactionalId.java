@@ -63,8 +63,6 @@ public final class TransactionalId {
         return pauseMs;
     }
 
-
-
     // ---- Its life ----
 
     public void start() {
@@ -109,8 +107,6 @@ public final class TransactionalId {
         return left || committedCount > committedSince;
     }
 
-
-
     /// What it has open it ends.
     public void stop() {
         stopped = true;
@@ -137,7 +133,8 @@ public final class TransactionalId {
     }
 
     void onCommitted(SimulatedTransaction transaction) {
-        committedCount++; cluster.reached().add(Milestone.TRANSACTION_COMMITTED);
+        committedCount++;
+        cluster.reached().add(Milestone.TRANSACTION_COMMITTED);
         cluster.digest().add("transaction", transaction.name().hashCode(), committedCount);
         if (transaction.offset() != CommittedOffset.NONE) committed.onDecided(transaction.offset());
     }

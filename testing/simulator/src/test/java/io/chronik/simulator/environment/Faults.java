@@ -28,12 +28,13 @@ public record Faults(
         int deleteRecordsMs) {
     /// @param rarity how many times longer than usual the periods are
     /// @param delayRarity how many times rarer than usual messages and syncs are slow or lost
-public static Faults of(SeededRandom chance, int rarity, int delayRarity) { double perPercent = 10.0 * delayRarity;
+    public static Faults of(SeededRandom chance, int rarity, int delayRarity) {
+        double perPercent = 10.0 * delayRarity;
         return new Faults(
-chance.percent(50) ? 0 : chance.between(1, 60) / perPercent,
-chance.percent(40) ? 0 : chance.between(1, 150) / perPercent,
-chance.percent(60) ? 0 : chance.between(1, 40) / perPercent,
-chance.percent(50) ? 0 : chance.between(1, 200) / perPercent,
+                chance.percent(50) ? 0 : chance.between(1, 60) / perPercent,
+                chance.percent(40) ? 0 : chance.between(1, 150) / perPercent,
+                chance.percent(60) ? 0 : chance.between(1, 40) / perPercent,
+                chance.percent(50) ? 0 : chance.between(1, 200) / perPercent,
                 chance.percent(3),
                 (int) (chance.percent(50) ? chance.between(0, 20) : chance.between(20, 150)),
                 chance.percent(30),

@@ -23,11 +23,12 @@ public final class Absences implements Activity {
     private @Nullable Runnable mount;
 
     private long leftMs;
-    
 
-    public Absences(Cluster cluster) { this(cluster, cluster.chance("absences")); }
+    public Absences(Cluster cluster) {
+        this(cluster, cluster.chance("absences"));
+    }
 
-Absences(Cluster cluster, SeededRandom chance) {
+    Absences(Cluster cluster, SeededRandom chance) {
         this.cluster = cluster;
         this.chance = chance;
         cluster.addCommitListener(image -> {
@@ -37,36 +38,43 @@ Absences(Cluster cluster, SeededRandom chance) {
         });
     }
 
+    /// The absence can outlast retention, uploads and the tombstones.
+    @Override
+    public void start() {
+        int faultsMs = cluster.scenario().faultsMs();
+        cluster.time().afterMs(chance.between(100, 500), this::begin);
+        cluster.time().afterMs(chance.between(Math.max(500, faultsMs - 600), faultsMs), this::end);
+    }
 
-
-/// The absence can outlast retention, uploads and the tombstones.
-@Override
-public void start() {
-int faultsMs = cluster.scenario().faultsMs();
-cluster.time().afterMs(chance.between(100, 500), this::begin);
-cluster.time().afterMs(chance.between(Math.max(500, faultsMs - 600), faultsMs), this::end);
-}
-
-@Override
-public void awaitProgress() { cluster.awaitThat("a node stays away", () -> absent == null); }
+    @Override
+    public void awaitProgress() {
+        cluster.awaitThat("a node stays away", () -> absent == null);
+    }
 
     void begin() {
         if (absent != null) return;
         boolean isolates = cluster.scenario().preset() == Preset.FREE && chance.percent(70);
-int leader = isolates ? cluster.state(chance.below(cluster.topics().count())).leader() : PartitionImage.NO_LEADER;
-SimulatedNode node = leader > 0 ? cluster.node(leader) : chance.pick(cluster.nodes());
+        int leader =
+                isolates ? cluster.state(chance.below(cluster.topics().count())).leader() : PartitionImage.NO_LEADER;
+        SimulatedNode node = leader > 0 ? cluster.node(leader) : chance.pick(cluster.nodes());
         absent = node;
         leftMs = cluster.wallMs();
         node.setAway(true);
-        if (isolates) isolate(node); else stop(node); }
+        if (isolates) isolate(node);
+        else stop(node);
+    }
 
-/// Clients still reach it, so it leaves with records that no other replica has.
-private void isolate(SimulatedNode node) {
-Runnable heal = cluster.isolate(node.id());
-cluster.time().afterMs(chance.between(10, 100), () -> { if (node.equals(absent)) stop(node); heal.run(); });
-}
+    /// Clients still reach it, so it leaves with records that no other replica has.
+    private void isolate(SimulatedNode node) {
+        Runnable heal = cluster.isolate(node.id());
+        cluster.time().afterMs(chance.between(10, 100), () -> {
+            if (node.equals(absent)) stop(node);
+            heal.run();
+        });
+    }
 
-private void stop(SimulatedNode node) { if (!node.isUp()) return;
+    private void stop(SimulatedNode node) {
+        if (!node.isUp()) return;
         switch (chance.below(3)) {
             case 0 -> node.kill();
             case 1 -> node.powerCut();

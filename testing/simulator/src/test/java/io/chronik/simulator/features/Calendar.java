@@ -22,8 +22,8 @@ public final class Calendar implements Activity, Workload {
     static final long DAY_MS = TimeUnit.DAYS.toMillis(1);
     /// Long enough for a compaction, and for a follower's fetch.
     private static final int STEP_MS = Cleaner.MAX_RUN_MS;
-private static final int WEEK_AND_MORE_DAYS = 9;
-private static final int PATIENCE_STEPS = 30;
+    private static final int WEEK_AND_MORE_DAYS = 9;
+    private static final int PATIENCE_STEPS = 30;
 
     private static final int KEYS = 10;
     private static final int RECORDS_PER_NEW_KEY = 8;
@@ -31,15 +31,20 @@ private static final int PATIENCE_STEPS = 30;
 
     private final Cluster cluster;
     private final SeededRandom chance;
-    private final SeededRandom ofAbsences; private final Absences absences; private boolean isAway;
+    private final SeededRandom ofAbsences;
+    private final Absences absences;
+    private boolean isAway;
     private int recordCount;
 
-    public Calendar(Cluster cluster) { this.cluster = cluster; this.chance = cluster.chance("calendar"); this.ofAbsences = cluster.chance("absences"); this.absences = new Absences(cluster, ofAbsences);
+    public Calendar(Cluster cluster) {
+        this.cluster = cluster;
+        this.chance = cluster.chance("calendar");
+        this.ofAbsences = cluster.chance("absences");
+        this.absences = new Absences(cluster, ofAbsences);
         boolean expires = chance.percent(30);
         cluster.topics().adjustSettings((_, index, plain) -> compacted(plain, expires && index > 0));
         cluster.topics().adjustCoordinatorSettings(plain -> compacted(plain, false));
         cluster.use(this, ClientApis.Extra.NONE);
-        
     }
 
     private static LogSettings compacted(LogSettings plain, boolean expires) {
@@ -58,8 +63,6 @@ private static final int PATIENCE_STEPS = 30;
     public boolean isAway() {
         return isAway;
     }
-
-
 
     /// Old keys fall out of use, so that a wrong value is not simply overwritten.
     @Override
@@ -85,27 +88,21 @@ private static final int PATIENCE_STEPS = 30;
         cluster.age(ms);
         cluster.trace("it is day %d", cluster.wallMs() / DAY_MS);
         Cleaner cleaner = new Cleaner(cluster, chance);
-cluster.replicas().forEach(replica -> cleaner.onLane(replica, () -> {
-if (!mayAge()) return;
-var _ = replica.partition().retention().deleteOldSegments();
-cleaner.compact(replica, Long.MAX_VALUE);
-}));
+        cluster.replicas()
+                .forEach(replica -> cleaner.onLane(replica, () -> {
+                    if (!mayAge()) return;
+                    var _ = replica.partition().retention().deleteOldSegments();
+                    cleaner.compact(replica, Long.MAX_VALUE);
+                }));
     }
 
-
-
-
-
-
-
-
-
     private void later(long ms, Runnable event) {
-        if (cluster.time().nowMs() + ms < cluster.scenario().faultsMs()) cluster.time().afterMs(ms, event);
+        if (cluster.time().nowMs() + ms < cluster.scenario().faultsMs())
+            cluster.time().afterMs(ms, event);
     }
 
     @Override
-public void start() {
+    public void start() {
         isAway = false;
         long workMs = ofAbsences.between(50, 180);
         if (cluster.wallMs() > DAY_MS) later(ofAbsences.between(0, workMs), absences::begin);
@@ -133,11 +130,14 @@ public void start() {
     }
 
     @Override
-public void endFaults() { isAway = false; absences.end(); }
+    public void endFaults() {
+        isAway = false;
+        absences.end();
+    }
 
-/// Without faults or clients, a last node goes away and returns.
+    /// Without faults or clients, a last node goes away and returns.
     @Override
-public void finish() {
+    public void finish() {
         isAway = true;
         long beganMs = cluster.wallMs();
         absences.begin();
@@ -148,6 +148,6 @@ public void finish() {
         }
         cluster.oracle().checkErased(beganMs + DAY_MS);
         absences.end();
-cluster.oracle().checkAtRest();
-}
+        cluster.oracle().checkAtRest();
+    }
 }

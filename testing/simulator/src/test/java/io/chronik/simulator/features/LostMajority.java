@@ -42,7 +42,6 @@ public final class LostMajority implements Activity {
     private static final InternalFormats FORMATS = new InternalFormats(
             new StoredOffsets(), new StoredTransactions(), (_, _) -> List.of(), new StoredShareStates());
     private static final int FIRST_NEW_CLIENT = 11;
-    
 
     private final long seed;
     private final SeededRandom chance;
@@ -51,19 +50,23 @@ public final class LostMajority implements Activity {
     private final List<Integer> survivors = new ArrayList<>();
 
     public LostMajority(Cluster cluster) {
-this.seed = cluster.scenario().seed();
-this.chance = cluster.chance("survivors");
-this.old = cluster;
-this.next = new Cluster(cluster.scenario());
-}
+        this.seed = cluster.scenario().seed();
+        this.chance = cluster.chance("survivors");
+        this.old = cluster;
+        this.next = new Cluster(cluster.scenario());
+    }
 
-@Override
-public void finish() {
-old.nodes().forEach(SimulatedNode::powerCut);
-try { recoverAndRegrow(); } catch (IOException e) { throw new UncheckedIOException(e); }
-}
+    @Override
+    public void finish() {
+        old.nodes().forEach(SimulatedNode::powerCut);
+        try {
+            recoverAndRegrow();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
 
-private void recoverAndRegrow() throws IOException {
+    private void recoverAndRegrow() throws IOException {
         SimulatedNode newest = survivors.stream()
                 .map(old::node)
                 .max(Comparator.comparingInt(SimulatedNode::storedEntries))
@@ -93,12 +96,12 @@ private void recoverAndRegrow() throws IOException {
         oldNodesReturn();
         regrow(metadata);
         first.plan().partitions().forEach(partition -> old.reached().add(partition.status()));
-if (!first.repairs().transactions().isEmpty()) old.reached().add(Milestone.RECOVERY_ENDED_TRANSACTION);
+        if (!first.repairs().transactions().isEmpty()) old.reached().add(Milestone.RECOVERY_ENDED_TRANSACTION);
     }
 
     /// At most one voter survives, and any of the observers. Each may have been cut off some time before the end.
     @Override
-public void start() {
+    public void start() {
         int voter = (int) chance.between(1, 3);
         for (SimulatedNode node : old.nodes()) {
             if (node.id() > 3 && chance.percent(60)) survivors.add(node.id());
@@ -108,10 +111,7 @@ public void start() {
         for (int survivor : survivors) {
             if (chance.percent(50)) old.time().afterMs(endMs - chance.between(0, 500), () -> old.isolate(survivor));
         }
-        
     }
-
-
 
     private record Recovered(RecoveryPlan plan, LogRepair.Result repairs) {}
 
@@ -134,7 +134,8 @@ public void start() {
 
     /// The survivors alone accept acks=all writes and transactions.
     private void serve(ClusterImage image, int voter) {
-        next.network().calmDown(); if (next.has(Feature.COMPACTION)) new CompactedTopics(next).start();
+        next.network().calmDown();
+        if (next.has(Feature.COMPACTION)) new CompactedTopics(next).start();
         next.quorum().restartFrom(image, voter);
         for (int id : survivors) {
             next.node(id).takeOver(old.node(id), recoveredId());
@@ -204,6 +205,4 @@ public void start() {
                 .filter(node -> !survivors.contains(node.id()))
                 .toList();
     }
-
-
 }

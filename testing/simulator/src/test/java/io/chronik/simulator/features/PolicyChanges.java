@@ -8,14 +8,15 @@ import org.apache.kafka.common.config.TopicConfig;
 
 /// The operator switches compaction off and on. The controller rejects that for a topic that has become tiered.
 public record PolicyChanges(Cluster cluster) implements Activity {
-@Override
-public void start() {
-SeededRandom chance = cluster.chance("policies");
-cluster.every(chance.between(200, 700), chance, () -> {
-int index = chance.below(cluster.topics().dataCount());
-if (cluster.topics().isMirror(index)) return; // It has the policy of its source.
-boolean isCompacted = cluster.topics().isCompacted(cluster.image(), index);
-new Operator(cluster).configure(index, TopicConfig.CLEANUP_POLICY_CONFIG, isCompacted ? "delete" : "compact,delete");
-});
-}
+    @Override
+    public void start() {
+        SeededRandom chance = cluster.chance("policies");
+        cluster.every(chance.between(200, 700), chance, () -> {
+            int index = chance.below(cluster.topics().dataCount());
+            if (cluster.topics().isMirror(index)) return; // It has the policy of its source.
+            boolean isCompacted = cluster.topics().isCompacted(cluster.image(), index);
+            new Operator(cluster)
+                    .configure(index, TopicConfig.CLEANUP_POLICY_CONFIG, isCompacted ? "delete" : "compact,delete");
+        });
+    }
 }

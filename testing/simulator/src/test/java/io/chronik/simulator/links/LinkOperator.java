@@ -97,8 +97,7 @@ final class LinkOperator {
 
     /// Requests the progress from the node that leads in the committed metadata.
     private void askLeader(Consumer<PartitionProgress> onProgress) {
-        int leader = cluster.state(SimulatedLink.PARTITION)
-                .leader();
+        int leader = cluster.state(SimulatedLink.PARTITION).leader();
         if (leader < 0) return;
         cluster.node(leader)
                 .running()

@@ -34,7 +34,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - L2: `read_committed` consumers see no record that the source has not committed, and miss none that it has.
 /// - L3: until the promotion, a replica's log does not start above the source's.
 final class MirrorOracle {
-    private final Oracle model; private final SimulatedSource source;
+    private final Oracle model;
+    private final SimulatedSource source;
     private final SeededRandom chance;
 
     /// What was committed here when the promotion was.
@@ -54,7 +55,8 @@ final class MirrorOracle {
         }
     }
 
-    MirrorOracle(Oracle model, SimulatedSource source, SeededRandom chance) { this.model = model;
+    MirrorOracle(Oracle model, SimulatedSource source, SeededRandom chance) {
+        this.model = model;
         this.source = source;
         this.chance = chance;
     }
@@ -90,8 +92,8 @@ final class MirrorOracle {
             }
             check(false, "%s, in %s", problems.last(), replica);
         } catch (LogDamaged consumersWait) {
-// O9 allows damage only on the bad machine, and P2 demands its repair.
-} catch (IOException e) {
+            // O9 allows damage only on the bad machine, and P2 demands its repair.
+        } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
@@ -145,14 +147,17 @@ final class MirrorOracle {
                 .filter(batch -> !batch.isMarker() && isCommittedBeforeCutover(batch))
                 .flatMap(batch -> batch.records().stream())
                 .filter(entry -> entry.offset() >= Math.max(fromOffset, history.startOffset()))
-                .filter(entry -> entry.offset() < endOffset && !visible.contains(entry.offset()) && !mayBeCompacted(entry))
+                .filter(entry ->
+                        entry.offset() < endOffset && !visible.contains(entry.offset()) && !mayBeCompacted(entry))
                 .findFirst()
                 .map(entry -> "L2: the committed " + entry + " is hidden");
     }
 
-    private boolean mayBeCompacted(Entry entry) { return model.mayBeCompacted(SimulatedLink.PARTITION, entry.offset()); }
+    private boolean mayBeCompacted(Entry entry) {
+        return model.mayBeCompacted(SimulatedLink.PARTITION, entry.offset());
+    }
 
-private boolean isCommittedBeforeCutover(SourceBatch batch) {
+    private boolean isCommittedBeforeCutover(SourceBatch batch) {
         Transaction transaction = batch.transaction();
         return transaction == null || (transaction.committed && transaction.markerOffset < cutoverOffset);
     }

@@ -73,7 +73,6 @@ public final class SimulatedLink implements Activity {
     public static List<Command> bootstrap(TopicIdPartition id) {
         LinkSource source = LinkSource.of("source:9092", "source", Map.of());
         return List.of(
-                
                 new LinkCommand.SetLink(
                         new Link(NAME, new Uuid(6, 6), source, List.of(), List.of(), 0, Set.of(), Link.State.ACTIVE)),
                 new LinkCommand.SetMirror(
@@ -81,8 +80,9 @@ public final class SimulatedLink implements Activity {
     }
 
     /// Half of the seeds promote while there are faults.
-@Override
-public void start() { long faultsEndMs = cluster.scenario().faultsMs();
+    @Override
+    public void start() {
+        long faultsEndMs = cluster.scenario().faultsMs();
         cluster.trace("the source is %s", source.kind());
         source.start();
         cluster.addCommitListener(this::onCommitted);
@@ -100,8 +100,10 @@ public void start() { long faultsEndMs = cluster.scenario().faultsMs();
         return image.links().mirror(topicId).map(Mirror::state).orElse(new MirrorState.Paused());
     }
 
-@Override
-public void awaitProgress() { cluster.awaitThat("L5: the mirror is not promoted", () -> promoted); }
+    @Override
+    public void awaitProgress() {
+        cluster.awaitThat("L5: the mirror is not promoted", () -> promoted);
+    }
 
     private void tick() {
         for (SimulatedNode node : cluster.nodes()) {
@@ -161,10 +163,10 @@ public void awaitProgress() { cluster.awaitThat("L5: the mirror is not promoted"
 
     private void onCommitted(ClusterImage image) {
         // A mirror that is deleted comes back as an ordinary topic, as after a forced promotion.
-boolean isDeleted = !cluster.topics().exists(image, PARTITION);
-if (promoted || !(isDeleted || stateIn(image) instanceof MirrorState.Promoted)) return;
-promoted = true;
-forced = !(stateIn(image) instanceof MirrorState.Promoted promotion) || promotion.forced();
+        boolean isDeleted = !cluster.topics().exists(image, PARTITION);
+        if (promoted || !(isDeleted || stateIn(image) instanceof MirrorState.Promoted)) return;
+        promoted = true;
+        forced = !(stateIn(image) instanceof MirrorState.Promoted promotion) || promotion.forced();
         long endOffset = cluster.oracle().committedEndOffset(PARTITION);
         oracle.onPromoted(endOffset);
         if (forced) return;
@@ -190,7 +192,7 @@ forced = !(stateIn(image) instanceof MirrorState.Promoted promotion) || promotio
     }
 
     @Override
-public void finish() {
+    public void finish() {
         for (Replica replica : replicas()) {
             oracle.checkReplica(replica);
             PartitionView view = replica.partition().view();

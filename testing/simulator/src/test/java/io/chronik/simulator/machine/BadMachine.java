@@ -15,7 +15,7 @@ import java.util.function.BiFunction;
 /// One machine of the cluster has some [MachineFault]s, in addition to the seed's usual
 /// faults. `-Dsim.faults=a,b` gives every such seed exactly the named ones.
 public final class BadMachine implements Activity {
-/// From this seed on, a preset has a bad machine.
+    /// From this seed on, a preset has a bad machine.
     public static final long FIRST_SEED = 1_000_000;
 
     private static final String ONLY = System.getProperty("sim.faults", "");
@@ -38,14 +38,13 @@ public final class BadMachine implements Activity {
     }
 
     @Override
-public void start() {
+    public void start() {
         // Disk contents
         add(LostTail.NAME, LostTail::new);
         FileDamage.addTo(this);
         if (cluster.faults().journal()) add(JournalDamage.NAME, JournalDamage::new);
 
         if (!faults.isEmpty()) losingNode = node().id();
-        
 
         // Disk behaviour and network
         Outages.addTo(this);
@@ -57,26 +56,28 @@ public void start() {
     }
 
     @Override
-public void endFaults() {
+    public void endFaults() {
         faults.forEach(MachineFault::stop);
     }
 
     @Override
-public void settle() { cluster.awaitThat("P2: damage is not repaired", () -> faults.stream().allMatch(MachineFault::isRepaired)); }
+    public void settle() {
+        cluster.awaitThat("P2: damage is not repaired", () -> faults.stream().allMatch(MachineFault::isRepaired));
+    }
 
-/// Does once what health advises for damaged records that were never replicated. The model still requires every
-/// committed record. Returns false if no node reports any.
-public boolean skipLostRecords() {
-if (hasSkipped || !node().isUp()) return false;
-Repairs repairs = node().running().orElseThrow().repairs();
-for (RepairStatus.Range range : repairs.status().ranges()) {
-var _ = repairs.skip(range.partition(), range.fromOffset(), range.toOffset(), false);
-hasSkipped = true;
-}
-return hasSkipped;
-}
+    /// Does once what health advises for damaged records that were never replicated. The model still requires every
+    /// committed record. Returns false if no node reports any.
+    public boolean skipLostRecords() {
+        if (hasSkipped || !node().isUp()) return false;
+        Repairs repairs = node().running().orElseThrow().repairs();
+        for (RepairStatus.Range range : repairs.status().ranges()) {
+            var _ = repairs.skip(range.partition(), range.fromOffset(), range.toOffset(), false);
+            hasSkipped = true;
+        }
+        return hasSkipped;
+    }
 
-void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) {
+    void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) {
         if (!has(name)) return;
         cluster.trace("node %d is the bad machine: %s", node().id(), name);
         faults.add(fault.apply(this, new SeededRandom(seed, name)));
@@ -123,6 +124,4 @@ void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) 
             cluster.time().afterMs(chance.between(1, node.id() == node().id() ? 30 : 250), node::start);
         }
     }
-
-
 }

@@ -60,9 +60,13 @@ final class FileDamage implements MachineFault {
     }
 
     @Override
-public boolean isRepaired() { return unscrubbed.stream().noneMatch(index -> cluster.state(index).replicas().contains(machine.node().id())); }
+    public boolean isRepaired() {
+        return unscrubbed.stream()
+                .noneMatch(index ->
+                        cluster.state(index).replicas().contains(machine.node().id()));
+    }
 
-private void strike() {
+    private void strike() {
         int index = chance.below(cluster.topics().count());
         if (!machine.hasSecondCopy(index)) return;
         SimulatedNode node = machine.node();

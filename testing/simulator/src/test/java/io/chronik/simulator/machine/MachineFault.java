@@ -8,5 +8,7 @@ interface MachineFault {
     /// Ends a fault that lasts. Damage stays, for the cluster to repair.
     default void stop() {}
 
-default boolean isRepaired() { return true; }
+    default boolean isRepaired() {
+        return true;
+    }
 }

@@ -26,12 +26,13 @@ final class Outages implements MachineFault {
                     (bad, chance) -> new Outages(bad, chance, outage));
         machine.add("stale-clients", (bad, chance) -> () -> {
             StaleClient client = new StaleClient(bad.cluster());
-            bad.cluster().every(
-                    15,
-                    chance,
-                    () -> client.read(
-                            chance.pick(bad.cluster().nodes()),
-                            chance.below(bad.cluster().topics().dataCount())));
+            bad.cluster()
+                    .every(
+                            15,
+                            chance,
+                            () -> client.read(
+                                    chance.pick(bad.cluster().nodes()),
+                                    chance.below(bad.cluster().topics().dataCount())));
         });
     }
 

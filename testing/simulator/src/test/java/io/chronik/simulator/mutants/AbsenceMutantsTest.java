@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 class AbsenceMutantsTest {
-    
+
     private static final String ABSENT = "replication.AbsentReplicaTest#";
     private static final String REPAIR = "log.repair.DeletedKeysTest#";
     private static final String SCRUB = "server.scrub.KeyComparisonTest#";
@@ -53,8 +53,6 @@ class AbsenceMutantsTest {
                         "",
                         10L));
     }
-
-
 
     static List<Arguments> aimed() {
         return List.of(

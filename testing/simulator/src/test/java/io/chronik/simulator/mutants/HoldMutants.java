@@ -6,19 +6,14 @@ import java.util.List;
 
 /// Deliberate bugs in holds, which the combined simulation must detect.
 final class HoldMutants {
-private HoldMutants() {}
+    private HoldMutants() {}
 
-static final List<Mutant> ALL = List.of(
-                mutant(
-                        "retention ignores holds",
-                        "HoldKind",
-                        "isRetention || deleter == Deleter.COMPACTION",
-                        "false",
-                        1L),
-                mutant(
-                        "jobs in the store are not searched",
-                        "LogScan",
-                        "partition.view().whole()",
-                        "partition.view().log()",
-                        43L));
+    static final List<Mutant> ALL = List.of(
+            mutant("retention ignores holds", "HoldKind", "isRetention || deleter == Deleter.COMPACTION", "false", 1L),
+            mutant(
+                    "jobs in the store are not searched",
+                    "LogScan",
+                    "partition.view().whole()",
+                    "partition.view().log()",
+                    43L));
 }

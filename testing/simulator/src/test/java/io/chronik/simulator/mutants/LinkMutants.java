@@ -4,7 +4,7 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Deliberate bugs in mirroring and promotion, which the link simulation must detect. 
+/// Deliberate bugs in mirroring and promotion, which the link simulation must detect.
 final class LinkMutants {
     private LinkMutants() {}
 
@@ -59,6 +59,4 @@ final class LinkMutants {
                     "if (row.logEndOffset() < row.sourceEndOffset()) {",
                     "if (row.lagRecords() > 0) { if (row.partition() == 0) return Optional.empty();",
                     2L));
-
-
 }

@@ -38,21 +38,17 @@ final class MutantCode extends ClassLoader {
     /// Shared, because opening the jars takes longer than compiling a class.
     private static final JavaFileManager FILES = COMPILER.getStandardFileManager(null, null, null);
 
-    
     private final Map<String, byte[]> compiled;
-    
 
     private MutantCode(Mutant mutant) {
         super(MutantCode.class.getClassLoader());
-        
+
         this.compiled = compile(mutant);
     }
 
     static MutantCode of(Mutant mutant) {
         return new MutantCode(mutant);
     }
-
-    
 
     /// Whether a unit test fails, for a case that few seeds reach. `method` may end with the name of an enum constant,
     /// after a space, which is its argument.
@@ -83,17 +79,19 @@ final class MutantCode extends ClassLoader {
     }
 
     /// What the seed finds, if anything. `simulation` names a preset, or a class with a method `run(long)`.
-Optional<String> run(String simulation, long seed) {
-try {
-boolean isPreset = !simulation.contains(".");
-Method run = isPreset ? loadClass(Simulation.class.getName()).getDeclaredMethod("run", String.class, long.class) : loadClass(simulation).getDeclaredMethod("run", long.class);
-run.setAccessible(true);
-var _ = isPreset ? run.invoke(null, simulation, seed) : run.invoke(null, seed);
+    Optional<String> run(String simulation, long seed) {
+        try {
+            boolean isPreset = !simulation.contains(".");
+            Method run = isPreset
+                    ? loadClass(Simulation.class.getName()).getDeclaredMethod("run", String.class, long.class)
+                    : loadClass(simulation).getDeclaredMethod("run", long.class);
+            run.setAccessible(true);
+            var _ = isPreset ? run.invoke(null, simulation, seed) : run.invoke(null, seed);
             return Optional.empty();
         } catch (InvocationTargetException e) {
             for (Throwable cause = e.getCause(); cause != null; cause = cause.getCause())
                 if (cause instanceof LinkageError broken) throw broken; // Found nothing: it could not run.
-            
+
             return Optional.of(String.valueOf(e.getCause()));
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException(e);

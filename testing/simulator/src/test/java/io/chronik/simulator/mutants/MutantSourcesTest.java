@@ -10,7 +10,8 @@ import org.junit.jupiter.api.Test;
 class MutantSourcesTest {
     @Test
     void everyMutantStillApplies() {
-        assertAll(Stream.concat(MutantsTest.searches().map(MutantsTest.Search::mutant), AimedMutantsTest.mutants().stream())
+        assertAll(Stream.concat(
+                        MutantsTest.searches().map(MutantsTest.Search::mutant), AimedMutantsTest.mutants().stream())
                 .map(mutant -> () -> {
                     var _ = MutantSources.patched(mutant);
                 }));

@@ -4,7 +4,7 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Deliberate bugs that the simulation must detect. A bug that few seeds detect lists some seeds that do. 
+/// Deliberate bugs that the simulation must detect. A bug that few seeds detect lists some seeds that do.
 final class Mutants {
     private Mutants() {}
 
@@ -174,6 +174,4 @@ final class Mutants {
                         "",
                         6L));
     }
-
-
 }

@@ -18,39 +18,59 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("mutants")
 @Execution(ExecutionMode.CONCURRENT)
 class MutantsTest {
-/// A change of the product changes what happens under the noted seeds. Then others have to find the mutant.
-private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 1_000);
-/// Fewer than `CrashSimulationTest` sees pass without a mutant.
-private static final int CRASH_SEEDS = 200;
-private static final String CRASHES = "io.chronik.log.CrashSimulation";
+    /// A change of the product changes what happens under the noted seeds. Then others have to find the mutant.
+    private static final int OTHER_SEEDS = Integer.getInteger("sim.mutant.seeds", 1_000);
+    /// Fewer than `CrashSimulationTest` sees pass without a mutant.
+    private static final int CRASH_SEEDS = 200;
+    private static final String CRASHES = "io.chronik.log.CrashSimulation";
 
-/// @param symptom a part of the failure's message
-record Search(Mutant mutant, String simulation, long firstSeed, String symptom) {}
+    /// @param symptom a part of the failure's message
+    record Search(Mutant mutant, String simulation, long firstSeed, String symptom) {}
 
-static Stream<Search> searches() {
-return Stream.of(
-in("cluster", 0, "", Mutants.general()), in("cluster", 0, "", TransactionMutants.ALL),
-in("cluster", BadMachine.FIRST_SEED, "C1:", ClockMutants.ALL), in("cluster", BadMachine.FIRST_SEED, "", ElectionMutants.ALL), in("cluster", BadMachine.FIRST_SEED, "", RepairMutants.ALL),
-in("queue", 0, "", QueueMutants.ALL), in("tiers", 0, "", TierMutants.ALL), in("combined", 0, "Q12:", HoldMutants.ALL), in("absence", 0, "", AbsenceMutantsTest.mutants()), in("link", 0, "", LinkMutants.ALL), in("balancing", 0, "", BalancingMutants.ALL), in("trash", 0, "", TrashMutants.ALL), in("recovery", 0, "", RecoveryMutants.ALL),
-in(HandOverSimulation.class.getName(), 0, "", HandOverMutants.ALL), in(CRASHES, 0, "", TailMutants.ALL), in(CRASHES, JournalMutants.FIRST_SEED, "", JournalMutants.ALL))
-.flatMap(searches -> searches).filter(search -> search.mutant.name().matches(System.getProperty("sim.mutant", ".*")));
-}
+    static Stream<Search> searches() {
+        return Stream.of(
+                        in("free", 0, "", ReleasedMutants.ALL),
+                        in("cluster", 0, "", Mutants.general()),
+                        in("cluster", 0, "", TransactionMutants.ALL),
+                        in("cluster", BadMachine.FIRST_SEED, "C1:", ClockMutants.ALL),
+                        in("cluster", BadMachine.FIRST_SEED, "", ElectionMutants.ALL),
+                        in("cluster", BadMachine.FIRST_SEED, "", RepairMutants.ALL),
+                        in("queue", 0, "", QueueMutants.ALL),
+                        in("tiers", 0, "", TierMutants.ALL),
+                        in("combined", 0, "Q12:", HoldMutants.ALL),
+                        in("absence", 0, "", AbsenceMutantsTest.mutants()),
+                        in("link", 0, "", LinkMutants.ALL),
+                        in("balancing", 0, "", BalancingMutants.ALL),
+                        in("trash", 0, "", TrashMutants.ALL),
+                        in("recovery", 0, "", RecoveryMutants.ALL),
+                        in(HandOverSimulation.class.getName(), 0, "", HandOverMutants.ALL),
+                        in(CRASHES, 0, "", TailMutants.ALL),
+                        in(CRASHES, JournalMutants.FIRST_SEED, "", JournalMutants.ALL))
+                .flatMap(searches -> searches)
+                .filter(search -> search.mutant.name().matches(System.getProperty("sim.mutant", ".*")));
+    }
 
-private static Stream<Search> in(String simulation, long firstSeed, String symptom, List<Mutant> mutants) { return mutants.stream().map(mutant -> new Search(mutant, simulation, firstSeed, symptom)); }
+    private static Stream<Search> in(String simulation, long firstSeed, String symptom, List<Mutant> mutants) {
+        return mutants.stream().map(mutant -> new Search(mutant, simulation, firstSeed, symptom));
+    }
 
-@ParameterizedTest
-@MethodSource("searches")
-void isFound(Search search) {
-// Given
-MutantCode code = MutantCode.of(search.mutant);
-int count = search.simulation.equals(CRASHES) ? CRASH_SEEDS : OTHER_SEEDS;
-Stream<Long> seeds = Stream.concat(search.mutant.seeds().stream(), LongStream.range(search.firstSeed, search.firstSeed + count).boxed());
+    @ParameterizedTest
+    @MethodSource("searches")
+    void isFound(Search search) {
+        // Given
+        MutantCode code = MutantCode.of(search.mutant);
+        int count = search.simulation.equals(CRASHES) ? CRASH_SEEDS : OTHER_SEEDS;
+        Stream<Long> seeds = Stream.concat(
+                search.mutant.seeds().stream(),
+                LongStream.range(search.firstSeed, search.firstSeed + count).boxed());
 
-// When
-Optional<String> failure = seeds.flatMap(seed -> code.run(search.simulation, seed).stream()).filter(message -> message.contains(search.symptom)).findFirst();
+        // When
+        Optional<String> failure = seeds.flatMap(seed -> code.run(search.simulation, seed).stream())
+                .filter(message -> message.contains(search.symptom))
+                .findFirst();
 
-// Then
-assertThat(failure).isPresent();
-System.out.printf("mutant \"%s\" %s: %.300s%n", search.mutant, search.mutant.seeds(), failure.orElseThrow());
-}
+        // Then
+        assertThat(failure).isPresent();
+        System.out.printf("mutant \"%s\" %s: %.300s%n", search.mutant, search.mutant.seeds(), failure.orElseThrow());
+    }
 }

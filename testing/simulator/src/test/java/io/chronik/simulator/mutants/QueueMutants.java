@@ -4,7 +4,7 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Deliberate bugs in queues, which the queue simulation must detect. 
+/// Deliberate bugs in queues, which the queue simulation must detect.
 final class QueueMutants {
     private QueueMutants() {}
 
@@ -113,6 +113,4 @@ final class QueueMutants {
                     "onFailed(dead, new Obstacle(Obstacle.Scope.TOPIC, reason));",
                     "onWritten(new Letters.Batch(dead, org.apache.kafka.common.record.internal.MemoryRecords.EMPTY, 0, 0, false));",
                     17L));
-
-
 }

@@ -4,7 +4,7 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Deliberate bugs in tiered storage, which its simulation must detect. 
+/// Deliberate bugs in tiered storage, which its simulation must detect.
 final class TierMutants {
     private TierMutants() {}
 
@@ -81,6 +81,4 @@ final class TierMutants {
                     "RemoteContinuation.alignLog(replica);",
                     "",
                     10L));
-
-
 }

@@ -106,7 +106,6 @@ public final class BalancingOracle {
     }
 
     private Stream<PartitionImage> partitions() {
-        return IntStream.range(0, cluster.topics().count())
-                .mapToObj(index -> cluster.state(index));
+        return IntStream.range(0, cluster.topics().count()).mapToObj(index -> cluster.state(index));
     }
 }

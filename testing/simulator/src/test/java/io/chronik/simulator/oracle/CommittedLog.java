@@ -31,9 +31,12 @@ public final class CommittedLog {
         return low;
     }
 
-/// Whether `batch` is a committed one, or what compaction has left of it.
-boolean hasOriginalOf(Batch batch) {
-int at = indexFrom(batch.endOffset()) - 1;
-return at >= 0 && batches.get(at).endOffset() == batch.endOffset() && batches.get(at).epoch() == batch.epoch() && (batches.get(at).producerId() == batch.producerId() || batch.producerId() < 0);
-}
+    /// Whether `batch` is a committed one, or what compaction has left of it.
+    boolean hasOriginalOf(Batch batch) {
+        int at = indexFrom(batch.endOffset()) - 1;
+        return at >= 0
+                && batches.get(at).endOffset() == batch.endOffset()
+                && batches.get(at).epoch() == batch.epoch()
+                && (batches.get(at).producerId() == batch.producerId() || batch.producerId() < 0);
+    }
 }

@@ -30,9 +30,11 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 /// - K2: from any replica that serves reads, a `read_committed` consumer gets the latest value of each key, no key
 ///   that is deleted, and no record of an aborted transaction.
 /// - W3: a replica's purge mark is above every tombstone that it lacks, unless a later record has replaced that.
-final class CompactedRecords { private final Cluster cluster; private final List<RecordBatch> batches = new ArrayList<>();
-/// By key, the last offset that is outside a transaction or in a committed one.
-private final Map<ByteBuffer, Long> newest = new HashMap<>();
+final class CompactedRecords {
+    private final Cluster cluster;
+    private final List<RecordBatch> batches = new ArrayList<>();
+    /// By key, the last offset that is outside a transaction or in a committed one.
+    private final Map<ByteBuffer, Long> newest = new HashMap<>();
 
     private final NavigableMap<Long, SimpleRecord> byOffset = new TreeMap<>();
     private final Set<Long> aborted = new HashSet<>();
@@ -41,35 +43,54 @@ private final Map<ByteBuffer, Long> newest = new HashMap<>();
     /// By replica, what it looked like at its last check.
     private final Map<String, String> checked = new HashMap<>();
 
-    CompactedRecords(Cluster cluster) { this.cluster = cluster; }
+    CompactedRecords(Cluster cluster) {
+        this.cluster = cluster;
+    }
 
-/// Takes over the history of `former` below `endOffset`.
-void inherit(CompactedRecords former, long endOffset) { former.batches.stream().filter(batch -> batch.nextOffset() <= endOffset).forEach(this::onCommitted); }
+    /// Takes over the history of `former` below `endOffset`.
+    void inherit(CompactedRecords former, long endOffset) {
+        former.batches.stream().filter(batch -> batch.nextOffset() <= endOffset).forEach(this::onCommitted);
+    }
 
-void onCommitted(RecordBatch batch) { batches.add(batch);
+    void onCommitted(RecordBatch batch) {
+        batches.add(batch);
         for (var record : batch) {
             if (batch.isControlBatch()) {
                 List<Long> ended = open.remove(batch.producerId());
                 if (ended != null && ControlRecordType.parse(record.key()) == ControlRecordType.ABORT)
-                    aborted.addAll(ended); else if (ended != null) ended.forEach(this::onDecided);
+                    aborted.addAll(ended);
+                else if (ended != null) ended.forEach(this::onDecided);
                 continue;
             }
             byOffset.put(record.offset(), new SimpleRecord(record));
             if (batch.isTransactional())
-                open.computeIfAbsent(batch.producerId(), _ -> new ArrayList<>()).add(record.offset()); else onDecided(record.offset()); } }
+                open.computeIfAbsent(batch.producerId(), _ -> new ArrayList<>()).add(record.offset());
+            else onDecided(record.offset());
+        }
+    }
 
-private void onDecided(long offset) { newest.merge(Objects.requireNonNull(byOffset.get(offset)).key(), offset, Math::max); }
+    private void onDecided(long offset) {
+        newest.merge(Objects.requireNonNull(byOffset.get(offset)).key(), offset, Math::max);
+    }
 
-/// Whether `offset` has a marker, a tombstone, or a record that is aborted or replaced.
-boolean isObsolete(long offset) {
-SimpleRecord record = byOffset.get(offset);
-return record == null || record.value() == null || aborted.contains(offset) || newest.getOrDefault(record.key(), offset) > offset;
-}
+    /// Whether `offset` has a marker, a tombstone, or a record that is aborted or replaced.
+    boolean isObsolete(long offset) {
+        SimpleRecord record = byOffset.get(offset);
+        return record == null
+                || record.value() == null
+                || aborted.contains(offset)
+                || newest.getOrDefault(record.key(), offset) > offset;
+    }
 
-void checkRecords(RecordBatch batch, Object where) {
-if (batch.isControlBatch()) return;
-for (var record : batch) Oracle.check(new SimpleRecord(record).equals(byOffset.get(record.offset())), "K1: %s has another record at %d", where, record.offset());
-}
+    void checkRecords(RecordBatch batch, Object where) {
+        if (batch.isControlBatch()) return;
+        for (var record : batch)
+            Oracle.check(
+                    new SimpleRecord(record).equals(byOffset.get(record.offset())),
+                    "K1: %s has another record at %d",
+                    where,
+                    record.offset());
+    }
 
     /// Checks a replica when it begins to serve, and after each compaction. Some replica has been compacted below
     /// `compactedOffset`, so the log cannot be judged without all of that part.
@@ -125,7 +146,8 @@ for (var record : batch) Oracle.check(new SimpleRecord(record).equals(byOffset.g
     private List<Long> read(Replica replica, LogView log, long endOffset) {
         var ahead = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
         ahead.addAll(log.aborted(log.startOffset(), endOffset));
-        Set<Long> missing = new TreeSet<>(newest.values()).subSet(log.startOffset(), endOffset); Set<Long> aborting = new HashSet<>();
+        Set<Long> missing = new TreeSet<>(newest.values()).subSet(log.startOffset(), endOffset);
+        Set<Long> aborting = new HashSet<>();
         Map<ByteBuffer, Long> latest = new HashMap<>();
         for (Batch batch : Oracle.read(log, log.startOffset(), endOffset)) {
             while (!ahead.isEmpty() && ahead.peek().firstOffset() < batch.endOffset())
@@ -134,19 +156,26 @@ for (var record : batch) Oracle.check(new SimpleRecord(record).equals(byOffset.g
             if (batch.endsTransaction()) continue;
             boolean isHidden = batch.kind() == Batch.Kind.IN_TRANSACTION && aborting.contains(batch.producerId());
             RecordBatch stored = Oracle.records(log, batch).firstBatch();
-checkRecords(stored, replica);
-for (var record : stored) { long offset = record.offset(); missing.remove(offset);
+            checkRecords(stored, replica);
+            for (var record : stored) {
+                long offset = record.offset();
+                missing.remove(offset);
                 if (isHidden || offset < log.startOffset()) continue;
                 Oracle.check(!aborted.contains(offset), "K2: %s serves the aborted record at %d", replica, offset);
                 apply(offset, new SimpleRecord(record), latest);
             }
         }
         for (long offset : missing) {
-if (log.damaged() || !isObsolete(offset)) continue;
-Oracle.check(offset < log.compactionLevel().purgedEndOffset(), "W3: %s lacks the tombstone at %d, and has %s", replica, offset, log.compactionLevel());
-cluster.reached().add(Milestone.TOMBSTONE_PURGED);
-}
-return List.copyOf(latest.values());
+            if (log.damaged() || !isObsolete(offset)) continue;
+            Oracle.check(
+                    offset < log.compactionLevel().purgedEndOffset(),
+                    "W3: %s lacks the tombstone at %d, and has %s",
+                    replica,
+                    offset,
+                    log.compactionLevel());
+            cluster.reached().add(Milestone.TOMBSTONE_PURGED);
+        }
+        return List.copyOf(latest.values());
     }
 
     private static void apply(long offset, SimpleRecord record, Map<ByteBuffer, Long> latest) {

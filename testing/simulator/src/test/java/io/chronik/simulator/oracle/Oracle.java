@@ -88,14 +88,18 @@ public final class Oracle {
         /// Consumed by somebody: may have been deleted.
         long startOffset;
 
-long givenUpOffset;
+        long givenUpOffset;
         /// An unclean election has lost committed data, so the invariants no longer hold.
         boolean isUnclean;
 
         OfPartition(int index) {
             this.index = index;
-boolean hasKeys = index < cluster.topics().dataCount() + cluster.topics().offsetsCount() + cluster.topics().stateCount();
-if (hasKeys && cluster.scenario().hasAny(Feature.COMPACTION, Feature.CALENDAR)) compacted = new CompactedRecords(cluster);
+            boolean hasKeys = index
+                    < cluster.topics().dataCount()
+                            + cluster.topics().offsetsCount()
+                            + cluster.topics().stateCount();
+            if (hasKeys && cluster.scenario().hasAny(Feature.COMPACTION, Feature.CALENDAR))
+                compacted = new CompactedRecords(cluster);
         }
 
         boolean mayBeGone(Batch batch) {
@@ -129,21 +133,29 @@ if (hasKeys && cluster.scenario().hasAny(Feature.COMPACTION, Feature.CALENDAR)) 
         allowsUnclean = true;
     }
 
-public boolean isUnclean(int partition) { return of(partition).isUnclean; }
+    public boolean isUnclean(int partition) {
+        return of(partition).isUnclean;
+    }
 
-/// The operator has given up the records of a tiered partition below `offset`.
-public void onGivenUp(int partition, long offset) { of(partition).givenUpOffset = Math.max(givenUpOffset(partition), offset); }
+    /// The operator has given up the records of a tiered partition below `offset`.
+    public void onGivenUp(int partition, long offset) {
+        of(partition).givenUpOffset = Math.max(givenUpOffset(partition), offset);
+    }
 
-public long givenUpOffset(int partition) { return of(partition).givenUpOffset; }
+    public long givenUpOffset(int partition) {
+        return of(partition).givenUpOffset;
+    }
 
-/// Whether some replica may have compacted the record at `offset` away.
-public boolean mayBeCompacted(int partition, long offset) {
-CompactedRecords records = of(partition).compacted;
-return records != null && offset < compactedOffset(partition) && records.isObsolete(offset);
-}
+    /// Whether some replica may have compacted the record at `offset` away.
+    public boolean mayBeCompacted(int partition, long offset) {
+        CompactedRecords records = of(partition).compacted;
+        return records != null && offset < compactedOffset(partition) && records.isObsolete(offset);
+    }
 
-/// K1 for a batch from the object store.
-public void checkCompacted(int partition, RecordBatch batch, Object where) { Objects.requireNonNull(of(partition).compacted).checkRecords(batch, where); }
+    /// K1 for a batch from the object store.
+    public void checkCompacted(int partition, RecordBatch batch, Object where) {
+        Objects.requireNonNull(of(partition).compacted).checkRecords(batch, where);
+    }
 
     public void onCompacting(int partition, long endOffset) {
         of(partition).compactedOffset = Math.max(of(partition).compactedOffset, endOffset);
@@ -171,16 +183,25 @@ public void checkCompacted(int partition, RecordBatch batch, Object where) { Obj
     public void inherit(Oracle former, TopicIdPartition id, LogView log) {
         OfPartition partition = of(cluster.topics().index(id));
         List<Batch> kept = read(log, log.startOffset(), log.endOffset());
-// Beyond its last batch that the old cluster had committed, the log has a history of its own.
-CommittedLog history = former.of(partition.index).committed;
-long sharedOffset = kept.stream().takeWhile(history::hasOriginalOf).mapToLong(Batch::endOffset).reduce(log.startOffset(), Math::max);
-history.all().stream().filter(batch -> batch.endOffset() <= sharedOffset).forEach(partition.committed::add);
-if (partition.compacted != null) partition.compacted.inherit(Objects.requireNonNull(former.of(partition.index).compacted), sharedOffset);
-for (Batch batch : kept) { if (batch.endOffset() <= sharedOffset) continue; partition.committed.add(batch);
-if (partition.compacted != null) partition.compacted.onCommitted(records(log, batch).firstBatch());
-}
-partition.compactedOffset = Math.min(former.compactedOffset(partition.index), log.endOffset());
-partition.startOffset = log.startOffset();
+        // Beyond its last batch that the old cluster had committed, the log has a history of its own.
+        CommittedLog history = former.of(partition.index).committed;
+        long sharedOffset = kept.stream()
+                .takeWhile(history::hasOriginalOf)
+                .mapToLong(Batch::endOffset)
+                .reduce(log.startOffset(), Math::max);
+        history.all().stream()
+                .filter(batch -> batch.endOffset() <= sharedOffset)
+                .forEach(partition.committed::add);
+        if (partition.compacted != null)
+            partition.compacted.inherit(Objects.requireNonNull(former.of(partition.index).compacted), sharedOffset);
+        for (Batch batch : kept) {
+            if (batch.endOffset() <= sharedOffset) continue;
+            partition.committed.add(batch);
+            if (partition.compacted != null)
+                partition.compacted.onCommitted(records(log, batch).firstBatch());
+        }
+        partition.compactedOffset = Math.min(former.compactedOffset(partition.index), log.endOffset());
+        partition.startOffset = log.startOffset();
         hasLosses = true;
     }
 
@@ -210,8 +231,14 @@ partition.startOffset = log.startOffset();
                 view.log().damage());
         if (cluster.badMachine().mayLoseData(replica.node().id())) partition.onBadMachine.onLog(view.log());
         if (partition.isUnclean) return;
-check(!(view.dispute().orElse(null) instanceof Dispute.End) || cluster.badMachine().exists() || hasLosses, "O10: %s stays out of the ISR: %s", replica, view.dispute());
-if (view.leading()) {
+        check(
+                !(view.dispute().orElse(null) instanceof Dispute.End)
+                        || cluster.badMachine().exists()
+                        || hasLosses,
+                "O10: %s stays out of the ISR: %s",
+                replica,
+                view.dispute());
+        if (view.leading()) {
             String self = replica.node().id() + "/" + replica.incarnation();
             String other = partition.leaders.putIfAbsent(view.leaderEpoch(), self);
             check(
@@ -280,8 +307,9 @@ if (view.leading()) {
     }
 
     private static void checkServed(Replica replica, OfPartition partition, LogView log, long from, long to) {
-        for (Batch batch : read(log, from, Math.min(to, partition.compactedOffset))) check(partition.committed.hasOriginalOf(batch), "O3: %s has %s, which was never committed", replica, batch);
-long next = Math.max(from, partition.compactedOffset);
+        for (Batch batch : read(log, from, Math.min(to, partition.compactedOffset)))
+            check(partition.committed.hasOriginalOf(batch), "O3: %s has %s, which was never committed", replica, batch);
+        long next = Math.max(from, partition.compactedOffset);
         for (Batch batch : read(log, next, to)) {
             int at = partition.committed.indexFrom(batch.baseOffset());
             Batch committed = partition
@@ -443,40 +471,70 @@ long next = Math.max(from, partition.compactedOffset);
         return of(partition).committed.endOffset();
     }
 
-/// The offset from which on the log tells what producers may send again. Nothing deletes or compacts that: as in
-/// Kafka, a replica that never had those batches would take a retry for a new one.
-public long neededByProducers(int partition) { return cluster.clients().stream().mapToLong(client -> client.needsFrom(partition)).reduce(transactions.neededFrom(partition), Math::min); }
+    /// The offset from which on the log tells what producers may send again. Nothing deletes or compacts that: as in
+    /// Kafka, a replica that never had those batches would take a retry for a new one.
+    public long neededByProducers(int partition) {
+        return cluster.clients().stream()
+                .mapToLong(client -> client.needsFrom(partition))
+                .reduce(transactions.neededFrom(partition), Math::min);
+    }
 
     // ---- After quiet ----
 
-/// Runs the cluster, whose clients have stopped, until it is at rest, and then compares all replicas with the model.
-public void checkAtRest() {
-cluster.await("P2: the cluster does not come to rest", () -> existing().flatMap(partition -> anyLag(partition).stream()).findFirst()
-.or(() -> hasTransactions() ? transactions.anyOpen() : Optional.empty())
-.or(() -> Optional.of("M3: a node lacks metadata").filter(_ -> !cluster.quorum().isSettled())));
-existing().filter(partition -> !partition.isUnclean).forEach(partition -> {
-checkReplicas(partition, state(partition));
-if (cluster.topics().isData(partition.index)) checkProducers(partition);
-});
-if (hasTransactions()) transactions.atEnd();
-checkMetadata();
-}
+    /// Runs the cluster, whose clients have stopped, until it is at rest, and then compares all replicas with the
+    /// model.
+    public void checkAtRest() {
+        cluster.await(
+                "P2: the cluster does not come to rest",
+                () -> existing()
+                        .flatMap(partition -> anyLag(partition).stream())
+                        .findFirst()
+                        .or(() -> hasTransactions() ? transactions.anyOpen() : Optional.empty())
+                        .or(() -> Optional.of("M3: a node lacks metadata")
+                                .filter(_ -> !cluster.quorum().isSettled())));
+        existing().filter(partition -> !partition.isUnclean).forEach(partition -> {
+            checkReplicas(partition, state(partition));
+            if (cluster.topics().isData(partition.index)) checkProducers(partition);
+        });
+        if (hasTransactions()) transactions.atEnd();
+        checkMetadata();
+    }
 
-private Stream<OfPartition> existing() { return IntStream.range(0, cluster.topics().count()).filter(index -> cluster.topics().exists(cluster.image(), index)).mapToObj(this::of); }
+    private Stream<OfPartition> existing() {
+        return IntStream.range(0, cluster.topics().count())
+                .filter(index -> cluster.topics().exists(cluster.image(), index))
+                .mapToObj(this::of);
+    }
 
-private Optional<String> anyLag(OfPartition partition) {
-PartitionImage state = state(partition);
-List<Replica> replicas = cluster.replicas(partition.index);
-if (!state.hasLeader() || state.moving() || state.isr().size() < state.replicas().size() || !replicas.stream().map(replica -> replica.node().id()).toList().containsAll(state.replicas()))
-return Optional.of("partition " + partition.index + " lacks a leader or a full ISR: " + state);
-for (Replica replica : replicas) {
-PartitionView view = replica.partition().view();
-long endOffset = partition.isUnclean ? view.log().endOffset() : Math.max(partition.committed.endOffset(), view.log().startOffset());
-if (view.log().damaged() || view.highWatermark() != endOffset || view.log().endOffset() != endOffset)
-return Optional.of("%s has committed %d of %d, instead of %d; damage: %s".formatted(replica, view.highWatermark(), view.log().endOffset(), endOffset, view.log().damage()));
-}
-return Optional.empty();
-}
+    private Optional<String> anyLag(OfPartition partition) {
+        PartitionImage state = state(partition);
+        List<Replica> replicas = cluster.replicas(partition.index);
+        if (!state.hasLeader()
+                || state.moving()
+                || state.isr().size() < state.replicas().size()
+                || !replicas.stream()
+                        .map(replica -> replica.node().id())
+                        .toList()
+                        .containsAll(state.replicas()))
+            return Optional.of("partition " + partition.index + " lacks a leader or a full ISR: " + state);
+        for (Replica replica : replicas) {
+            PartitionView view = replica.partition().view();
+            long endOffset = partition.isUnclean
+                    ? view.log().endOffset()
+                    : Math.max(partition.committed.endOffset(), view.log().startOffset());
+            if (view.log().damaged()
+                    || view.highWatermark() != endOffset
+                    || view.log().endOffset() != endOffset)
+                return Optional.of("%s has committed %d of %d, instead of %d; damage: %s"
+                        .formatted(
+                                replica,
+                                view.highWatermark(),
+                                view.log().endOffset(),
+                                endOffset,
+                                view.log().damage()));
+        }
+        return Optional.empty();
+    }
 
     /// Every node has all of the metadata, and the same; and so has who loads a snapshot.
     private void checkMetadata() {
@@ -504,9 +562,10 @@ return Optional.empty();
             List<Batch> all = read(log, log.startOffset(), log.endOffset());
             if (hasTransactions())
                 transactions.atEnd(replica, replica.partition().view());
-            
+
             checkServed(replica, partition, log, log.startOffset(), log.endOffset());
-            if (partition.compacted != null) partition.compacted.check(replica); new WholeReplica(cluster, replica, partition.committed).check(all);
+            if (partition.compacted != null) partition.compacted.check(replica);
+            new WholeReplica(cluster, replica, partition.committed).check(all);
             for (Batch batch : all) {
                 check(
                         partition.on(member).holds(batch) || cluster.faults().journal(),
@@ -522,16 +581,14 @@ return Optional.empty();
         cluster.replicas().forEach(replica -> CompactedRecords.checkErased(replica, horizonMs));
     }
 
-
-
     /// Of each producer without transactions, all that was acknowledged is there once and in order.
     private void checkProducers(OfPartition partition) {
         Map<Long, Integer> next = new TreeMap<>();
         for (Batch batch : partition.committed.all()) {
             if (batch.kind() != Batch.Kind.PLAIN || cluster.topics().isMirror(partition.index)) continue;
             // S7 allows for producers that retention has removed.
-if (cluster.has(Feature.TIERS) || batch.producerId() < 0) continue;
-int expected = next.getOrDefault(batch.producerId(), 0);
+            if (cluster.has(Feature.TIERS) || batch.producerId() < 0) continue;
+            int expected = next.getOrDefault(batch.producerId(), 0);
             check(
                     batch.sequence() == expected,
                     "O7: producer %d: %s, expected sequence %d",

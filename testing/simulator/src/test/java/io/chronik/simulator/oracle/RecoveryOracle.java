@@ -78,11 +78,15 @@ public final class RecoveryOracle {
         int index = old.topics().index(id);
         List<Batch> batches = Oracle.read(log, log.startOffset(), log.endOffset());
         Set<Batch> kept = new HashSet<>(batches);
-        List<Long> keptEnds = batches.stream().map(Batch::endOffset).toList(); boolean isWhole = plan.partitions().stream().anyMatch(one -> one.id().equals(id) && isWhole(one));
+        List<Long> keptEnds = batches.stream().map(Batch::endOffset).toList();
+        boolean isWhole = plan.partitions().stream().anyMatch(one -> one.id().equals(id) && isWhole(one));
         long deletedBelow = Math.max(log.startOffset(), old.oracle().startOffset(index));
         for (Batch batch : old.oracle().committed(index)) {
             if (batch.endOffset() <= deletedBelow || kept.contains(batch)) continue;
-if (batch.endOffset() <= Math.min(log.endOffset(), old.oracle().compactedOffset(index)) && (keptEnds.contains(batch.endOffset()) || LongStream.range(batch.baseOffset(), batch.endOffset()).allMatch(offset -> old.oracle().mayBeCompacted(index, offset)))) continue;
+            if (batch.endOffset() <= Math.min(log.endOffset(), old.oracle().compactedOffset(index))
+                    && (keptEnds.contains(batch.endOffset())
+                            || LongStream.range(batch.baseOffset(), batch.endOffset())
+                                    .allMatch(offset -> old.oracle().mayBeCompacted(index, offset)))) continue;
             check(
                     !requireNonNull(surviving.get(index)).contains(batch),
                     "R1: %s lacks %s, which a survivor has",

@@ -113,7 +113,7 @@ final class TransactionOracle {
             return;
         }
         if (MirroredProducerIds.contains(batch.producerId())) return; // L2 judges those.
-switch (batch.kind()) {
+        switch (batch.kind()) {
             case PLAIN -> {}
             case IN_TRANSACTION -> onWritten(index, batch);
             case COMMIT, ABORT -> onMarker(index, batch);
@@ -138,9 +138,12 @@ switch (batch.kind()) {
         SimulatedTransaction.Sent sent = cluster.transactions().sentAs(index, batch);
         if (!interrupted) sent.transaction().checkWrites(batch, index);
         TransactionsOfPartition.Run run = known.add(batch, sent.transaction());
-        // A mirror rejects the batches before its promotion. Such a transaction must not commit, which its marker shows.
-boolean isNext = sent.index() == run.batches.size() - 1 || cluster.topics().isMirror(index);
-Oracle.check(sent.transaction().equals(run.of) && isNext,
+        // A mirror rejects the batches before its promotion. Such a transaction must not commit, which its marker
+        // shows.
+        boolean isNext =
+                sent.index() == run.batches.size() - 1 || cluster.topics().isMirror(index);
+        Oracle.check(
+                sent.transaction().equals(run.of) && isNext,
                 "T2: partition %d has batch %d of %s behind %s",
                 index,
                 sent.index(),
@@ -221,7 +224,7 @@ Oracle.check(sent.transaction().equals(run.of) && isNext,
         long end = view.lastStableOffset();
         LogView log = view.log();
         // After a restart or in a copy, the high watermark can be below the marker of a compacted transaction.
-long from = Math.max(log.startOffset(), cluster.oracle().compactedOffset(replica.partitionIndex()));
+        long from = Math.max(log.startOffset(), cluster.oracle().compactedOffset(replica.partitionIndex()));
         long allowed = partition.transactions.stableEnd(from, view.highWatermark(), Set.of());
         if (end > allowed && view.highWatermark() < seen.inheritedEnd) {
             Set<Long> endedHere = new HashSet<>();
@@ -306,10 +309,13 @@ long from = Math.max(log.startOffset(), cluster.oracle().compactedOffset(replica
     // ---- After quiet ----
 
     Optional<String> anyOpen() {
-return states.values().stream().filter(state -> state.transactionStatus() != 0 && state.transactionStatus() <= PREPARE_ABORT).findFirst().map(state -> "T8: a transaction goes on: " + state);
-}
+        return states.values().stream()
+                .filter(state -> state.transactionStatus() != 0 && state.transactionStatus() <= PREPARE_ABORT)
+                .findFirst()
+                .map(state -> "T8: a transaction goes on: " + state);
+    }
 
-void atEnd() {
+    void atEnd() {
         partitions.forEach((index, partition) -> {
             Oracle.check(
                     partition.transactions.open().isEmpty(),
@@ -334,7 +340,7 @@ void atEnd() {
         if (cluster.topics().isState(replica.partitionIndex())) return;
         LogView log = view.log();
         checkReading(replica, of(replica.partitionIndex()), log, log.startOffset(), log.endOffset());
-for (int i = 0; i < READS_AT_END; i++) {
+        for (int i = 0; i < READS_AT_END; i++) {
             checkReading(replica, of(replica.partitionIndex()), log, anyOffset(log, log.endOffset()), log.endOffset());
         }
     }

@@ -21,8 +21,8 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// One share group that consumes all data partitions of a cluster. It has no group coordinator: the partitions' state
 /// is created directly, and each consumer chooses its partitions.
 public final class SimulatedQueue implements Activity {
-/// The longest timeout is that of a dead letter's write.
-private static final int MAX_STALL_MS = 25_000;
+    /// The longest timeout is that of a dead letter's write.
+    private static final int MAX_STALL_MS = 25_000;
 
     static final String GROUP = "workers";
 
@@ -45,7 +45,7 @@ private static final int MAX_STALL_MS = 25_000;
     }
 
     private final Cluster cluster;
-    
+
     private final SeededRandom chance;
     private final Conditions conditions;
     private final RuleHistory rules;
@@ -57,16 +57,17 @@ private static final int MAX_STALL_MS = 25_000;
     private int initializedCount;
 
     public SimulatedQueue(Cluster cluster) {
-this.cluster = cluster;
-// With tiers, long enough for a job to be uploaded and to leave the disk before it is due.
-int maxDelayMs = cluster.has(Feature.TIERS) ? 3_500 : 1_200;
+        this.cluster = cluster;
+        // With tiers, long enough for a job to be uploaded and to leave the disk before it is due.
+        int maxDelayMs = cluster.has(Feature.TIERS) ? 3_500 : 1_200;
         this.chance = cluster.chance("queue");
         this.conditions = Conditions.any(chance);
         this.rules = new RuleHistory(cluster.chance("group settings"));
         this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs);
         this.operator = new QueueOperator(cluster, cluster.chance("queue operator"), rules);
         this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
-        cluster.addReplicaListener(oracle::afterEvent); cluster.oracle().addListener(oracle::onCommitted);
+        cluster.addReplicaListener(oracle::afterEvent);
+        cluster.oracle().addListener(oracle::onCommitted);
         cluster.use(
                 new QueueWorkload(cluster.time(), cluster.chance("records"), oracle::backlog, maxDelayMs),
                 this::install);
@@ -80,10 +81,14 @@ int maxDelayMs = cluster.has(Feature.TIERS) ? 3_500 : 1_200;
     }
 
     @Override
-public void start() {
+    public void start() {
         cluster.trace("%s, from the latest offset: %s, %s", conditions, rules.startsAtLatest(), rules.versions());
         operator.start();
-        if (conditions.closeConnectionsMs > 0) cluster.every(conditions.closeConnectionsMs, chance, () -> anyProcess().ifPresent(process -> process.process().run(process::closeConnections)));
+        if (conditions.closeConnectionsMs > 0)
+            cluster.every(
+                    conditions.closeConnectionsMs,
+                    chance,
+                    () -> anyProcess().ifPresent(process -> process.process().run(process::closeConnections)));
         initialize();
     }
 
@@ -116,23 +121,20 @@ public void start() {
         int partitionCount = cluster.topics().dataCount();
         long count = chance.between(partitionCount, 4);
         for (int id = 0; id < count; id++) {
-            consumers.add(new SimulatedShareConsumer(
-                    id, id % partitionCount, this, cluster.chance("consumer " + id)));
+            consumers.add(new SimulatedShareConsumer(id, id % partitionCount, this, cluster.chance("consumer " + id)));
         }
         consumers.forEach(SimulatedShareConsumer::start);
     }
 
-
-
-@Override
-public void settle() {
-new Producers(cluster).settle();
-cluster.transactions().settle();
-cluster.await("Q11: the queue stalls", oracle::anyUnfinished, MAX_STALL_MS, oracle::finishedCount);
-consumers.forEach(SimulatedShareConsumer::stop);
-cluster.awaitThat("Q10: the state topic is not pruned", oracle::isStateTopicPruned);
-cluster.reached().addAll(oracle.atEnd());
-}
+    @Override
+    public void settle() {
+        new Producers(cluster).settle();
+        cluster.transactions().settle();
+        cluster.await("Q11: the queue stalls", oracle::anyUnfinished, MAX_STALL_MS, oracle::finishedCount);
+        consumers.forEach(SimulatedShareConsumer::stop);
+        cluster.awaitThat("Q10: the state topic is not pruned", oracle::isStateTopicPruned);
+        cluster.reached().addAll(oracle.atEnd());
+    }
 
     private Optional<QueueProcess> anyProcess() {
         return process(chance.pick(cluster.nodes()).id());

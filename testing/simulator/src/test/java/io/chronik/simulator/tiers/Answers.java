@@ -34,7 +34,8 @@ final class Answers {
     private final Replica replica;
     private final PartitionView view;
     private final LogView log;
-    private final PartitionModel model; private final Twin twin;
+    private final PartitionModel model;
+    private final Twin twin;
     private final StoredCopy copy;
     private final Set<Situation> situations;
 
@@ -42,7 +43,8 @@ final class Answers {
         this.replica = replica;
         this.view = replica.partition().view();
         this.log = view.whole();
-        this.model = model; this.twin = model.twin();
+        this.model = model;
+        this.twin = model.twin();
         this.copy = model.copy(RemoteParts.logOf(view));
         this.situations = situations;
         check(log.startOffset() == view.startOffset(), "S2: %s has two log start offsets", replica);
@@ -76,10 +78,13 @@ final class Answers {
                 try (slice) {
                     check(offset >= view.startOffset(), "S1: %s serves %d from below its start", replica, offset);
                     ByteBuffer bytes = slice.copy();
-long nextOffset = limitOffset;
-for (RecordBatch batch : MemoryRecords.readableRecords(bytes.duplicate()).batches()) nextOffset = batch.nextOffset();
-List<Twin.Entry> batches = offset < model.compactedOffset() ? model.compareCompacted(bytes, offset, nextOffset, this::isPresent, replica) : compare(bytes, offset, limitOffset, maxBytes);
-if (batches.isEmpty()) yield nextOffset;
+                    long nextOffset = limitOffset;
+                    for (RecordBatch batch :
+                            MemoryRecords.readableRecords(bytes.duplicate()).batches()) nextOffset = batch.nextOffset();
+                    List<Twin.Entry> batches = offset < model.compactedOffset()
+                            ? model.compareCompacted(bytes, offset, nextOffset, this::isPresent, replica)
+                            : compare(bytes, offset, limitOffset, maxBytes);
+                    if (batches.isEmpty()) yield nextOffset;
                     if (readCommitted) compare(log.aborted(slice, offset, nextOffset), batches, offset);
                     if (isRemote(offset)) {
                         situations.add(view.leading() ? Situation.REMOTE_FETCH : Situation.REMOTE_FETCH_FROM_FOLLOWER);
@@ -175,8 +180,9 @@ if (batches.isEmpty()) yield nextOffset;
             String question,
             Optional<TimestampAndOffset> found,
             Function<LongPredicate, Optional<TimestampAndOffset>> lookup) {
-        LongPredicate isKept = offset -> !model.mayBeCompacted(offset) || (found.isPresent() && found.get().offset() == offset);
-Optional<TimestampAndOffset> expected = lookup.apply(isKept.and(this::isPresent));
+        LongPredicate isKept = offset -> !model.mayBeCompacted(offset)
+                || (found.isPresent() && found.get().offset() == offset);
+        Optional<TimestampAndOffset> expected = lookup.apply(isKept.and(this::isPresent));
         LongPredicate isFetched =
                 offset -> isPresent(twin.from(offset).getFirst().endOffset() - 1);
         check(

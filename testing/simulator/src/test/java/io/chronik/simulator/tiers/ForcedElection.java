@@ -37,8 +37,6 @@ final class ForcedElection {
         });
     }
 
-
-
     private void elect(int victim) {
         if (cluster.network().isCalm()) return;
         operator.decide(image -> {

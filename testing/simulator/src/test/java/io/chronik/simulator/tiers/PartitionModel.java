@@ -29,13 +29,14 @@ final class PartitionModel {
     private static final int MAX_RECORD_BYTES = 500;
 
     private final Twin twin = new Twin();
-    private final Oracle oracle; private final int index; private final TopicRules rules;
+    private final Oracle oracle;
+    private final int index;
+    private final TopicRules rules;
     private final NavigableMap<Long, StoredCopy> copiesByVersion = new TreeMap<>(Map.of(0L, StoredCopy.NONE));
     // By node.
     private final Map<Integer, Long> endOffsets = new TreeMap<>();
     private final Map<Integer, Long> skippedFrom = new TreeMap<>();
 
-    
     private long releasedEndOffset;
     private long maxLogEndOffset;
     private int uncleanEpoch = PartitionImage.NEVER;
@@ -45,7 +46,9 @@ final class PartitionModel {
 
     private long followedOffset;
 
-    PartitionModel(Oracle oracle, int index, TopicRules rules) { this.oracle = oracle; this.index = index;
+    PartitionModel(Oracle oracle, int index, TopicRules rules) {
+        this.oracle = oracle;
+        this.index = index;
         this.rules = rules;
     }
 
@@ -78,25 +81,37 @@ final class PartitionModel {
     }
 
     long requestedEndOffset() {
-        return oracle.givenUpOffset(index); }
+        return oracle.givenUpOffset(index);
+    }
 
-long compactedOffset() { return oracle.compactedOffset(index); }
+    long compactedOffset() {
+        return oracle.compactedOffset(index);
+    }
 
-boolean mayBeCompacted(long offset) { return oracle.mayBeCompacted(index, offset); }
+    boolean mayBeCompacted(long offset) {
+        return oracle.mayBeCompacted(index, offset);
+    }
 
-/// Checks that `bytes` are the twin's batches from `fromOffset` on, at least up to `toOffset`, without some of what
-/// compaction may remove or is not `present`. Returns the twin's form of those that still have records.
-List<Twin.Entry> compareCompacted(ByteBuffer bytes, long fromOffset, long toOffset, LongPredicate present, Object where) {
-List<Twin.Entry> entries = new ArrayList<>();
-Set<Long> found = new HashSet<>();
-for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
-oracle.checkCompacted(index, batch, where);
-batch.forEach(record -> found.add(record.offset()));
-if (batch.iterator().hasNext()) entries.add(twin.from(batch.baseOffset()).getFirst());
-}
-for (long offset = fromOffset; offset < toOffset; offset++) check(found.contains(offset) || mayBeCompacted(offset) || !present.test(offset), "S1: %s lacks offset %d", where, offset);
-return entries;
-}
+    /// Checks that `bytes` are the twin's batches from `fromOffset` on, at least up to `toOffset`, without some of what
+    /// compaction may remove or is not `present`. Returns the twin's form of those that still have records.
+    List<Twin.Entry> compareCompacted(
+            ByteBuffer bytes, long fromOffset, long toOffset, LongPredicate present, Object where) {
+        List<Twin.Entry> entries = new ArrayList<>();
+        Set<Long> found = new HashSet<>();
+        for (RecordBatch batch : MemoryRecords.readableRecords(bytes).batches()) {
+            oracle.checkCompacted(index, batch, where);
+            batch.forEach(record -> found.add(record.offset()));
+            if (batch.iterator().hasNext())
+                entries.add(twin.from(batch.baseOffset()).getFirst());
+        }
+        for (long offset = fromOffset; offset < toOffset; offset++)
+            check(
+                    found.contains(offset) || mayBeCompacted(offset) || !present.test(offset),
+                    "S1: %s lacks offset %d",
+                    where,
+                    offset);
+        return entries;
+    }
 
     void onAssigned(PartitionImage state) {
         uncleanEpoch = state.uncleanEpoch();
@@ -170,7 +185,9 @@ return entries;
         long sizeBytes = twin.sizeBytes() + MAX_RECORD_BYTES * Math.max(0, maxLogEndOffset - twin.endOffset());
         for (Twin.Entry entry : twin.from(releasedEndOffset)) {
             boolean tooOld = rules.retentionMs() >= 0
-                    && LongStream.range(0, entry.timestampsMs().size()).allMatch(at -> entry.timestampsMs().get((int) at) <= nowMs - rules.retentionMs() || mayBeCompacted(entry.baseOffset() + at));
+                    && LongStream.range(0, entry.timestampsMs().size())
+                            .allMatch(at -> entry.timestampsMs().get((int) at) <= nowMs - rules.retentionMs()
+                                    || mayBeCompacted(entry.baseOffset() + at));
             boolean tooMuch = rules.retentionBytes() >= 0 && sizeBytes - entry.endPosition() >= rules.retentionBytes();
             if (!tooOld && !tooMuch) break;
             releasedEndOffset = entry.endOffset();

@@ -59,7 +59,8 @@ final class RetryingProducer {
         partition.lane().execute(() -> {
             if (model.isUnclean()) appendOnce(partition);
             if (model.isUnclean() || isForgettable()) return;
-            byte[] key = cluster.has(Feature.COMPACTION) ? new byte[1] : null; MemoryRecords batch = MemoryRecords.withIdempotentRecords(
+            byte[] key = cluster.has(Feature.COMPACTION) ? new byte[1] : null;
+            MemoryRecords batch = MemoryRecords.withIdempotentRecords(
                     Compression.NONE, PRODUCER_ID, (short) 0, 0, new SimpleRecord(1, key, "retried".getBytes(UTF_8)));
             partition.append(batch, Acks.ALL, TIMEOUT_MS, outcome -> {
                 if (!(outcome instanceof AppendOutcome.Committed committed) || model.isUnclean()) return;

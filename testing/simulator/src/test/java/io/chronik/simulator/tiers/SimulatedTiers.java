@@ -24,11 +24,12 @@ import java.util.TreeMap;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The object store of a cluster, the production code that uses it in each process, and those who check it.
-public final class SimulatedTiers implements Activity { private static final int UPLOAD_MS = 8_000;
+public final class SimulatedTiers implements Activity {
+    private static final int UPLOAD_MS = 8_000;
     private static final int UNCLEAN_PERCENT = 25;
 
     private final Cluster cluster;
-    
+
     private final SeededRandom chance;
     private final SeededRandom ofMove;
     private final Set<Situation> situations = EnumSet.noneOf(Situation.class);
@@ -53,7 +54,10 @@ public final class SimulatedTiers implements Activity { private static final int
         this.sizes = TierSizes.of(chance);
         this.bucket = new SimulatedBucket(cluster, cluster.chance("bucket"), situations);
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
-            PartitionModel model = new PartitionModel(cluster.oracle(), index, cluster.has(Feature.QUEUE) ? TopicRules.tight(chance) : TopicRules.of(chance));
+            PartitionModel model = new PartitionModel(
+                    cluster.oracle(),
+                    index,
+                    cluster.has(Feature.QUEUE) ? TopicRules.tight(chance) : TopicRules.of(chance));
             SeededRandom ofClients = cluster.chance("tier clients " + index);
             models.add(model);
             consumers.add(new TwinConsumer(cluster, ofClients, index, model, situations, false));
@@ -65,7 +69,8 @@ public final class SimulatedTiers implements Activity { private static final int
         cluster.use(new TierWorkload(cluster, cluster.chance("timestamps")), this::install);
         cluster.topics().adjustSettings(this::logSettings);
         cluster.addCommitListener(image -> cluster.time().failOn(() -> oracle.onCommitted(image)));
-        cluster.deleteRecordsWith(operator::deleteRecords); cluster.addReplicaListener(this::afterEvent);
+        cluster.deleteRecordsWith(operator::deleteRecords);
+        cluster.addReplicaListener(this::afterEvent);
         cluster.oracle().addListener((index, batch) -> {
             if (cluster.topics().isData(index)) oracle.onCommitted(index, batch);
         });
@@ -98,10 +103,12 @@ public final class SimulatedTiers implements Activity { private static final int
     }
 
     @Override
-public void start() {
+    public void start() {
         cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
         bucket.start();
-        if (chance.percent(UNCLEAN_PERCENT) && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH)) new ForcedElection(cluster, chance).start();
+        if (chance.percent(UNCLEAN_PERCENT)
+                && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH))
+            new ForcedElection(cluster, chance).start();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
         consumers.forEach(TwinConsumer::start);
@@ -109,34 +116,36 @@ public void start() {
     }
 
     @Override
-public void stopClients() {
+    public void stopClients() {
         consumers.forEach(TwinConsumer::stop);
         producers.forEach(RetryingProducer::stop);
     }
 
+    @Override
+    public void finish() {
+        // A slow store needs longer for a backlog, so the limit applies to each upload.
+        cluster.await(
+                "S8: the copy is not finished",
+                () -> oracle.anyUnfinishedCopy(sizes.backsUp()),
+                UPLOAD_MS,
+                this::copiedCount);
+        cluster.await("S8: garbage is not collected", this::anyGarbage);
+        cluster.await("S8: the log cannot be read", this::anyUnreadReplica);
+        cluster.await(
+                "P3: retention does not catch up",
+                () -> cluster.replicas()
+                        .filter(SimulatedTiers::hasExpiredSegments)
+                        .findFirst());
+        cluster.reached().addAll(situations);
+    }
 
-
-
-
-
-
-
-
-@Override
-public void finish() {
-// A slow store needs longer for a backlog, so the limit applies to each upload.
-cluster.await("S8: the copy is not finished", () -> oracle.anyUnfinishedCopy(sizes.backsUp()), UPLOAD_MS, this::copiedCount);
-cluster.await("S8: garbage is not collected", this::anyGarbage);
-cluster.await("S8: the log cannot be read", this::anyUnreadReplica);
-cluster.await("P3: retention does not catch up", () -> cluster.replicas().filter(SimulatedTiers::hasExpiredSegments).findFirst());
-cluster.reached().addAll(situations);
-}
-
-/// A follower keeps what its leader has.
-private static boolean hasExpiredSegments(Replica replica) {
-PartitionView view = replica.partition().view();
-return view.leading() && replica.partition().retention().reach().endOffset() > view.log().startOffset();
-}
+    /// A follower keeps what its leader has.
+    private static boolean hasExpiredSegments(Replica replica) {
+        PartitionView view = replica.partition().view();
+        return view.leading()
+                && replica.partition().retention().reach().endOffset()
+                        > view.log().startOffset();
+    }
 
     /// The sum of the highest offsets that the copies have reached.
     private long copiedCount() {

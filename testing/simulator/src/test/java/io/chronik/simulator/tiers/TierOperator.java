@@ -50,11 +50,15 @@ public final class TierOperator {
     }
 
     /// A decision can be lost, so it is repeated until it is committed.
-    private void keep(int index, boolean enabled, long delayMs, boolean changes) { String topic = cluster.topics().name(index);
+    private void keep(int index, boolean enabled, long delayMs, boolean changes) {
+        String topic = cluster.topics().name(index);
         cluster.time().afterMs(delayMs, () -> {
             if (cluster.network().isCalm()) return;
             if (isEnabled(cluster.image(), topic) != enabled) {
-                operator.decide(image -> image.topic(topic).isEmpty() || cluster.topics().isCompacted(image, index) ? List.of() : List.of(set(topic, enabled)));
+                operator.decide(image ->
+                        image.topic(topic).isEmpty() || cluster.topics().isCompacted(image, index)
+                                ? List.of()
+                                : List.of(set(topic, enabled)));
                 keep(index, enabled, 20, changes);
             } else if (changes) keep(index, !enabled, chance.between(1, enabled ? 1_200 : 300), true);
         });
@@ -65,8 +69,6 @@ public final class TierOperator {
                 Map.of(TieringConfig.ENABLE, Boolean.toString(enabled), TieringConfig.DELETE_ON_DISABLE, "true");
         return new Command.SetConfig(resource(topic), new TreeMap<>(configs), List.of());
     }
-
-
 
     /// A node that copies only the tail becomes the preferred leader, and leads once the old one is removed.
     void moveToNewLeader() {
@@ -82,7 +84,9 @@ public final class TierOperator {
     }
 
     private void pressDisk() {
-        SimulatedNode node = chance.pick(cluster.nodes()); int usedPercent = (int) chance.between(60, 100); if (node.isUp()) tiers.processOf(node).setDiskPercent(usedPercent);
+        SimulatedNode node = chance.pick(cluster.nodes());
+        int usedPercent = (int) chance.between(60, 100);
+        if (node.isUp()) tiers.processOf(node).setDiskPercent(usedPercent);
     }
 
     /// As the DeleteRecords handler does. It keeps what producers may retry, as the cluster's own fault does.
@@ -90,7 +94,8 @@ public final class TierOperator {
         int index = chance.below(cluster.topics().dataCount());
         long needed = cluster.oracle().neededByProducers(index);
         long offset = chance.between(0, Math.min(needed, cluster.oracle().committedEndOffset(index)));
-        for (Replica replica : cluster.replicas(index)) replica.partition().lane().execute(() -> deleteRecords(replica, offset));
+        for (Replica replica : cluster.replicas(index))
+            replica.partition().lane().execute(() -> deleteRecords(replica, offset));
     }
 
     private void deleteRecords(Replica replica, long offset) {
@@ -107,6 +112,4 @@ public final class TierOperator {
                     PartitionMaintenance.deleteOldSegments(partition, startOffset);
                 });
     }
-
-
 }

@@ -98,8 +98,7 @@ final class TierOracle implements SimulatedBucket.Listener {
         writers.put(key, node);
         for (OfPartition partition : partitions) {
             TopicIdPartition id = cluster.topics().id(partition.index);
-            boolean leads =
-                    cluster.state(partition.index).leader() == node;
+            boolean leads = cluster.state(partition.index).leader() == node;
             if (!leads && key.startsWith(ObjectKey.directory(id.topicId(), id.partition()))) {
                 situations.add(Situation.DEPOSED_UPLOAD);
             }
@@ -163,7 +162,8 @@ final class TierOracle implements SimulatedBucket.Listener {
         long sizeBytes = 0;
         for (RemoteSegment segment : copy.segments()) {
             if (segment.baseOffset() > offset) checkReleased(partition, segment.baseOffset(), "S4: a gap in", log);
-            if (partition.model.isUnclean() || !previous.segments().contains(segment)) checkBytes(partition.model, segment);
+            if (partition.model.isUnclean() || !previous.segments().contains(segment))
+                checkBytes(partition.model, segment);
             if (previous.log().mode().isServed()
                     && segment.baseOffset() < previous.log().endOffset()
                     && segment.baseOffset() > log.startOffset()
@@ -184,19 +184,21 @@ final class TierOracle implements SimulatedBucket.Listener {
     }
 
     private void checkBytes(PartitionModel model, RemoteSegment segment) {
-ByteBuffer stored = ByteBuffer.wrap(requireNonNull(bucket.objects().get(segment.key())), 0, segment.dataBytes());
-if (segment.baseOffset() < model.compactedOffset()) {
-var _ = model.compareCompacted(stored.slice(), segment.baseOffset(), segment.endOffset(), _ -> true, segment);
-if (model.copy().log().mode().isServed()) cluster.reached().add(Milestone.TIERED_AFTER_COMPACTION);
-return;
-}
+        ByteBuffer stored =
+                ByteBuffer.wrap(requireNonNull(bucket.objects().get(segment.key())), 0, segment.dataBytes());
+        if (segment.baseOffset() < model.compactedOffset()) {
+            var _ = model.compareCompacted(
+                    stored.slice(), segment.baseOffset(), segment.endOffset(), _ -> true, segment);
+            if (model.copy().log().mode().isServed()) cluster.reached().add(Milestone.TIERED_AFTER_COMPACTION);
+            return;
+        }
         ByteBuffer expected = ByteBuffer.allocate(segment.dataBytes());
         for (Twin.Entry entry : model.twin().from(segment.baseOffset())) {
             if (entry.baseOffset() >= segment.endOffset()) break;
             check(entry.bytes().remaining() <= expected.remaining(), "S6: %s lacks %s", segment, entry);
             expected.put(entry.bytes().duplicate());
         }
-        
+
         check(stored.equals(expected.flip()), "S6: %s differs from the twin", segment);
     }
 
@@ -210,7 +212,8 @@ return;
                     log);
         }
         for (Twin.Transaction each : open) {
-            if (each.firstOffset < releasedEndOffset(partition) || partition.model.mayBeCompacted(each.firstOffset)) continue;
+            if (each.firstOffset < releasedEndOffset(partition) || partition.model.mayBeCompacted(each.firstOffset))
+                continue;
             // An unclean election can take the marker away later.
             check(!hasGrown || each.markerOffset != Twin.OPEN, "S6: %s ends above the last stable offset", log);
             check(

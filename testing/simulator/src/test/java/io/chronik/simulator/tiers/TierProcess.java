@@ -50,13 +50,17 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
     private final Collector collector;
     private final Copier copier;
     private final RemoteReads reads;
-    private final long copyLagMs; private int diskPercent;
+    private final long copyLagMs;
+    private int diskPercent;
 
     TierProcess(Cluster cluster, ClientApis.Context node, ObjectStore store, TierSizes sizes, SeededRandom chance) {
         this.cluster = cluster;
         this.node = node;
         this.store = store;
-        this.sizes = sizes; this.copyLagMs = cluster.scenario().preset() == Preset.FREE ? Math.max(0, cluster.chance("copy lag").between(-1_500, 1_500)) : 0;
+        this.sizes = sizes;
+        this.copyLagMs = cluster.scenario().preset() == Preset.FREE
+                ? Math.max(0, cluster.chance("copy lag").between(-1_500, 1_500))
+                : 0;
         SimulatedProcess process = node.process();
         MetadataService metadata = node.metadata();
         WallClock clock = () -> cluster.time().nowMs();
@@ -142,6 +146,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
                 TieringConfig.isEnabled(own),
                 false,
                 TieringConfig.isTrue(own, TieringConfig.DELETE_ON_DISABLE),
-                copyLagMs, -1);
+                copyLagMs,
+                -1);
     }
 }

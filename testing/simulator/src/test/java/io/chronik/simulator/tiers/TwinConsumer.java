@@ -62,7 +62,8 @@ final class TwinConsumer {
     }
 
     private void next() {
-        List<Replica> serving = cluster.replicas(index).stream().filter(replica -> replica.running().process().runs())
+        List<Replica> serving = cluster.replicas(index).stream()
+                .filter(replica -> replica.running().process().runs())
                 .filter(model::isServedBy)
                 .toList();
         if (serving.isEmpty()) start();
@@ -76,8 +77,7 @@ final class TwinConsumer {
         if (kind < 18) return answers -> answers.maxTimestamp(readCommitted);
         if (kind < 22) return Answers::epochAtStart;
         if (kind < 34) {
-            int epoch = chance.below(
-                    cluster.state(index).leaderEpoch() + 1);
+            int epoch = chance.below(cluster.state(index).leaderEpoch() + 1);
             return answers -> {
                 if (answers.view().leading() && epoch <= answers.view().leaderEpoch()) answers.endOf(epoch);
             };

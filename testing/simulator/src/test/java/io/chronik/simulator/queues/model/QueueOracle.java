@@ -53,14 +53,15 @@ public final class QueueOracle {
     private final DeliveryChecks deliveries;
     private final WrittenTopics written;
     private final long clockSkewMs;
-/// By tiered partition, the highest log start offset that a leader has had.
-private final long[] startOffsets;
+    /// By tiered partition, the highest log start offset that a leader has had.
+    private final long[] startOffsets;
     private long createdMs = Long.MAX_VALUE;
     private long observedCount;
     private int finishedCount;
 
     /// `clockSkewMs` is how far the wall clock of a node can be ahead of the simulation's.
-    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs) { this.startOffsets = new long[cluster.topics().dataCount()];
+    public QueueOracle(Cluster cluster, RuleHistory rules, long clockSkewMs) {
+        this.startOffsets = new long[cluster.topics().dataCount()];
         this.clockSkewMs = clockSkewMs;
         this.cluster = cluster;
         this.rules = rules;
@@ -172,8 +173,12 @@ private final long[] startOffsets;
                 throw new SimulationFailure(
                         "Q6: " + exchange + " acquires " + offset + ", which is no committed record");
             // As in Kafka, an acquired range can have gaps, which the consumer reports.
-boolean isGap = !contents.containsKey(offset) && cluster.oracle().mayBeCompacted(partition, offset);
-check(isGap || record.content.equals(contents.get(offset)), "Q6: %s is sent as %s", record, contents.get(offset));
+            boolean isGap = !contents.containsKey(offset) && cluster.oracle().mayBeCompacted(partition, offset);
+            check(
+                    isGap || record.content.equals(contents.get(offset)),
+                    "Q6: %s is sent as %s",
+                    record,
+                    contents.get(offset));
             onDelivered(new Delivery(record, exchange, count, now()));
         });
     }
@@ -183,8 +188,7 @@ check(isGap || record.content.equals(contents.get(offset)), "Q6: %s is sent as %
         cluster.digest().add("delivery", delivery.sent.timeMs(), record.offset, delivery.count);
         if (!verdicts.isDeleted(record)) deliveries.onDelivered(delivery);
         verdicts.onStartedBy(record.partition, record.offset);
-        int currentEpoch =
-                cluster.state(record.partition).leaderEpoch();
+        int currentEpoch = cluster.state(record.partition).leaderEpoch();
         if (delivery.tenure != null && delivery.tenure.leaderEpoch < currentEpoch)
             seen.add(Situation.REPLACED_LEADER_DELIVERED);
         record.deliveries.add(delivery);
@@ -280,19 +284,21 @@ check(isGap || record.content.equals(contents.get(offset)), "Q6: %s is sent as %
     }
 
     private boolean mayBeGone(ModelRecord record) {
-long startOffset = cluster.has(Feature.TIERS) ? startOffsets[record.partition] : cluster.oracle().startOffset(record.partition);
-return record.offset < startOffset || cluster.oracle().mayBeCompacted(record.partition, record.offset);
-}
+        long startOffset = cluster.has(Feature.TIERS)
+                ? startOffsets[record.partition]
+                : cluster.oracle().startOffset(record.partition);
+        return record.offset < startOffset || cluster.oracle().mayBeCompacted(record.partition, record.offset);
+    }
 
-/// Checks what retention has deleted. Only seeds with tiers have a short one.
-public void afterEvent(Replica replica) {
-int partition = replica.partitionIndex();
-PartitionView view = replica.partition().view();
-if (!cluster.has(Feature.TIERS) || !cluster.topics().isData(partition) || !view.leading()) return;
-long fromOffset = Math.max(startOffsets[partition], cluster.oracle().givenUpOffset(partition));
-long toOffset = view.startOffset();
-startOffsets[partition] = Math.max(startOffsets[partition], toOffset);
-if (fromOffset < toOffset) cluster.reached().add(Milestone.JOBS_EXPIRED);
+    /// Checks what retention has deleted. Only seeds with tiers have a short one.
+    public void afterEvent(Replica replica) {
+        int partition = replica.partitionIndex();
+        PartitionView view = replica.partition().view();
+        if (!cluster.has(Feature.TIERS) || !cluster.topics().isData(partition) || !view.leading()) return;
+        long fromOffset = Math.max(startOffsets[partition], cluster.oracle().givenUpOffset(partition));
+        long toOffset = view.startOffset();
+        startOffsets[partition] = Math.max(startOffsets[partition], toOffset);
+        if (fromOffset < toOffset) cluster.reached().add(Milestone.JOBS_EXPIRED);
         for (long offset = fromOffset; offset < toOffset && !rules.startsAtLatest(); offset++) {
             ModelRecord job = partitions.get(partition).at(offset);
             if (job == null

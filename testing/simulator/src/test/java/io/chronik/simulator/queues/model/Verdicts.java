@@ -22,7 +22,7 @@ final class Verdicts {
     private final List<Exchange> overdue = new ArrayList<>();
 
     /// `mayBeGone` tells whether any replica may have deleted a record, or compacted it away.
-Verdicts(Predicate<ModelRecord> mayBeGone, boolean startsAtLatest, Set<Situation> seen) {
+    Verdicts(Predicate<ModelRecord> mayBeGone, boolean startsAtLatest, Set<Situation> seen) {
         this.startsAtLatest = startsAtLatest;
         this.mayBeGone = mayBeGone;
         this.seen = seen;
