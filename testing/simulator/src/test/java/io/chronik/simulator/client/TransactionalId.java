@@ -2,6 +2,7 @@ package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Milestone;
+import io.chronik.simulator.Preset;
 import io.chronik.simulator.environment.SeededRandom;
 
 /// An application with one transactional id and a series of producers. It starts a new producer when the last one
@@ -12,6 +13,9 @@ public final class TransactionalId {
     private final Cluster cluster;
     private final SeededRandom chance;
     private final CommittedOffset committed;
+    /// From then on it commits no offsets, so that a lost one is not simply overwritten.
+    private final long inputEndMs;
+
     private int pauseMs;
     private TransactionalProducer latest;
     private long offset;
@@ -28,6 +32,9 @@ public final class TransactionalId {
         this.chance = chance;
         this.committed = new CommittedOffset("group-of-" + id, cluster::wallMs);
         this.pauseMs = (int) chance.between(1, 60);
+        this.inputEndMs = cluster.scenario().preset() == Preset.FREE && chance.percent(50)
+                ? chance.between(300, 1_000)
+                : Long.MAX_VALUE;
         this.latest = next();
     }
 
@@ -53,6 +60,10 @@ public final class TransactionalId {
 
     public boolean hasGroup() {
         return cluster.topics().offsetsCount() > 0;
+    }
+
+    boolean hasInput() {
+        return hasGroup() && cluster.time().nowMs() < inputEndMs;
     }
 
     long nextOffset() {

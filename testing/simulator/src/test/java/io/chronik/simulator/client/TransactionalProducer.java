@@ -163,7 +163,7 @@ final class TransactionalProducer {
             int count = (int) chance.between(1, 4);
             for (int i = 0; i < count; i++) steps.add(() -> write(next, partition));
         }
-        boolean withOffsets = owner.hasGroup() && chance.percent(50);
+        boolean withOffsets = owner.hasInput() && chance.percent(50);
         if (withOffsets && !raising) steps.add(this::addOffsets);
         if (withOffsets) steps.add(() -> commitOffset(next));
         step();

@@ -33,7 +33,7 @@ class AbsenceMutantsTest {
                         "LogCompaction",
                         "source.purgedEndOffset() <= safeOffset",
                         "safeOffset >= 0",
-                        6L),
+                        7L),
                 mutant(
                         "a purged tombstone is not noted",
                         "CompactionFilter",
@@ -51,7 +51,7 @@ class AbsenceMutantsTest {
                         "LogCompaction",
                         " && !policy.isPurgeDue(state.firstExpiry())",
                         "",
-                        10L));
+                        9L));
     }
 
     static List<Arguments> aimed() {

@@ -27,7 +27,7 @@ final class BalancingMutants {
                     "Balancer",
                     "state == null || state.moving() || !state.replicas().equals(move.from())",
                     "state == null",
-                    42L),
+                    7L),
             mutant(
                     "a move ends before its new replica is in sync",
                     "Reassignments",

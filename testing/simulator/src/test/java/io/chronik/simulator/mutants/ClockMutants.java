@@ -19,7 +19,7 @@ final class ClockMutants {
                     "ClusterClock",
                     "if (!isConfirmed) return UNCONFIRMED;",
                     "",
-                    1_000_043L),
+                    1_000_086L),
             mutant(
                     "the latest clock decides",
                     "ClusterClock",

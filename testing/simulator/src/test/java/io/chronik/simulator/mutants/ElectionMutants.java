@@ -15,7 +15,7 @@ final class ElectionMutants {
                     "NodeLifecycle",
                     "before.get().epoch() == process.cleanEpoch()",
                     "true",
-                    1_000_007L),
+                    1_000_006L),
             mutant(
                     "the first candidate that returns leads",
                     "partitions/LogComparison",
@@ -27,17 +27,17 @@ final class ElectionMutants {
                     "partitions/LogComparison",
                     ".thenComparingLong(LogEnd::endOffset)",
                     ".thenComparingLong(log -> -log.endOffset())",
-                    1_000_017L),
+                    1_000_006L),
             mutant(
                     "a crashed replica stays eligible",
                     "Elr",
                     "if (!eligible.contains(node)) return this;",
                     "if (true) return this;",
-                    1_000_007L),
+                    1_000_057L),
             mutant(
                     "a replica that lagged becomes eligible",
                     "PartitionImage",
                     "isr.contains(node) || elr.eligible().contains(node)",
                     "!elr.lastKnown().contains(node)",
-                    1_000_024L));
+                    1_000_003L));
 }

@@ -53,7 +53,7 @@ final class HandOverMutants {
                     "HandOverPolicy",
                     "if (broken.isEmpty()) return suspects;",
                     "if (true) return suspects;",
-                    13L),
+                    23L),
             mutant(
                     "a node hands over although the others are as bad",
                     "HandOverPolicy",

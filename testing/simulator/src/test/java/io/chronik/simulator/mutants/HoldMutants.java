@@ -9,11 +9,10 @@ final class HoldMutants {
     private HoldMutants() {}
 
     static final List<Mutant> ALL = List.of(
-            mutant("retention ignores holds", "HoldKind", "isRetention || deleter == Deleter.COMPACTION", "false", 1L),
+            mutant("retention ignores holds", "HoldKind", "isRetention || deleter == Deleter.COMPACTION", "false"),
             mutant(
                     "jobs in the store are not searched",
                     "LogScan",
                     "partition.view().whole()",
-                    "partition.view().log()",
-                    43L));
+                    "partition.view().log()"));
 }

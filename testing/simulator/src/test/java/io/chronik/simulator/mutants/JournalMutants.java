@@ -31,7 +31,7 @@ final class JournalMutants {
             "CommitJournal",
             "end.freePosition() > 0",
             "false",
-            1_000_049L);
+            1_000_035L);
 
     static final List<Mutant> ALL = List.of(
             OVERTAKEN_WRITE_IS_DAMAGE,

@@ -35,8 +35,8 @@ final class LinkMutants {
                     "PartitionMirror",
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
                     "knownEpoch < -1",
-                    155L),
-            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 5L),
+                    497L),
+            mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 2L),
             mutant(
                     "a mirror accepts producers",
                     "Leading",

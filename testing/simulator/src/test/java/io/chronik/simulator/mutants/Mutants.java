@@ -19,8 +19,7 @@ final class Mutants {
                         "diverged followers are not cut",
                         "Leading",
                         "if (position.lastFetchedEpoch() >= 0) {",
-                        "if (position.fetchOffset() < 0) {",
-                        3L),
+                        "if (position.fetchOffset() < 0) {"),
                 mutant(
                         "a shrunk in-sync set counts before it is committed",
                         "ReplicaProgress",
@@ -46,7 +45,7 @@ final class Mutants {
                     void begin() {
                             syncThenFetch();""", """
                     void begin() {
-                            fetch(replica.log.view());""", 11L),
+                            fetch(replica.log.view());"""),
                 mutant("no fetch waits for a sync", "Following", "if (replica.syncIfNeeded()) return;", ""),
                 mutant(
                         "a late answer is taken",
@@ -97,7 +96,7 @@ final class Mutants {
                         "ProducerRebuild",
                         "log.run(before.offset(), (buffer, at) -> states.onAppended(buffer, at, nowMs));",
                         "",
-                        79L),
+                        6L),
                 mutant(
                         "a cut forgets what was synced of the log",
                         "SyncProgress",
@@ -118,19 +117,19 @@ final class Mutants {
                         "AlterPartitions",
                         "if (requested.partitionEpoch() < before.partitionEpoch()) return Errors.INVALID_UPDATE_VERSION;",
                         "",
-                        48L),
+                        32L),
                 mutant(
                         "an earlier registration joins",
                         "AlterPartitions",
                         "return present && node.orElseThrow().mayJoinIsr();",
                         "return true;",
-                        4L),
+                        220L),
                 mutant(
                         "anybody is elected",
                         "PartitionElections",
                         "if (eligible.contains(replica) && mayLead(replica)) return replica;",
                         "if (mayLead(replica)) return replica;",
-                        6L),
+                        25L),
                 new Mutant(
                         "a snapshot forgets settings",
                         "ImageSnapshot",
@@ -147,7 +146,7 @@ final class Mutants {
                         "ReplicaLifecycle",
                         "return image.node(nodeId).filter(node -> node.epoch() >= nodeEpoch).isPresent();",
                         "return true;",
-                        18L),
+                        23L),
                 mutant(
                         "replicas that are open miss their new roles",
                         "ReplicaLifecycle",
@@ -158,15 +157,12 @@ final class Mutants {
                         "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
                         "",
-                        27L),
+                        45L),
                 mutant(
                         "a commit of offsets is acknowledged when it is appended",
                         "ReplicaCoordinatorLog",
                         "listener.onHighWatermark(view.highWatermark());",
-                        "listener.onHighWatermark(view.log().endOffset());",
-                        187L,
-                        194L,
-                        235L),
+                        "listener.onHighWatermark(view.log().endOffset());"),
                 mutant(
                         "a coordinator stays when its node does not lead any more",
                         "CoordinatorElections",

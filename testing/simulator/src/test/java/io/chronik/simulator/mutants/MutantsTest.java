@@ -70,7 +70,7 @@ class MutantsTest {
                 .findFirst();
 
         // Then
-        assertThat(failure).isPresent();
+        assertThat(failure).as(search.mutant.name()).isPresent();
         System.out.printf("mutant \"%s\" %s: %.300s%n", search.mutant, search.mutant.seeds(), failure.orElseThrow());
     }
 }

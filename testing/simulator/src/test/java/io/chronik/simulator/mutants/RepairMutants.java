@@ -30,5 +30,5 @@ final class RepairMutants {
                     "SegmentRepair",
                     "else if (to > log.startOffset()) leave(hole, to, out);",
                     "else if (true) {}",
-                    1_000_032L));
+                    1_000_004L));
 }

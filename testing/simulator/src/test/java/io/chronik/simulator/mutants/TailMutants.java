@@ -14,20 +14,14 @@ final class TailMutants {
                     "a file is synced without its tail",
                     "Tail",
                     "writeAll(List.of(this), TailWriter.Pace.AT_ONCE);",
-                    "",
-                    1L),
-            mutant(
-                    "a direct write counts as a sync",
-                    "Tail",
-                    "file.sync();",
-                    "if (!isWrittenDirectly()) file.sync();",
-                    1L),
+                    ""),
+            mutant("a direct write counts as a sync", "Tail", "file.sync();", "if (!isWrittenDirectly()) file.sync();"),
             mutant(
                     "the file system is synced without the tails",
                     "AdaptiveSync",
                     "Tail.writeAll(tails, TailWriter.Pace.AT_ONCE);",
                     ""),
-            mutant("a block that is not full is left out", "Tail", "&& lastBlock < end) {", "&& end < 0) {", 1L),
+            mutant("a block that is not full is left out", "Tail", "&& lastBlock < end) {", "&& end < 0) {"),
             mutant(
                     "what only the journal has is forgotten",
                     "Tail",

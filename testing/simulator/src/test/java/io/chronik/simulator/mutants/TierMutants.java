@@ -13,26 +13,23 @@ final class TierMutants {
                     "local retention does not wait for the upload",
                     "LocalRetention",
                     "Math.min(highWatermark, uploaded.endOffset())",
-                    "highWatermark",
-                    0L),
+                    "highWatermark"),
             mutant(
                     "a deposed leader commits its upload",
                     "CopyCommit",
                     "return state.leader() == change.leader && state.leaderEpoch() == change.leaderEpoch;",
                     "return true;",
-                    5L),
+                    22L),
             mutant(
                     "records of open transactions are uploaded",
                     "Planner",
                     "this.stableEnd = now.progress().goal().endOffset();",
-                    "this.stableEnd = now.view().highWatermark();",
-                    0L),
+                    "this.stableEnd = now.view().highWatermark();"),
             mutant(
                     "an upload forgets the transactions that were open before it",
                     "Upload",
                     "open = base.open();",
-                    "open = List.of();",
-                    14L),
+                    "open = List.of();"),
             mutant(
                     "a remote read misses abort markers in later objects",
                     "TieredLog",
@@ -50,7 +47,7 @@ final class TierMutants {
                     "RemoteTimeLookup",
                     "timestampMs, startOffset, endOffset);",
                     "timestampMs, 0, endOffset);",
-                    10L),
+                    5L),
             mutant(
                     "the checksum of a downloaded block is not verified",
                     "BlockCache",
@@ -61,14 +58,13 @@ final class TierMutants {
                     "the collector does not mark the pages of a manifest",
                     "Marks",
                     "if (!mark(page, start) && skipKnown) return Steps.done();",
-                    "",
-                    1L),
+                    ""),
             mutant(
                     "the collector deletes objects of the generations that can still be committed",
                     "Collector",
                     "key.generation() > generation - 2 || marks.isUsed(key)) return false;",
                     "marks.isUsed(key)) return false; if (key.generation() > generation - 2) return true;",
-                    1L),
+                    2L),
             mutant(
                     "a replica that copies only the tail gets no producer state",
                     "Following",
@@ -80,5 +76,5 @@ final class TierMutants {
                     "Partition",
                     "RemoteContinuation.alignLog(replica);",
                     "",
-                    10L));
+                    26L));
 }

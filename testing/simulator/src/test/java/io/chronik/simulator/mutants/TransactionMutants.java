@@ -21,20 +21,17 @@ final class TransactionMutants {
                     "a coordinator forgets the ends that the one before it has begun",
                     "TransactionShard",
                     "if (transaction.isEnding()) surroundings.ending.accept(id, transaction);",
-                    "if (transaction.isEnding()) return;",
-                    14L),
+                    "if (transaction.isEnding()) return;"),
             mutant(
                     "a coordinator does not watch what the one before it has left open",
                     "TransactionShard",
                     "else if (transaction.status() == Transaction.Status.ONGOING) watch(id, transaction);",
-                    "",
-                    96L),
+                    ""),
             mutant(
                     "a transaction whose time is over stays open",
                     "TransactionShard",
                     "if (now != null && now.isTimedOut(time.milliseconds())) surroundings.timeOut.accept(id, now);",
-                    "if (now != null && now.isTimedOut(time.milliseconds())) return new CoordinatorResult<>(List.of());",
-                    73L),
+                    "if (now != null && now.isTimedOut(time.milliseconds())) return new CoordinatorResult<>(List.of());"),
             mutant(
                     "markers are written before the decision is committed",
                     "TransactionShard",
@@ -70,7 +67,7 @@ final class TransactionMutants {
                     "MarkerSender",
                     "default -> retry(partition, error);",
                     "default -> finish(partition);",
-                    29L),
+                    6L),
             mutant(
                     "all are told to abort",
                     "MarkerSender",

@@ -19,8 +19,7 @@ final class TrashMutants {
                     "a start quarantines trashed topics",
                     "ReplicaLifecycle",
                     "if (trashed.isNeeded(stored, image)) continue;",
-                    "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;",
-                    1L),
+                    "if (trashed.isNeeded(stored, image) && image.topic(stored.topicId()).isPresent()) continue;"),
             mutant(
                     "a purge leaves the files",
                     "TrashedReplicas",
@@ -31,5 +30,5 @@ final class TrashMutants {
                     "RestoredTransactions",
                     "!outcome.commits()",
                     "true",
-                    9L));
+                    10L));
 }
