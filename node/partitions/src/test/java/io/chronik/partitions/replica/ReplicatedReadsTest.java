@@ -6,6 +6,9 @@ import io.chronik.api.records.BatchCheck;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.Batches;
+import io.chronik.log.TestSettings;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.GapBatch;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
@@ -171,6 +174,18 @@ class ReplicatedReadsTest {
                 .execute(() -> partition.onFetched(
                         new FetchResult.Records(fetchId, records, highWatermark, LogStart.confirmed(0))));
         node.syncer.runRound();
+    }
+
+    @Test
+    void aConsumerOfACompactedTopicGetsOneOfAdjacentEmptyBatches() {
+        Partition partition = node.follower(0, 1);
+        partition.lane().execute(() -> partition.configure(TestSettings.compacted(1 << 20), 1));
+        for (long offset = 0; offset < 3; offset++)
+            receive(partition, MemoryRecords.readableRecords(GapBatch.of(offset, offset + 1, 1)), 3);
+
+        RecordedRequest request = fetch(18, 0, "", 0);
+
+        assertThat(only(request).records().sizeInBytes()).isEqualTo(BatchHeader.SIZE);
     }
 
     @Test
