@@ -111,9 +111,12 @@ final class OfflineReplicas {
     /// Adds a lost replica. Its log must be closed.
     void add(TopicIdPartition id, ReplicaLoss loss) {
         lost.put(id, loss);
-        String cause = loss == ReplicaLoss.OUTDATED
-                ? "this replica has missed tombstones or transaction markers that compaction has removed since, or was compacted with records that an unclean election has lost"
-                : "this replica's records are missing or damaged";
+        String cause = switch (loss) {
+            case OUTDATED ->
+                "this replica has missed tombstones or transaction markers that compaction has removed since, or was compacted with records that an unclean election has lost";
+            case DIVERGED -> "this replica may differ from its leader in records that no truncation can correct";
+            case NONE, UNREADABLE, PARTS, UNFIT, COMMITTED -> "this replica's records are missing or damaged";
+        };
         LOG.atLevel(loss == ReplicaLoss.OUTDATED ? Level.WARN : Level.ERROR)
                 .addKeyValue("partition", id)
                 .log(cause + "; it goes offline and is then copied again from the leader");
@@ -253,7 +256,7 @@ final class OfflineReplicas {
         if (report == null || isReliedOn(id, loss)) return true;
         if (loss == ReplicaLoss.UNREADABLE) return false;
         if (loss == ReplicaLoss.OUTDATED && isLost(id, loss)) discardOutdated(id);
-        else if ((loss == ReplicaLoss.PARTS || !store.exists(id)) && isLost(id, loss))
+        else if ((loss == ReplicaLoss.PARTS || loss == ReplicaLoss.DIVERGED || !store.exists(id)) && isLost(id, loss))
             store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
         if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
         lost.remove(id);
