@@ -9,6 +9,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -28,8 +29,8 @@ public final class LateTransactions {
     private final long longestMs;
     private final WallClock clock;
 
-    /// The first offsets of the transactions that have already been logged. Used only by the thread that checks.
-    private Map<TopicIdPartition, Long> logged = Map.of();
+    /// The first offsets of the transactions that have already been logged. Written only by the thread that checks.
+    private volatile Map<TopicIdPartition, Long> logged = Map.of();
 
     /// `longestMs` is the longest transaction timeout that a producer may request. `clock` is the one that the logs
     /// use.
@@ -80,6 +81,16 @@ public final class LateTransactions {
                 .filter(each -> !each.getValue().equals(before.get(each.getKey())))
                 .map(Map.Entry::getKey)
                 .collect(Collectors.toSet());
+    }
+
+    /// A health finding for each partition that was blocked at the last check. Any thread.
+    public List<String> findings() {
+        return logged.entrySet().stream()
+                .map(each -> "a hanging transaction blocks read_committed consumers of "
+                        + each.getKey().topicPartition() + " at offset " + each.getValue()
+                        + "; see `chronik transactions list`")
+                .sorted()
+                .toList();
     }
 
     private static void tell(TopicIdPartition partition, PartitionView view) {

@@ -44,4 +44,13 @@ class LateTransactionsTest {
         assertThat(late.news(Map.of())).isEmpty();
         assertThat(late.news(Map.of(ORDERS, openFor(LATE_MS, 9)))).containsExactly(ORDERS);
     }
+
+    @Test
+    void healthNamesAPartitionWhileItIsBlocked() {
+        late.news(Map.of(ORDERS, openFor(LATE_MS, 7), AUDIT, openFor(10, 3)));
+        assertThat(late.findings()).singleElement().asString().contains("orders-0 at offset 7");
+
+        late.news(Map.of());
+        assertThat(late.findings()).isEmpty();
+    }
 }

@@ -1,5 +1,7 @@
 package io.chronik.server.wiring;
 
+import io.chronik.api.FindingKind;
+import io.chronik.api.HealthChecks;
 import io.chronik.api.Lifecycle;
 import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
@@ -25,6 +27,7 @@ record NodeReplicas(
         LateTransactions late,
         Repairs repairs,
         LongSupplier compactionPauseMs) {
+    private static final int MAX_FINDINGS = 5;
     private static final int REPAIR_TIMEOUT_MS = 3_000;
     private static final long HIGH_WATERMARKS_MS = 5_000;
     private static final int HIGH_WATERMARKS_PER_ROUND = 25_000;
@@ -108,6 +111,14 @@ record NodeReplicas(
         lanes.everyOnOwnThread("compaction", compactionPauseMs, maintenance::hasCompactionWork, maintenance::compact);
         lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
         lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
+        resources
+                .node()
+                .context()
+                .health()
+                .add(
+                        FindingKind.DAMAGE,
+                        () -> HealthChecks.firstOf(
+                                late.findings(), MAX_FINDINGS, "partitions have a hanging transaction"));
         lanes.every(QUARANTINE_CHECK_MS, registry.lost()::deleteOldQuarantine);
     }
 }
