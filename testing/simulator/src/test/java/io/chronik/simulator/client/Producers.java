@@ -12,7 +12,7 @@ public record Producers(Cluster cluster) implements Activity {
     public void start() {
         for (SimulatedClient client : cluster.clients()) {
             if (cluster.scenario().hasAny(Feature.QUEUE, Feature.LINK, Feature.GROWTH)) client.slowDown();
-            else if (cluster.scenario().hasAny(Feature.CALENDAR, Feature.COMPACTION)) client.speedUp();
+            else if (cluster.has(Feature.CALENDAR)) client.speedUp();
             client.start();
         }
     }

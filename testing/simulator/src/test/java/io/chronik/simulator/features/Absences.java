@@ -42,7 +42,7 @@ public final class Absences implements Activity {
     @Override
     public void start() {
         int faultsMs = cluster.scenario().faultsMs();
-        cluster.time().afterMs(chance.between(100, 500), this::begin);
+        cluster.time().afterMs(chance.between(100, Math.max(500, faultsMs - 1_500)), this::begin);
         cluster.time().afterMs(chance.between(Math.max(500, faultsMs - 600), faultsMs), this::end);
     }
 

@@ -11,7 +11,7 @@ public record PolicyChanges(Cluster cluster) implements Activity {
     @Override
     public void start() {
         SeededRandom chance = cluster.chance("policies");
-        cluster.every(chance.between(200, 700), chance, () -> {
+        cluster.every(chance.between(200, cluster.scenario().faultsMs() / 3), chance, () -> {
             int index = chance.below(cluster.topics().dataCount());
             if (cluster.topics().isMirror(index)) return; // It has the policy of its source.
             boolean isCompacted = cluster.topics().isCompacted(cluster.image(), index);

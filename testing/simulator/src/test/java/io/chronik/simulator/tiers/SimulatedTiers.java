@@ -25,7 +25,7 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The object store of a cluster, the production code that uses it in each process, and those who check it.
 public final class SimulatedTiers implements Activity {
-    private static final int UPLOAD_MS = 8_000;
+    private static final int MAX_STALL_MS = 8_000;
     private static final int UNCLEAN_PERCENT = 25;
 
     private final Cluster cluster;
@@ -45,7 +45,7 @@ public final class SimulatedTiers implements Activity {
     /// By replica: how far the last read has come.
     private final Map<String, Long> positions = new TreeMap<>();
 
-    private long copiedCount;
+    
 
     public SimulatedTiers(Cluster cluster) {
         this.cluster = cluster;
@@ -123,14 +123,14 @@ public final class SimulatedTiers implements Activity {
 
     @Override
     public void finish() {
-        // A slow store needs longer for a backlog, so the limit applies to each upload.
+        // A slow store needs longer for a backlog, so the limit applies to each upload and each read.
         cluster.await(
                 "S8: the copy is not finished",
                 () -> oracle.anyUnfinishedCopy(sizes.backsUp()),
-                UPLOAD_MS,
+                MAX_STALL_MS,
                 this::copiedCount);
         cluster.await("S8: garbage is not collected", this::anyGarbage);
-        cluster.await("S8: the log cannot be read", this::anyUnreadReplica);
+        cluster.await("S8: the log cannot be read", this::anyUnreadReplica, MAX_STALL_MS, () -> positions.values().stream().mapToLong(Long::longValue).sum());
         cluster.await(
                 "P3: retention does not catch up",
                 () -> cluster.replicas()
@@ -147,13 +147,12 @@ public final class SimulatedTiers implements Activity {
                         > view.log().startOffset();
     }
 
-    /// The sum of the highest offsets that the copies have reached.
+    
     private long copiedCount() {
-        long now = models.stream()
+        return models.stream()
                 .mapToLong(model -> model.copy().log().endOffset())
                 .sum();
-        copiedCount = Math.max(copiedCount, now);
-        return copiedCount;
+        
     }
 
     private Optional<String> anyGarbage() {
