@@ -45,6 +45,11 @@ final class OpenReplicas {
         return !partitions.containsKey(id) && !closing.contains(new StoredPartition(id.topicId(), id.partition()));
     }
 
+    /// Whether a replica that is open, or being closed, has this directory.
+    boolean uses(StoredPartition directory) {
+        return all().stream().map(OpenReplicas::stored).anyMatch(directory::equals) || closing.contains(directory);
+    }
+
     /// Removes the replica, if it is open. A worker that no longer finds the replica in `partitions` finds it
     /// in `closing`.
     @Nullable

@@ -132,9 +132,17 @@ public final class ReplicaLifecycle implements ImageListener {
     }
 
     private CompletableFuture<Void> follow(AppliedImage metadata) {
-        quarantineStrays(metadata.current());
+        ClusterImage first = metadata.current();
+        store.closed().retainHighWatermarks(stored -> trashed.isNeeded(stored, first));
+        quarantineStrays(first);
         metadata.addListener(this);
-        return metadata.published().thenCompose(_ -> settled());
+        return metadata.published().thenCompose(_ -> {
+            // A replica that has moved away meanwhile was never opened, so no other step removes its files.
+            enqueue(() -> onWorker(() -> {
+                if (latest.appliedIndex() > first.appliedIndex()) quarantineStrays(latest);
+            }));
+            return settled();
+        });
     }
 
     private boolean isRegistered(ClusterImage image, long nodeEpoch) {
@@ -430,9 +438,10 @@ public final class ReplicaLifecycle implements ImageListener {
 
     /// Quarantines the partitions on this disk that the metadata neither assigns to this node nor has in the trash.
     private void quarantineStrays(ClusterImage image) {
-        store.closed().retainHighWatermarks(stored -> trashed.isNeeded(stored, image));
+
         for (StoredPartition stored : store.stored()) {
             if (trashed.isNeeded(stored, image)) continue;
+            if (replicas.uses(stored)) continue;
             LOG.atWarn()
                     .addKeyValue("partition", stored)
                     .log("the metadata assigns no replica of this partition to this node; quarantining its directory");

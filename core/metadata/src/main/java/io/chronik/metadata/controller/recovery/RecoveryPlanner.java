@@ -190,16 +190,16 @@ public final class RecoveryPlanner {
         return new RecoveredPartition(id, Status.FROM_STORE, state, after, best.nodeId(), stored);
     }
 
-    /// A leader commits the records of earlier epochs without writing any of its own. So an in-sync log counts as one
-    /// of
-    /// the current epoch, and wins over the uncommitted records of a leader in between.
+    /// A leader commits the records of earlier epochs without writing any of its own. So a log that ends in the same
+    /// epoch as an in-sync one counts as current, and wins over the uncommitted records of a leader in between.
     private int epochOf(Survivor survivor, TopicIdPartition id, PartitionImage state) {
-        Survivor.Log log = survivor.log(id);
-        boolean isInSync = state.isr().contains(survivor.nodeId())
-                && isRegisteredDisk(survivor)
-                && !log.damaged()
-                && log.lastEpoch() >= 0;
-        return Math.max(log.lastEpoch(), isInSync ? state.leaderEpoch() : -1);
+        int lastEpoch = survivor.log(id).lastEpoch();
+        boolean isCurrent = lastEpoch >= 0
+                && holders(id, state).stream()
+                        .filter(holder -> state.isr().contains(holder.nodeId()) && isRegisteredDisk(holder))
+                        .map(holder -> holder.log(id))
+                        .anyMatch(log -> !log.damaged() && log.lastEpoch() == lastEpoch);
+        return isCurrent ? Math.max(lastEpoch, state.leaderEpoch()) : lastEpoch;
     }
 
     /// The surviving replicas in order of preference, and then the survivors that have the partition's files although

@@ -66,6 +66,13 @@ class RecoveryPlannerTest {
     }
 
     @Test
+    void aLogThatContinuesAnInSyncOneLeads() {
+        RecoveryPlan plan = plan(cluster(List.of(1, 2, 3), List.of(2, 3)), survivor(1, 5, 120), survivor(2, 5, 100));
+
+        assertThat(plan.partitions().getFirst().after().isr()).containsExactly(1);
+    }
+
+    @Test
     void aDiskThatTheMetadataDoesNotKnowIsNotInSync() {
         Survivor replaced = new Survivor(1, new Uuid(9, 9), Map.of());
 
