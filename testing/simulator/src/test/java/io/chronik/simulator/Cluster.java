@@ -252,11 +252,14 @@ public final class Cluster {
 
     /// The time limit begins again whenever `progress` rises.
     public void await(String failure, Supplier<Optional<?>> remaining, long limitMs, LongSupplier progress) {
-        long sinceMs = time.nowMs(); long best = 0;
+        long sinceMs = time.nowMs();
+        long best = 0;
         for (Optional<?> left; (left = remaining.get()).isPresent(); ) {
             boolean isLate = time.nowMs() - sinceMs > limitMs;
             Oracle.check(!isLate || badMachine.skipLostRecords(), "%s: %s", failure, left.get());
-            if (isLate || progress.getAsLong() > best) sinceMs = time.nowMs(); best = Math.max(best, progress.getAsLong()); runFor(POLL_MS);
+            if (isLate || progress.getAsLong() > best) sinceMs = time.nowMs();
+            best = Math.max(best, progress.getAsLong());
+            runFor(POLL_MS);
         }
     }
 

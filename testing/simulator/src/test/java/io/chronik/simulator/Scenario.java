@@ -26,8 +26,8 @@ public record Scenario(Preset preset, long seed, Set<Feature> features) {
 
     /// When the faults end.
     public int faultsMs() {
-// A new replica needs a history to copy, and time to lead.
-if (hasAny(Feature.NEW_REPLICAS) && hasAny(Feature.COMPACTION) && !hasAny(Feature.RECOVERY)) return 3_500;
+        // A new replica needs a history to copy, and time to lead.
+        if (hasAny(Feature.NEW_REPLICAS) && hasAny(Feature.COMPACTION) && !hasAny(Feature.RECOVERY)) return 3_500;
         return hasAny(Feature.RECOVERY)
                 ? (int) chance(Feature.RECOVERY).between(600, preset.faultsMs)
                 : preset.faultsMs;

@@ -98,7 +98,7 @@ public final class SimulatedClient {
 
     /// The offset from which on the partition's log tells what this producer sends next.
     public long needsFrom(int index) {
-        if (index != partition || (stopped && !waits())) return Long.MAX_VALUE;
+        if (index != partition) return Long.MAX_VALUE;
         return acked.isEmpty() ? 0 : acked.getLast().baseOffset;
     }
 

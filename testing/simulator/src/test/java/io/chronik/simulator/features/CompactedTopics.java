@@ -112,13 +112,12 @@ public final class CompactedTopics implements Activity, Workload {
         long dueOffset = partition.compaction().dueEndOffset();
         if (dueOffset == 0) return;
         var wanted = Deletion.of(Deleter.COMPACTION, partition.view().startOffset(), dueOffset);
-        long limitOffset = Math.min(dueOffset, cluster.oracle().neededByProducers(replica.partitionIndex()));
+
         var _ = replica.running()
                 .registry()
                 .holds()
                 .clear(partition, wanted)
-                .thenAccept(keptOffset ->
-                        cleaner.onLane(replica, () -> cleaner.compact(replica, Math.min(keptOffset, limitOffset))));
+                .thenAccept(keptOffset -> cleaner.onLane(replica, () -> cleaner.compact(replica, keptOffset)));
     }
 
     @Override

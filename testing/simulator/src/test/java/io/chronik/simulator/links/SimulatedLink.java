@@ -176,7 +176,11 @@ public final class SimulatedLink implements Activity {
                 "L4: promoted at %d, and the source ends at %d",
                 endOffset,
                 log.endOffset());
-        check(log.inTransaction().isEmpty(), "L4: promoted while %s are in a transaction", log.inTransaction());
+        // A transaction whose records the source has deleted has nothing left to abort.
+        boolean hasOpen = log.present().values().stream()
+                .anyMatch(batch ->
+                        batch.transaction() != null && batch.transaction().isOpen());
+        check(!hasOpen, "L4: promoted while %s are in a transaction", log.inTransaction());
     }
 
     private List<Replica> replicas() {

@@ -38,6 +38,8 @@ final class CompactedRecords {
 
     private final NavigableMap<Long, SimpleRecord> byOffset = new TreeMap<>();
     private final Set<Long> aborted = new HashSet<>();
+    /// Compaction may have removed these for later records, which were lost with the majority.
+    private final Set<Long> obsoleteBeforeRecovery = new HashSet<>();
     /// By producer id, the offsets in its open transaction.
     private final Map<Long, List<Long>> open = new HashMap<>();
     /// By replica, what it looked like at its last check.
@@ -49,6 +51,9 @@ final class CompactedRecords {
 
     /// Takes over the history of `former` below `endOffset`.
     void inherit(CompactedRecords former, long endOffset) {
+        former.byOffset.headMap(endOffset).keySet().stream()
+                .filter(former::isObsolete)
+                .forEach(obsoleteBeforeRecovery::add);
         former.batches.stream().filter(batch -> batch.nextOffset() <= endOffset).forEach(this::onCommitted);
     }
 
@@ -70,7 +75,7 @@ final class CompactedRecords {
     }
 
     private void onDecided(long offset) {
-        newest.merge(Objects.requireNonNull(byOffset.get(offset)).key(), offset, Math::max);
+        newest.merge(keyAt(offset), offset, Math::max);
     }
 
     /// Whether `offset` has a marker, a tombstone, or a record that is aborted or replaced.
@@ -80,6 +85,19 @@ final class CompactedRecords {
                 || record.value() == null
                 || aborted.contains(offset)
                 || newest.getOrDefault(record.key(), offset) > offset;
+    }
+
+    /// Whether the key at `offset` has a record in [offset, endOffset) whose marker is not committed yet. A log that
+    /// was
+    /// just opened acts on such a marker, because its outcome is decided. K2 checks the result later.
+    boolean awaitsMarker(long offset, long endOffset) {
+        return open.values().stream()
+                .flatMap(List::stream)
+                .anyMatch(later -> later >= offset && later < endOffset && Objects.equals(keyAt(later), keyAt(offset)));
+    }
+
+    private ByteBuffer keyAt(long offset) {
+        return Objects.requireNonNull(byOffset.get(offset)).key();
     }
 
     void checkRecords(RecordBatch batch, Object where) {
@@ -118,6 +136,7 @@ final class CompactedRecords {
         });
         Set<Long> lacking = new TreeSet<>(latest.values());
         lacking.removeAll(served);
+        lacking.removeAll(obsoleteBeforeRecovery);
         served.removeAll(latest.values());
         Oracle.check(
                 lacking.isEmpty() && served.isEmpty(),
@@ -166,7 +185,7 @@ final class CompactedRecords {
             }
         }
         for (long offset : missing) {
-            if (log.damaged() || !isObsolete(offset)) continue;
+            if (log.damaged() || !isObsolete(offset) || obsoleteBeforeRecovery.contains(offset)) continue;
             Oracle.check(
                     offset < log.compactionLevel().purgedEndOffset(),
                     "W3: %s lacks the tombstone at %d, and has %s",

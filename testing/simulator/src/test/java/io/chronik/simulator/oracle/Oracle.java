@@ -16,6 +16,7 @@ import io.chronik.replication.fetch.Dispute;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Feature;
+import io.chronik.simulator.Preset;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.SimulatedClient;
@@ -149,7 +150,9 @@ public final class Oracle {
     /// Whether some replica may have compacted the record at `offset` away.
     public boolean mayBeCompacted(int partition, long offset) {
         CompactedRecords records = of(partition).compacted;
-        return records != null && offset < compactedOffset(partition) && records.isObsolete(offset);
+        return records != null
+                && offset < compactedOffset(partition)
+                && (records.isObsolete(offset) || records.awaitsMarker(offset, compactedOffset(partition)));
     }
 
     /// K1 for a batch from the object store.
@@ -471,9 +474,10 @@ public final class Oracle {
         return of(partition).committed.endOffset();
     }
 
-    /// The offset from which on the log tells what producers may send again. Nothing deletes or compacts that: as in
-    /// Kafka, a replica that never had those batches would take a retry for a new one.
+    /// The offset from which on the operator deletes nothing: that of open transactions, and in a preset that of the
+    /// batches which producers may send again.
     public long neededByProducers(int partition) {
+        if (cluster.scenario().preset() == Preset.FREE) return transactions.neededFrom(partition);
         return cluster.clients().stream()
                 .mapToLong(client -> client.needsFrom(partition))
                 .reduce(transactions.neededFrom(partition), Math::min);

@@ -51,6 +51,9 @@ record WholeReplica(Cluster cluster, Replica replica, CommittedLog committed) {
     private void checkProducers(LogView log) {
         Map<Long, Batch> last = new TreeMap<>();
         long startOffset = cluster.oracle().startOffset(replica.partitionIndex());
+        // The survivor may be an unfinished copy, which lacks the later batches for which its source has compacted.
+        if (cluster.has(Feature.RECOVERY))
+            startOffset = Math.max(startOffset, cluster.oracle().compactedOffset(replica.partitionIndex()));
         for (Batch batch : committed.all()) {
             if (batch.baseOffset() >= startOffset
                     && batch.producerId() >= 0

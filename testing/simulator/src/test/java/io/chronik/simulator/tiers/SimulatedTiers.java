@@ -45,8 +45,6 @@ public final class SimulatedTiers implements Activity {
     /// By replica: how far the last read has come.
     private final Map<String, Long> positions = new TreeMap<>();
 
-    
-
     public SimulatedTiers(Cluster cluster) {
         this.cluster = cluster;
         this.chance = cluster.chance("tiers");
@@ -130,7 +128,11 @@ public final class SimulatedTiers implements Activity {
                 MAX_STALL_MS,
                 this::copiedCount);
         cluster.await("S8: garbage is not collected", this::anyGarbage);
-        cluster.await("S8: the log cannot be read", this::anyUnreadReplica, MAX_STALL_MS, () -> positions.values().stream().mapToLong(Long::longValue).sum());
+        cluster.await(
+                "S8: the log cannot be read",
+                this::anyUnreadReplica,
+                MAX_STALL_MS,
+                () -> positions.values().stream().mapToLong(Long::longValue).sum());
         cluster.await(
                 "P3: retention does not catch up",
                 () -> cluster.replicas()
@@ -147,12 +149,10 @@ public final class SimulatedTiers implements Activity {
                         > view.log().startOffset();
     }
 
-    
     private long copiedCount() {
         return models.stream()
                 .mapToLong(model -> model.copy().log().endOffset())
                 .sum();
-        
     }
 
     private Optional<String> anyGarbage() {

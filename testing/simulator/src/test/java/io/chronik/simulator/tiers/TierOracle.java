@@ -124,9 +124,11 @@ final class TierOracle implements SimulatedBucket.Listener {
             partition.wasSwitchedOff |= !TierOperator.isEnabled(image, id.topic());
             RemoteLog log = image.tiers().remoteLog(id.topicId(), id.partition());
             StoredCopy previous = partition.model.copy();
-// Tiering was on again so briefly that only followers have acted on it.
-boolean isSwitchedOff = TierOperator.isEnabled(before, id.topic()) && !TierOperator.isEnabled(image, id.topic()) && cluster.topics().exists(image, partition.index);
-if (isSwitchedOff && log.mode() == RemoteLog.Mode.RESTORED) partition.model.release(log.endOffset());
+            // Tiering was on again so briefly that only followers have acted on it.
+            boolean isSwitchedOff = TierOperator.isEnabled(before, id.topic())
+                    && !TierOperator.isEnabled(image, id.topic())
+                    && cluster.topics().exists(image, partition.index);
+            if (isSwitchedOff && log.mode() == RemoteLog.Mode.RESTORED) partition.model.release(log.endOffset());
             // Without a served copy, an unclean leader has its own log start offset, as in an untiered log.
             if (!wasUnclean && partition.model.isUnclean() && !log.mode().isServed())
                 partition.startOffsets.put(log.version(), 0L);
