@@ -97,6 +97,9 @@ public record CopyCommit(List<Change> changes) {
         if (isTiered != (current.mode() == RemoteLog.Mode.TIERED) && isTiered != isEnabled(topic, image)) {
             return Outcome.CONFLICT;
         }
+        // Since tiering was switched on again, the replicas may have deleted records that only the copy has.
+        boolean endsServing = current.mode().isServed() && next.mode() == RemoteLog.Mode.BACKUP;
+        if (endsServing && isEnabled(topic, image)) return Outcome.CONFLICT;
         if (next.manifest().isEmpty() || next.manifest().equals(current.manifest())) return Outcome.COMMITTED;
         return checkNew(next.manifest().get(), image.tiers());
     }

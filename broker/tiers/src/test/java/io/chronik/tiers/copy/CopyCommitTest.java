@@ -80,6 +80,15 @@ class CopyCommitTest {
         assertThat(decision.commands()).hasSize(expected == Outcome.COMMITTED ? 1 : 0);
     }
 
+    @Test
+    void aCopyStaysServedIfTieringIsOnAgainBeforeItsEndIsCommitted() {
+        ClusterImage ending = image.apply(new TierCommand.SetRemoteLog(TOPIC, 0, log(4, Mode.RESTORED, 10, 20, 1)));
+
+        var decision = new CopyCommit(List.of(byLeader(log(5, Mode.BACKUP, 10, 20, 1)))).decide(ending);
+
+        assertThat(decision.reply().results().getFirst().outcome()).isEqualTo(Outcome.CONFLICT);
+    }
+
     /// Until a follower knows of it, it may delete records that the leader believes it has.
     @Test
     void theEndOfTieringFencesTheFollowersEarlierFetches() {
