@@ -135,13 +135,13 @@ public final class ReplicaLifecycle implements ImageListener {
         ClusterImage first = metadata.current();
         store.closed().retainHighWatermarks(stored -> trashed.isNeeded(stored, first));
         quarantineStrays(first);
+        List<StoredPartition> kept = store.stored();
         metadata.addListener(this);
-        return metadata.published().thenCompose(_ -> {
+        return metadata.published().thenCompose(_ -> settled()).thenRun(() -> {
             // A replica that has moved away meanwhile was never opened, so no other step removes its files.
-            enqueue(() -> onWorker(() -> {
-                if (latest.appliedIndex() > first.appliedIndex()) quarantineStrays(latest);
-            }));
-            return settled();
+            boolean hasMoved = latest.appliedIndex() > first.appliedIndex()
+                    && kept.stream().anyMatch(stored -> !trashed.isNeeded(stored, latest));
+            if (hasMoved) enqueue(() -> onWorker(() -> quarantineStrays(latest)));
         });
     }
 
