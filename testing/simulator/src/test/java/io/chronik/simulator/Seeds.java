@@ -59,7 +59,8 @@ final class Seeds {
 
     private void printUncombined() {
         for (Feature one : Feature.values()) {
-            Set<Feature> others = EnumSet.range(Feature.values()[0], one);
+            Set<Feature> others = EnumSet.allOf(Feature.class);
+            others.removeIf(other -> other.compareTo(one) > 0);
             combinations.stream().filter(drawn -> drawn.contains(one)).forEach(others::removeAll);
             if (!others.isEmpty()) System.out.printf("simulation: no seed has combined %s with %s%n", one, others);
         }

@@ -94,8 +94,9 @@ public final class Absences implements Activity {
     /// The controller takes an empty directory for a lost disk, and the fault model has only one.
     private boolean isSecondBadDisk(SimulatedNode node) {
         return cluster.nodes().stream()
-                .anyMatch(
-                        other -> other.id() != node.id() && cluster.badMachine().mayLoseData(other.id()));
+                .anyMatch(other -> other.id() != node.id()
+                        && (cluster.badMachine().mayLoseData(other.id())
+                                || (other.hasLostDisk() && !isRegistered(other))));
     }
 
     private boolean isNeeded(SimulatedNode node) {

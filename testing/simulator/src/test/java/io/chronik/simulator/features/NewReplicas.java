@@ -36,7 +36,7 @@ public record NewReplicas(Cluster cluster) implements Activity {
         if (!replicas.contains(node)) replicas.addFirst(node);
         else if (replicas.size() > (chance.percent(10) ? 2 : 3)
                 && !state.moving()
-                && state.isr().contains(node)) replicas.remove(node);
+                && state.isr().contains(node)) replicas.removeIf(node::equals);
         else if (chance.percent(30)) Collections.swap(replicas, 0, replicas.indexOf(node));
         operator.reassign(index, replicas);
         cluster.time().afterMs(chance.between(20, 200), () -> operator.electPreferred(index));
