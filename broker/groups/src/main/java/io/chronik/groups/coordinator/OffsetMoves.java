@@ -26,7 +26,8 @@ import org.apache.kafka.coordinator.group.OffsetAndMetadata;
 /// Each offset is written before its old key is removed, so any prefix of the records loses nothing.
 ///
 /// Removing a key would also drop the offset that an open transaction has sent for it. Such a key is *deferred*: its
-/// committed offset is copied, and it is moved when the transaction has ended.
+/// committed offset is copied, and it is moved when the transaction has ended. Writing a key would override that offset
+/// too, so its restore is *postponed* until then.
 final class OffsetMoves {
     private static final String PARKED_PREFIX = "trash:";
 
@@ -37,9 +38,12 @@ final class OffsetMoves {
     private final List<CoordinatorRecord> records = new ArrayList<>();
     private final Set<TopicPartition> restored = new HashSet<>();
     private final Set<TopicPartition> deferred = new HashSet<>();
+    private final Set<TopicPartition> inTransaction = new HashSet<>();
+    private final List<Deferred> postponed = new ArrayList<>();
 
     /// @param topicId of the topic that had the name
-    record Deferred(String group, TopicPartition key, Uuid topicId) {}
+    /// @param isPostponed whether the key waits for its offset, and not for its removal
+    record Deferred(String group, TopicPartition key, Uuid topicId, boolean isPostponed) {}
 
     /// `trash:<topic id>:<metadata index>`. An image before that index says nothing about the offset.
     private record Parked(Uuid topicId, long index) {
@@ -71,9 +75,11 @@ final class OffsetMoves {
         List<Deferred> found = new ArrayList<>();
         pending.forEach((name, partitions) -> partitions.forEach((partition, offset) -> {
             Uuid topicId = ownerOf(name, offset);
-            if (!hasLostName(topicId, name)) return;
-            found.add(new Deferred(group, new TopicPartition(name, partition), topicId));
-            deferred.add(found.getLast().key);
+            TopicPartition key = new TopicPartition(name, partition);
+            if (hasLostName(topicId, name)) {
+                found.add(new Deferred(group, key, topicId, false));
+                deferred.add(key);
+            } else inTransaction.add(key);
         }));
         return found;
     }
@@ -111,6 +117,11 @@ final class OffsetMoves {
         return records;
     }
 
+    /// Call it after [#records].
+    List<Deferred> postponed() {
+        return postponed;
+    }
+
     /// Moves away the offsets under `name` whose topic is in the trash, or has another name by now.
     private void vacate(String name, Map<Integer, OffsetAndMetadata> partitions) {
         if (!image.trash().idsByName().containsKey(name)) return;
@@ -123,8 +134,8 @@ final class OffsetMoves {
                 remove(name, partition);
             } else if (existing.isPresent() && !existing.get().name().equals(name)) {
                 // A transaction may have advanced it after its copy was restored.
-                restore(existing.get(), partition, offset, !deferred.contains(new TopicPartition(name, partition)));
-                remove(name, partition);
+                if (restore(existing.get(), partition, offset, !deferred.contains(new TopicPartition(name, partition))))
+                    remove(name, partition);
             }
         });
     }
@@ -156,18 +167,25 @@ final class OffsetMoves {
         if (parked.index() > image.appliedIndex()
                 || image.trash().topic(topicId).isPresent()) return;
         offsets.getOrDefault(parked.name(), Map.of()).forEach((partition, offset) -> {
-            image.topic(topicId).ifPresent(topic -> restore(topic, partition, offset, false));
-            remove(parked.name(), partition);
+            TopicImage topic = image.topic(topicId).orElse(null);
+            if (topic == null || restore(topic, partition, offset, false)) remove(parked.name(), partition);
         });
     }
 
-    private void restore(TopicImage topic, int partition, OffsetAndMetadata offset, boolean replacesLower) {
+    /// Returns false if it is postponed.
+    private boolean restore(TopicImage topic, int partition, OffsetAndMetadata offset, boolean replacesLower) {
         OffsetAndMetadata present = offsets.getOrDefault(topic.name(), Map.of()).get(partition);
         boolean committedSince = present != null
                 && ownerOf(topic.name(), present).equals(topic.id())
                 && !(replacesLower && present.committedOffset < offset.committedOffset);
-        if (committedSince || !restored.add(new TopicPartition(topic.name(), partition))) return;
-        write(topic.name(), topic.id(), partition, offset);
+        if (committedSince) return true;
+        TopicPartition key = new TopicPartition(topic.name(), partition);
+        if (inTransaction.contains(key)) {
+            postponed.add(new Deferred(group, key, topic.id(), true));
+            return false;
+        }
+        if (restored.add(key)) write(topic.name(), topic.id(), partition, offset);
+        return true;
     }
 
     /// The commit time is renewed, or `offsets.retention.minutes` could remove the offset of a quiet partition as soon

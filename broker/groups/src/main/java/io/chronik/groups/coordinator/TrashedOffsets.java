@@ -120,7 +120,17 @@ final class TrashedOffsets {
     /// restored topic could find no offset, and reset its position.
     synchronized CompletableFuture<Void> whenCurrent(String group, ClusterImage newest) {
         boolean behind = image.appliedIndex() < newest.appliedIndex() && image.trash() != newest.trash();
-        return behind ? nextImage.thenCompose(_ -> whenCurrent(group, newest)) : catchUp(group);
+        if (behind) return nextImage.thenCompose(_ -> whenCurrent(group, newest));
+        return catchUp(group)
+                .thenCompose(_ -> isPostponed(group)
+                        ? CompletableFuture.failedFuture(Errors.COORDINATOR_LOAD_IN_PROGRESS.exception())
+                        : DONE);
+    }
+
+    private boolean isPostponed(String group) {
+        return !deferred.isEmpty()
+                && deferredIn(library.partitionFor(group)).stream()
+                        .anyMatch(one -> one.isPostponed() && one.group().equals(group));
     }
 
     synchronized void close() {
@@ -201,6 +211,7 @@ final class TrashedOffsets {
         List<CoordinatorRecord> records = new ArrayList<>();
         groups.values().forEach(moves -> records.addAll(moves.records()));
         stale.removeIf(one -> !ofGroup.apply(one.group()).isStale(one.key()));
+        groups.values().forEach(moves -> stale.addAll(moves.postponed()));
         return new CoordinatorResult<>(records, stale, null, true, false);
     }
 
