@@ -91,6 +91,7 @@ public final class LogRepair {
     }
 
     private Result run() throws IOException {
+        survivors.values().forEach(logs -> logs.adoptCurrentIds(plan.image()));
         for (RecoveredPartition partition : plan.partitions()) {
             // The node would take a log that ends below its checkpoint offline, although it is the best one left.
             if (partition.log().damaged()) leader(partition).store().forgetHighWatermark(partition.id());

@@ -17,6 +17,7 @@ public final class LogSurvey {
 
     /// Opens each log that `image` knows, which runs its crash recovery.
     public static Survivor of(SurvivorLogs logs, ClusterImage image) {
+        logs.adoptCurrentIds(image);
         Map<TopicIdPartition, Survivor.Log> found = new HashMap<>();
         for (TopicImage topic : new TreeMap<>(image.topicsByName()).values()) {
             for (int index = 0; index < topic.partitions().size(); index++) {

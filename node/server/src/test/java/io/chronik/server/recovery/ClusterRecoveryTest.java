@@ -10,6 +10,8 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.quorum.QuorumId;
 import io.chronik.quorum.address.NodeAddress;
 import io.chronik.quorum.directory.FenceMarker;
@@ -30,6 +32,7 @@ import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -132,6 +135,29 @@ class ClusterRecoveryTest {
                     .as("five records, the open one, and one marker")
                     .isEqualTo(7);
             assertThat(log.view().aborted(0, 7)).hasSize(1);
+        }
+    }
+
+    @Test
+    void aLogThatStillHasTheFormerIdOfItsTopicIsRecovered() throws IOException {
+        // Given
+        Path node = cluster("c", 3).node(1, 3);
+        var renamed = new TopicIdPartition(new Uuid(6, 6), 0, "renamed");
+        Uuid formerId = StoppedCluster.ORDERS.topicId();
+        StoredMetadata stored = cluster("c", 3).metadata();
+        ClusterImage image = stored.image()
+                .apply(new TrashCommand.TrashTopic(formerId, 0))
+                .apply(new TrashCommand.RestoreTopic(formerId, renamed.topicId(), renamed.topic(), new TreeMap<>()));
+        new StoredMetadata(image.at(100), 1, stored.voters(), stored.listener(), 0)
+                .write(new MetadataDirectory(node).log());
+
+        // When
+        recover(node);
+
+        // Then
+        try (LogStore store = FileLogStore.open(new FileDisk(), node, LogStoreOptions.defaults(), _ -> {});
+                PartitionLog log = store.openOrCreate(renamed, LogSettings.defaults(), 0)) {
+            assertThat(log.view().aborted(0, 5)).as("the open transaction").hasSize(1);
         }
     }
 
