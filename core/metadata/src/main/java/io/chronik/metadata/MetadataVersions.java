@@ -89,6 +89,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short IDENTITIES = LONG_ABSENCES;
     public static final short LOGINS = LONG_ABSENCES;
     public static final short ICEBERG_FORMAT_2 = LONG_ABSENCES;
+    public static final short TRASHED_MIRROR_GAPS = WHOLE_COPIES;
 
     public static final MetadataVersions OF_THIS_RELEASE =
             new MetadataVersions(new Supported(FIRST, WHOLE_COPIES), MetadataVersions::requiredBy);

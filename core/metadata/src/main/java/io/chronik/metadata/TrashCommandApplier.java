@@ -9,6 +9,7 @@ import io.chronik.metadata.TrashCommand.RecordTransactionOutcome;
 import io.chronik.metadata.TrashCommand.RestoreTopic;
 import io.chronik.metadata.TrashCommand.SetTrashedPartitions;
 import io.chronik.metadata.TrashCommand.TrashTopic;
+import io.chronik.metadata.link.LinksImage;
 import io.chronik.metadata.share.AwaitedGroups;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,7 +29,8 @@ final class TrashCommandApplier {
             case TrashTopic delete -> trashTopic(image, delete);
             case RestoreTopic restore -> restoreTopic(image, restore);
             case PurgeTopic(Uuid id) ->
-                image.with(trash.without(trashed(trash, id).id()))
+                withGaps(image, id, LinksImage.EMPTY)
+                        .with(trash.without(trashed(trash, id).id()))
                         .with(image.tiers().withoutTopic(id))
                         .withAwaitedGroups(image.awaitedGroups().minus(id));
             case SetTrashedPartitions set -> image.with(setPartitions(trash, set));
@@ -58,10 +60,17 @@ final class TrashCommandApplier {
         TrashImage trash = image.trash()
                 .with(new TrashedTopic(
                         topic.name(), id, delete.deletedMs(), topic.partitions(), new TreeMap<>(configs), link));
-        return CommandApplier.to(image, new Command.DeleteTopic(id))
+        return withGaps(CommandApplier.to(image, new Command.DeleteTopic(id)), id, image.links())
                 .with(image.tiers())
                 .withAwaitedGroups(image.awaitedGroups())
                 .with(append(trash, id, new TopicDeletion(id, topic.name(), delete.deletedMs(), lastEpoch + 1)));
+    }
+
+    /// Nodes of an older release forget the gaps of a deleted mirror, and all images must be equal.
+    private static ClusterImage withGaps(ClusterImage image, Uuid id, LinksImage source) {
+        return MetadataVersions.finalized(image) < MetadataVersions.TRASHED_MIRROR_GAPS
+                ? image
+                : image.with(image.links().withGapsOf(id, source));
     }
 
     private static TrashImage append(TrashImage trash, Uuid id, TopicDeletion deletion) {
@@ -77,7 +86,7 @@ final class TrashCommandApplier {
                 new Command.CreateTopic(restore.name(), restore.restoredId(), topic.partitions(), restore.configs());
         PMap<Uuid, AwaitedGroups> awaited = image.awaitedGroups();
         AwaitedGroups mark = awaited.get(topic.id());
-        return CommandApplier.to(image, create)
+        return withGaps(CommandApplier.to(image, create), topic.id(), LinksImage.EMPTY)
                 .withAwaitedGroups(
                         mark == null ? awaited : awaited.minus(topic.id()).plus(restore.restoredId(), mark))
                 .with(image.tiers().moved(topic.id(), restore.restoredId()))

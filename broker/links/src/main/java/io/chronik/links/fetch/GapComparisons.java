@@ -25,8 +25,8 @@ import org.slf4j.LoggerFactory;
 
 /// Finds keys whose tombstones the source has removed before they were copied (`docs/design/links.md`). A gap in a
 /// partition is noted in the metadata before it is copied, and the partition is compared with its source
-/// afterwards. Consumers cannot read it in between. Owned by the link's thread; one
-/// comparison at a time runs on a virtual thread.
+/// afterwards. Consumers cannot read it in between. Owned by the link's thread; one comparison at a time runs on a
+/// virtual thread.
 final class GapComparisons {
     private static final Logger LOG = LoggerFactory.getLogger(GapComparisons.class);
     private static final long RETRY_MS = 10_000;
@@ -148,7 +148,10 @@ final class GapComparisons {
         return cluster.metadata().image().links().gapsEnd(id.topicId(), id.partition());
     }
 
+    /// The source's setting is known only while the mirror's follows it.
     private OptionalLong deleteRetentionMs(TopicIdPartition id) {
-        return new LocalProgress(cluster).deleteRetentionMs(id.topic());
+        return cluster.metadata().image().links().followsConfigs(link, id.topic())
+                ? new LocalProgress(cluster).deleteRetentionMs(id.topic())
+                : OptionalLong.empty();
     }
 }

@@ -16,6 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
@@ -162,6 +164,32 @@ class MissedTombstoneTest {
 
             // Then
             assertThat(values(target, "erased")).containsExactly("old");
+        }
+    }
+
+    @Test
+    void theFirstCopyIsComparedIfTheLinkDoesNotFollowTheSourcesRetention(@TempDir Path root) {
+        try (LocalCluster source = new LocalCluster(root.resolve("source"), 1, "log.cleaner.backoff.ms=20");
+                LocalCluster target = new LocalCluster(root.resolve("target"), 1)) {
+            // Given a source with gaps
+            source.createTopic("erased", 1, COMPACTED);
+            configure(source, "erased", "delete.retention.ms", "86400000");
+            for (String value : List.of("first", "second", "third")) write(source, "erased", value);
+            eventually(() -> {
+                source.produce("erased", 1);
+                assertThat(values(source, "erased")).containsExactly("third");
+            });
+            var wasWithheld = new AtomicBoolean();
+            target.nodes().getFirst().context().cluster().metadata().addListener(delta -> {
+                if (!delta.after().links().gapsEnds().isEmpty()) wasWithheld.set(true);
+            });
+
+            // When
+            target.links.create("link", LinkSpec.of(source.address(), Map.of()).withSynced(Set.of()));
+
+            // Then
+            eventually(() -> assertThat(values(target, "erased")).containsExactly("third"));
+            assertThat(wasWithheld).isTrue();
         }
     }
 

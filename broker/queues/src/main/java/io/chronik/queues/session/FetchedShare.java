@@ -12,6 +12,10 @@ import org.jspecify.annotations.Nullable;
 /// One partition of a [ShareSession]: its share partition or the reason why there is none, and what the client was last
 /// told about it.
 final class FetchedShare {
+    private static final ApiError WITHHELD = new ApiError(
+            Errors.OFFSET_NOT_AVAILABLE,
+            "The mirror may have keys that its source has deleted; see `chronik link status`.");
+
     final PartitionId id;
 
     private String topic = "";
@@ -53,9 +57,10 @@ final class FetchedShare {
         return leader;
     }
 
-    /// Fails the partition if its share partition has closed since the fetch began.
-    void checkClosed(ShareCall call, ClusterImage image) {
-        ApiError reason = leader == null ? null : leader.closedBecause();
+    /// Fails the partition if its share partition has closed since the fetch began, or if it is a withheld mirror.
+    void checkReadable(ShareCall call, ClusterImage image) {
+        if (leader == null) return;
+        ApiError reason = image.links().withholds(id.topicId(), id.partition()) ? WITHHELD : leader.closedBecause();
         if (reason != null) fail(isAccessible(image, call.permissions()) ? reason : error);
     }
 

@@ -88,7 +88,7 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
     private void attempt() {
         long waitedMs = shard.lane().nowMs() - arrivedMs;
         ClusterImage now = image.get();
-        for (FetchedShare partition : partitions) partition.checkClosed(call, now);
+        for (FetchedShare partition : partitions) partition.checkReadable(call, now);
         boolean acquired = (waitedMs >= longestWaitMs() || hasMinBytes()) && acquire();
         long leftMs = acquired ? 0 : longestWaitMs() - waitedMs;
         if (leftMs > 0) await(leftMs);

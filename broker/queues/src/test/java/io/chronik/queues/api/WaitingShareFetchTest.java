@@ -7,8 +7,17 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Backoff;
+import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSource;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.net.RecordedRequest;
 import io.chronik.queues.partition.QueueSettings.Delay;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -27,6 +36,33 @@ class WaitingShareFetchTest extends OnQueueNode {
         assertThat(request.waits()).isTrue();
         node.time.advance(1);
         assertThat(summary(request)).isEqualTo("p0");
+    }
+
+    @Test
+    void aWithheldMirrorDeliversNothingUntilItIsCompared() {
+        // Given
+        node.produce(0, 1, 1);
+        node.apply(new LinkCommand.SetLink(new Link(
+                "old",
+                new Uuid(6, 6),
+                LinkSource.of("source:9092", "source", Map.of()),
+                List.of(),
+                List.of(),
+                0,
+                Set.of(),
+                Link.State.ACTIVE)));
+        node.apply(new LinkCommand.SetMirror(
+                new Mirror(QueueNode.TOPIC_ID, "jobs", "old", Uuid.ZERO_UUID, new MirrorState.Paused())));
+        node.apply(new LinkCommand.SetMirrorGaps(QueueNode.TOPIC_ID, 0, 1));
+
+        // When
+        RecordedRequest withheld = ann.send(ann.requests.fetch(0));
+        node.apply(new LinkCommand.SetMirrorGaps(QueueNode.TOPIC_ID, 0, 0));
+        RecordedRequest compared = ann.send(ann.requests.fetch(0));
+
+        // Then
+        assertThat(summary(withheld)).isEqualTo("p0 OFFSET_NOT_AVAILABLE");
+        assertThat(summary(compared)).isEqualTo("p0 0-0x1");
     }
 
     @Test

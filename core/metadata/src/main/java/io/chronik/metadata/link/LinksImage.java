@@ -51,6 +51,16 @@ public record LinksImage(
         return syncs.getOrDefault(link, LinkSync.EMPTY);
     }
 
+    /// Whether the link copies the settings of `topic`, and had no problem with that topic at its last attempt.
+    public boolean followsConfigs(String link, String topic) {
+        return link(link)
+                        .filter(found -> found.synced().contains(Link.Synced.CONFIGS))
+                        .isPresent()
+                && syncOf(link).problems().stream()
+                        .noneMatch(problem ->
+                                problem.topic().isEmpty() || problem.topic().equals(topic));
+    }
+
     /// The offset at which a mirror partition must be compared with its source, because of gaps below it, or 0.
     public long gapsEnd(Uuid topicId, int partition) {
         return gapsEnds.getOrDefault(topicId, HashTreePMap.empty()).getOrDefault(partition, 0L);
@@ -65,10 +75,21 @@ public record LinksImage(
 
     /// The partitions of a topic that [#withholds] applies to, in ascending order.
     public List<Integer> withheldPartitions(Uuid topicId) {
+        return readOnlyMirror(topicId).isPresent() ? partitionsWithGaps(topicId) : List.of();
+    }
+
+    /// The partitions of a topic that have a [#gapsEnd], in ascending order. The trash keeps those of a mirror.
+    public List<Integer> partitionsWithGaps(Uuid topicId) {
         return gapsEnds.getOrDefault(topicId, HashTreePMap.empty()).keySet().stream()
-                .filter(partition -> withholds(topicId, partition))
                 .sorted()
                 .toList();
+    }
+
+    /// Gives a topic the gaps that it has in `source`.
+    public LinksImage withGapsOf(Uuid topicId, LinksImage source) {
+        PMap<Integer, Long> ends = source.gapsEnds.get(topicId);
+        return new LinksImage(
+                links, mirrors, syncs, ends == null ? gapsEnds.minus(topicId) : gapsEnds.plus(topicId, ends));
     }
 
     public LinksImage withGapsEnd(Uuid topicId, int partition, long endOffset) {

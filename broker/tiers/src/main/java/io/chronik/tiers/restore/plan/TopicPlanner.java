@@ -77,6 +77,9 @@ public final class TopicPlanner {
         image.links()
                 .linkOf(topic.id())
                 .ifPresent(link -> notes.add("It was a mirror of the link " + link + ", and accepts writes now."));
+        List<Integer> withheld = image.links().withheldPartitions(topic.id());
+        if (!withheld.isEmpty())
+            notes.add("Its partitions " + withheld + " may have keys that the source of the link had deleted.");
         configs.putAll(target.configs());
         if (!InternalTopics.contains(topic.name())) keepInherited(configs).ifPresent(notes::add);
 

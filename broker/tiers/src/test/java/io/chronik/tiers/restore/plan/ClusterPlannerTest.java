@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
@@ -16,6 +17,10 @@ import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.topics.GroupWaits;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinkSource;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.security.SecurityMode;
 import io.chronik.metadata.share.AwaitedGroups;
@@ -227,6 +232,26 @@ class ClusterPlannerTest {
         assertThat(current.commands(loaded, false)).isEmpty();
         assertThat(new LoadedPartitions(List.of(new LoadedPartitions.Loaded(id, 0, epoch - 1))).commands(image, false))
                 .isEmpty();
+    }
+
+    @Test
+    void theNotesNameThePartitionsOfAMirrorThatMayHaveDeletedKeys() {
+        Uuid id = topic(backup(), "table").id();
+        ClusterImage backup = backup().apply(new LinkCommand.SetLink(new Link(
+                        "old",
+                        new Uuid(6, 6),
+                        LinkSource.of("source:9092", "source", Map.of()),
+                        List.of(),
+                        List.of(),
+                        0,
+                        Set.of(),
+                        Link.State.ACTIVE)))
+                .apply(new LinkCommand.SetMirror(
+                        new Mirror(id, "table", "old", Uuid.ZERO_UUID, new MirrorState.Paused())))
+                .apply(new LinkCommand.SetMirrorGaps(id, 1, 50));
+
+        assertThat(notes(restored(backup, URL, NOW_MS, cluster(3)), "table"))
+                .contains("Its partitions [1] may have keys that the source of the link had deleted.");
     }
 
     @Test

@@ -110,6 +110,7 @@ public final class RestoreDecision {
         checkRetention(configs);
         new MetadataAdmission(image, settings.memory()).admitTopic(request.name(), partitions, configs, () -> {});
         if (!topic.link().isEmpty()) {
+            checkDeletedKeys();
             warnings.add("The topic was a mirror of link " + topic.link()
                     + ". It is an ordinary topic now: it accepts writes, and no longer follows the source.");
         }
@@ -179,6 +180,16 @@ public final class RestoreDecision {
                         .valueIf(ConfigResource.Type.TOPIC, configs, LogComparison.DURABILITY));
         warnOfFewerReplicas(restored);
         return restored;
+    }
+
+    /// The restore promotes a mirror, without the comparison that it was waiting for.
+    private void checkDeletedKeys() {
+        List<Integer> withheld = image.links().partitionsWithGaps(topic.id());
+        if (withheld.isEmpty()) return;
+        String cause = "In " + named(withheld) + ", the mirror may have keys that its source has deleted.";
+        if (!request.force())
+            throw new InvalidRequestException(cause + " With --force, it is restored, and consumers get those keys.");
+        warnings.add(cause);
     }
 
     private InvalidRequestException noReplica(int partition) {

@@ -237,6 +237,21 @@ class TrashDecisionsTest {
     }
 
     @Test
+    void aWithheldMirrorComesBackOnlyByForce() {
+        image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TRASHED_MIRROR_GAPS))
+                .apply(SampleLinks.all().getFirst())
+                .apply(new LinkCommand.SetMirror(
+                        new Mirror(ORDERS, "orders", "old", Uuid.ZERO_UUID, new MirrorState.Paused())))
+                .apply(new LinkCommand.SetMirrorGaps(ORDERS, 0, 10));
+        delete("orders", DELETED_MS);
+        String doubt = "In partition 0, the mirror may have keys that its source has deleted.";
+
+        assertThatThrownBy(() -> restore("orders", false)).hasMessageContainingAll(doubt, "--force");
+        assertThat(restore("orders", true).warnings()).contains(doubt);
+        assertThat(image.links().gapsEnds()).isEmpty();
+    }
+
+    @Test
     void aProtectedTopicIsNotDeleted() {
         set(CONFIGS, TrashSettings.PROTECTION, "true");
 
