@@ -2,6 +2,7 @@ package io.chronik.partitions.fetch;
 
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Invariant;
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -14,9 +15,11 @@ import io.chronik.partitions.fetch.FetchTerms.Client;
 import io.chronik.replication.PartitionView;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// Adds the records to the partitions of a response, up to the offset that the consumer may see.
 final class PartitionReader {
@@ -51,10 +54,15 @@ final class PartitionReader {
             int maxBytes = Math.clamp(terms.maxBytes() - bytes, 0, Math.max(0, target.maxBytes()));
             if (view != null && partition.sizeBytes() == 0 && (maxBytes > 0 || bytes == 0) && !terms.isFull(bytes)) {
                 LogView log = view.whole();
-                if (!mayBlock && needsDisk(partition, log, view.log(), maxBytes, bytes)) return Outcome.NEEDS_DISK;
-                if (mayBlock) log.awaitReadTurn(target.fetchOffset(), maxBytes);
-                partition = read(partition, log, terms.client().limit(view), maxBytes, bytes == 0, terms.client());
-                partitions.set(i, partition);
+                long limit = terms.client().limit(view);
+                do {
+                    long offset = partition.source().readOffset(target, view.leaderEpoch(), limit);
+                    if (!mayBlock && needsDisk(partition, offset, log, view.log(), maxBytes, bytes))
+                        return Outcome.NEEDS_DISK;
+                    if (mayBlock) log.awaitReadTurn(offset, maxBytes);
+                    partition = read(partition, offset, log, maxBytes, bytes == 0, terms.client());
+                    partitions.set(i, partition);
+                } while (skipEmptyBatch(partition, view.leaderEpoch(), limit));
             }
             bytes += partition.sizeBytes();
             urgent |= partition.urgent();
@@ -65,9 +73,25 @@ final class PartitionReader {
         return enough ? Outcome.ENOUGH : Outcome.TOO_LITTLE;
     }
 
+    /// Drops a lone empty batch if the consumer may read beyond it. kafka-go would go back to offset 1 after it.
+    private static boolean skipEmptyBatch(FetchedPartition partition, int leaderEpoch, long limit) {
+        if (partition.sizeBytes() != BatchHeader.SIZE
+                || !(partition.data().records() instanceof SliceRecords(var slice))) return false;
+        long endOffset;
+        try {
+            endOffset = BatchHeader.lastOffset(slice.copy(), 0) + 1;
+        } catch (IOException forTheResponseToReport) {
+            return false;
+        }
+        if (endOffset >= limit) return false;
+        partition.release();
+        partition.data().setRecords(MemoryRecords.EMPTY);
+        partition.source().onEmpty(partition.target(), leaderEpoch, endOffset);
+        return true;
+    }
+
     private static boolean needsDisk(
-            FetchedPartition partition, LogView log, LogView local, int maxBytes, long readBytes) {
-        long offset = partition.target().fetchOffset();
+            FetchedPartition partition, long offset, LogView log, LogView local, int maxBytes, long readBytes) {
         if (log.isInMemory(offset)) return false;
         ReadAhead ahead = partition.source().readAhead;
         if (ahead != null && ahead.expectsMoreThan(VERIFIED_ON_LOOP_BYTES)) return true;
@@ -80,13 +104,12 @@ final class PartitionReader {
     }
 
     private static FetchedPartition read(
-            FetchedPartition partition, LogView log, long limit, int maxBytes, boolean atLeastOne, Client client) {
-        long offset = partition.target().fetchOffset();
+            FetchedPartition partition, long offset, LogView log, int maxBytes, boolean atLeastOne, Client client) {
+        PartitionView view = Objects.requireNonNull(partition.readable());
+        long limit = client.limit(view);
         checkVisible(offset, limit, partition.data(), client.readsCommitted());
         ReadAhead ahead = partition.source().readAhead;
-        PartitionView view = partition.readable();
-        LogSlice verified =
-                ahead == null || view == null ? null : ahead.take(view, offset, limit, maxBytes, atLeastOne);
+        LogSlice verified = ahead == null ? null : ahead.take(view, offset, limit, maxBytes, atLeastOne);
         try {
             return switch (verified != null ? verified : log.tryRead(offset, limit, maxBytes, atLeastOne)) {
                 case LogSlice slice -> {

@@ -33,6 +33,8 @@ final class SessionPartition implements Runnable {
     /// Set and taken by the fetches, outside the monitor.
     volatile @Nullable ReadAhead readAhead;
 
+    private volatile @Nullable EmptyRange empty;
+
     SessionPartition(SessionTopic topic, FetchTarget target, SessionChanges changes) {
         this.topic = topic;
         this.target = target;
@@ -67,6 +69,20 @@ final class SessionPartition implements Runnable {
         return read == null
                 || read.repair().mayHaveGaps()
                 || offset < read.view().log().startOffset();
+    }
+
+    /// In `leaderEpoch`, the log has only empty batches in [fromOffset, toOffset).
+    private record EmptyRange(int leaderEpoch, long fromOffset, long toOffset) {}
+
+    void onEmpty(FetchTarget read, int leaderEpoch, long toOffset) {
+        empty = new EmptyRange(leaderEpoch, read.fetchOffset(), toOffset);
+    }
+
+    /// Where the records for `read` begin. Empty batches are not read again after a wait for the disk or the store.
+    long readOffset(FetchTarget read, int leaderEpoch, long limit) {
+        EmptyRange known = empty;
+        boolean applies = known != null && known.leaderEpoch == leaderEpoch && known.fromOffset == read.fetchOffset();
+        return applies && known.toOffset < limit ? known.toOffset : read.fetchOffset();
     }
 
     /// Returns a view of `found`, after which no change is missed.

@@ -189,6 +189,19 @@ class ReplicatedReadsTest {
     }
 
     @Test
+    void aConsumerGetsNoLoneEmptyBatchIfRecordsFollowInTheNextSegment() {
+        Partition partition = node.follower(0, 1);
+        receive(partition, MemoryRecords.readableRecords(GapBatch.of(0, 5, 1)), 5);
+        partition.lane().execute(partition.tiering()::roll);
+        MemoryRecords next = MemoryRecords.withRecords(5, Compression.NONE, 1, new SimpleRecord(new byte[1]));
+        receive(partition, next, 6);
+
+        RecordedRequest request = fetch(18, 0, "", 0);
+
+        assertThat(only(request).records().sizeInBytes()).isEqualTo(next.sizeInBytes());
+    }
+
+    @Test
     void aFollowerServesUpToItsOwnHighWatermark() {
         // Given
         follower(1);
