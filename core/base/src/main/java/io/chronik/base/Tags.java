@@ -88,6 +88,7 @@ public final class Tags {
     public static final int COMPACTION_LEVEL = 30_241;
     public static final int PURGE_LIMIT = 30_242;
     public static final int LEADER_EPOCHS = 30_244;
+    public static final int COMPACTION_USED_END = 30_246;
     public static final int RETAINED_BYTES = 30_250;
     public static final int MEMBER_CALL = 30_210;
     public static final int COMMIT_MARK = 30_211;

@@ -1,6 +1,7 @@
 package io.chronik.log;
 
 import io.chronik.base.Invariant;
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogCheckpoint;
@@ -14,6 +15,7 @@ import io.chronik.log.cleaner.SegmentCompaction;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -247,7 +249,8 @@ public final class LogCompaction {
     public boolean canContinueFrom(CompactionLevel source) {
         CompactionLevel own = state.level();
         long safeOffset = Math.max(log.extent.end(), own.dedupedEndOffset());
-        return source.purgedEndOffset() <= safeOffset || source.equals(own) || hasNothing();
+        boolean isSame = source.withUsedEnd(own.usedEndOffset()).equals(own);
+        return source.purgedEndOffset() <= safeOffset || isSame || hasNothing();
     }
 
     private boolean hasNothing() {
@@ -258,8 +261,8 @@ public final class LogCompaction {
     void beforeCopying(CompactionLevel source) {
         long endOffset = log.extent.end();
         CompactionLevel own = state.level();
-        if (!source.reachesBeyond(endOffset) && !own.reachesBeyond(endOffset)) return;
-        boolean begins = hasNothing() && source.reachesBeyond(endOffset);
+        if (!source.usesFrom(endOffset) && !own.usesFrom(endOffset)) return;
+        boolean begins = hasNothing() && source.usesFrom(endOffset);
         CompactionLevel next = begins ? source : own.mixedWith(source.from(endOffset));
         if (!next.equals(own)) store(state.withCopied(next));
     }
@@ -273,6 +276,18 @@ public final class LogCompaction {
     void onPrepended(long startOffset) {
         CompactionLevel level = state.level().mixedWith(new CompactionLevel(0, startOffset));
         if (!level.equals(state.level())) store(state.withCopied(level));
+    }
+
+    /// Call it before `batches` are written.
+    void beforeWriting(ByteBuffer batches) {
+        for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at))
+            if (BatchHeader.recordCount(batches, at) == 0) onEmptyBatch(BatchHeader.lastOffset(batches, at) + 1);
+    }
+
+    /// The log gets an empty batch that ends at `endOffset`. So its source was compacted, although a backup or a
+    /// link has no level to pass on.
+    void onEmptyBatch(long endOffset) {
+        if (!state.level().usesFrom(0)) store(state.withCopied(state.level().withUsedEnd(endOffset)));
     }
 
     /// A repair's swap has stored `next`.

@@ -312,6 +312,7 @@ final class SegmentedLog implements PartitionLog {
         long firstOffset = batches.hasRemaining() ? BatchHeader.baseOffset(batches, batches.position()) : baseOffset;
         Invariant.check(
                 firstOffset >= baseOffset, "offset %d would be written after the log end %d", firstOffset, baseOffset);
+        compaction.beforeWriting(batches);
         Segment segment = segments.write(batches, extent.end(), settings, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
         if (indexMemory != null && indexMemory.isShort()) {

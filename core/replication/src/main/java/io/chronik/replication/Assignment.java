@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// otherwise null. `addingCount` of the replicas are being added by a reassignment.
 ///
 /// @param hasElr whether replicas outside the ISR may be elected, so that nothing may be committed
-/// @param followersAdoptProducers whether every replica's release understands [FetchResult.OutOfRange#producers()]
+/// @param followersAdoptProducers whether every replica's release adopts the producers of a [FetchResult.OutOfRange]
 public record Assignment(
         List<Integer> replicas,
         List<Integer> isr,

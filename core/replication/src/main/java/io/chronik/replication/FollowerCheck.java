@@ -1,9 +1,8 @@
 package io.chronik.replication;
 
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.epoch.EpochEnd;
-import io.chronik.log.producer.ProducerSnapshot;
-import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /// The result of a leader's validation of a follower's fetch.
@@ -13,8 +12,8 @@ public sealed interface FollowerCheck {
 
     record Diverged(EpochEnd end, PartitionView view) implements FollowerCheck {}
 
-    /// See [FetchResult.OutOfRange] for `producers`.
-    record OutOfRange(LogStart start, long endOffset, Optional<ProducerSnapshot> producers) implements FollowerCheck {}
+    /// See [FetchResult.OutOfRange] for `history`.
+    record OutOfRange(LogStart start, long endOffset, LogHistory history) implements FollowerCheck {}
 
     /// NOT_LEADER_OR_FOLLOWER, FENCED_LEADER_EPOCH, UNKNOWN_LEADER_EPOCH or STALE_BROKER_EPOCH.
     record Rejected(Errors error) implements FollowerCheck {}

@@ -3,6 +3,7 @@ package io.chronik.replication;
 import io.chronik.base.Invariant;
 import io.chronik.log.PartitionLog.FollowerAppend;
 import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
@@ -14,6 +15,7 @@ import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FetchResult;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,7 +37,8 @@ import org.slf4j.LoggerFactory;
 ///   [ReplicaState#truncateTo] would not allow that, it keeps its data, and asks again until one of the two logs is
 ///   repaired or the leader changes.
 /// - It appends nothing from a leader that has removed tombstones or markers which it needs, and so stays out of the
-///   ISR until it is copied afresh. So does one that would have to truncate records with which it was compacted.
+///   ISR until it is copied afresh. So does one that an unclean election has left with other values than its
+///   leader, because either was compacted with records that are lost.
 final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
@@ -57,6 +60,8 @@ final class Following implements ReplicaRole {
     private boolean hasAppended;
     /// Whether this leader has said where its log starts; see [#isStartInDoubt].
     private boolean isStartChecked;
+    /// Null until this leader has said it; see [#isLevelInDoubt].
+    private @Nullable CompactionLevel leaderLevel;
 
     /// Set while the leader's log contradicts records that were committed here.
     private Optional<Dispute> disputedEnd = Optional.empty();
@@ -81,6 +86,10 @@ final class Following implements ReplicaRole {
 
     Optional<Dispute> dispute() {
         return disputedEnd.isPresent() ? disputedEnd : leaderStart.dispute();
+    }
+
+    boolean hasLeaderStart() {
+        return leaderStart.isReported();
     }
 
     long leaderStartOffset() {
@@ -130,6 +139,10 @@ final class Following implements ReplicaRole {
         become(State.SYNCING);
         if (replica.syncIfNeeded()) return;
         LogView durable = replica.log.view();
+        if (leaderLevel != null && !hasAppended && mayHaveOtherValues(durable, leaderLevel)) {
+            stopAt(DeadEnd.OTHER_HISTORY);
+            return;
+        }
         // This fetch can make it a member of the ISR, whose last batch a crash must not put in doubt.
         if (durable.endOffset() >= leaderHighWatermark) replica.log.confirmEnd();
         learnHighWatermark(durable);
@@ -165,7 +178,7 @@ final class Following implements ReplicaRole {
                         pendingFetchId,
                         assignment.leader(),
                         assignment.leaderEpoch(),
-                        isStartInDoubt(log) ? FetchPoint.NO_OFFSET : log.endOffset(),
+                        isStartInDoubt(log) || isLevelInDoubt(log) ? FetchPoint.NO_OFFSET : log.endOffset(),
                         log.endOffset() == uncheckedEndOffset ? -1 : lastFetchedEpoch(log),
                         log.startOffset(),
                         knownHighWatermark,
@@ -175,11 +188,16 @@ final class Following implements ReplicaRole {
     /// Whether this log may have deleted offsets that an unclean leader has given to new records. An empty log has no
     /// leader epoch that could show it, so it acknowledges nothing before it has compared the log start offsets.
     private boolean isStartInDoubt(LogView log) {
-        return !isStartChecked
-                && log.startOffset() == log.endOffset()
-                && log.startOffset() > 0
-                && mayHaveOtherHistory(log)
-                && !replica.assignment().isr().contains(replica.self);
+        return !isStartChecked && log.startOffset() == log.endOffset() && log.startOffset() > 0 && isReturning(log);
+    }
+
+    /// Whether this log acknowledges nothing before it knows the leader's level, because of [#mayHaveOtherValues].
+    private boolean isLevelInDoubt(LogView log) {
+        return leaderLevel == null && !hasAppended && log.startOffset() < log.endOffset() && isReturning(log);
+    }
+
+    private boolean isReturning(LogView log) {
+        return mayHaveOtherHistory(log) && !replica.assignment().isr().contains(replica.self);
     }
 
     /// Whether an unclean election may have replaced what this replica takes to be committed.
@@ -243,8 +261,9 @@ final class Following implements ReplicaRole {
         if (isReportSent) settledOffset = FetchPoint.NO_REPORT;
         purgeLimit = fetched.purgeLimit().orElse(purgeLimit);
         restartIfLeaderStartsAtEnd(fetched);
-        if (!replica.log.compaction().canContinueFrom(fetched.history().level()) || isCopyOfLostLog(fetched)) {
-            stopAt(DeadEnd.MISSED_TOMBSTONES);
+        if (!replica.log.compaction().canContinueFrom(fetched.history().level())) {
+            // An outdated log is deleted at once, but this one may have records that no other has.
+            stopAt(mayHaveOtherHistory(replica.log.view()) ? DeadEnd.OTHER_HISTORY : DeadEnd.MISSED_TOMBSTONES);
             return;
         }
         if (!hasAppended && isEndInDoubt(fetched) && dropUnprovenEnd()) return;
@@ -288,19 +307,19 @@ final class Following implements ReplicaRole {
         return true;
     }
 
-    /// Whether this is part of a log that was compacted with later records, which an unclean election may have lost.
-    private boolean isCopyOfLostLog(FetchResult.Records fetched) {
-        LogView log = replica.log.view();
-        return log.compactionLevel().dedupedEndOffset()
-                        > fetched.history().level().dedupedEndOffset()
-                && lacksValuesWithout(log.endOffset(), log);
+    /// Whether only one of the two logs was compacted with later offsets, which an unclean election may have lost. The
+    /// other one would keep the values that those have replaced. A copy of the leader has the leader's offset.
+    private static boolean mayHaveOtherValues(LogView own, CompactionLevel leader) {
+        CompactionLevel level = own.compactionLevel();
+        return (level.usesFrom(own.endOffset()) || leader.usesFrom(own.endOffset()))
+                && level.usedEndOffset() != leader.usedEndOffset()
+                && own.startOffset() < own.endOffset();
     }
 
     /// Whether compaction has removed values below `endOffset` for records that an unclean leader need not have.
     private boolean lacksValuesWithout(long endOffset, LogView log) {
         return endOffset > log.startOffset()
-                && endOffset
-                        < Math.max(log.cleanEndOffset(), log.compactionLevel().dedupedEndOffset())
+                && (endOffset < log.cleanEndOffset() || log.compactionLevel().usesFrom(endOffset))
                 && replica.assignment().uncleanEpoch() > log.lastEpoch();
     }
 
@@ -322,17 +341,22 @@ final class Following implements ReplicaRole {
     }
 
     private void onOutOfRange(FetchResult.OutOfRange range) {
+        if (isLevelInDoubt(replica.log.view())) {
+            leaderLevel = range.history().level();
+            syncThenFetch();
+            return;
+        }
         long startOffset = range.leaderStart().offset();
         long ownEnd = replica.log.view().endOffset();
         if (isStartInDoubt(replica.log.view())) {
-            long uploadedEnd = replica.remote().isServed() ? replica.remote().endOffset() : 0;
-            if (ownEnd > Math.max(startOffset, uploadedEnd)) {
+            if (ownEnd > startOffset) {
                 stopAt(DeadEnd.OTHER_HISTORY);
                 return;
             }
             isStartChecked = true;
         }
-        if (ownEnd < startOffset || (ownEnd == startOffset && range.producers().isPresent())) restart(range, ownEnd);
+        if (ownEnd < startOffset
+                || (ownEnd == startOffset && range.history().producers().isPresent())) restart(range, ownEnd);
         else truncateTo(Math.min(range.leaderEndOffset(), ownEnd));
     }
 
@@ -343,7 +367,7 @@ final class Following implements ReplicaRole {
                 && replica.assignment().uncleanEpoch() <= replica.highWatermarkEpoch();
         if (leaderStart.permits(ownEnd)) {
             restartAt(range.leaderStart());
-            range.producers().ifPresent(replica.log.tiering()::adoptProducers);
+            range.history().producers().ifPresent(replica.log.tiering()::adoptProducers);
             syncThenFetch();
         } else if (isCommitted) {
             uncheckedEndOffset = ownEnd;

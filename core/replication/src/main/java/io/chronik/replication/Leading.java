@@ -4,10 +4,12 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
@@ -376,10 +378,11 @@ final class Leading implements ReplicaRole {
         boolean skipsRecords = assignment.followersAdoptProducers()
                 && (position.fetchOffset() < log.startOffset() || mayDivergeBelowStart(position, view));
         if (inside && !skipsRecords) return Optional.empty();
-        return Optional.of(new FollowerCheck.OutOfRange(
-                view.localStart(),
-                log.endOffset(),
-                skipsRecords ? Optional.of(replica.log.tiering().producersAtStart()) : Optional.empty()));
+        LogHistory history = new LogHistory(
+                LeaderEpochHistory.EMPTY,
+                log.compactionLevel(),
+                skipsRecords ? Optional.of(replica.log.tiering().producersAtStart()) : Optional.empty());
+        return Optional.of(new FollowerCheck.OutOfRange(view.localStart(), log.endOffset(), history));
     }
 
     /// Whether the follower's log ends at the local start, in an epoch that this log can no longer confirm. Its last

@@ -95,7 +95,7 @@ public record PartitionView(
         CompactionLevel level = levelAfterRead();
         return new LogHistory(
                 log.epochs().startingFrom(offset),
-                level.reachesBeyond(offset) ? level : CompactionLevel.NONE,
+                level.usesFrom(offset) ? level : CompactionLevel.NONE,
                 Optional.empty());
     }
 

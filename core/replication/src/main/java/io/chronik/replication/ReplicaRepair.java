@@ -42,7 +42,7 @@ public final class ReplicaRepair extends ReplicaPart {
         return log.sizeBytes() > 0
                 && (replica.log.compaction().isEnabled()
                         || log.cleanEndOffset() > 0
-                        || log.compactionLevel().reachesBeyond(0));
+                        || log.compactionLevel().usesFrom(0));
     }
 
     /// Empty if the replica is in another leader epoch, is damaged, or may still have records that an unclean election

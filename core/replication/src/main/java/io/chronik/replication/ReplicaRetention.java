@@ -65,6 +65,7 @@ public final class ReplicaRetention extends ReplicaPart {
     public long deleteOldSegments(long keptOffset) {
         if (replica.isClosed()
                 || replica.assignment().equals(Assignment.NONE)
+                || replica.awaitsHistoryCheck()
                 || replica.partition.tiering().isInDoubt()) return 0;
         replica.adoptRemoteStart();
         long limitOffset = Math.min(replica.expirableEndOffset(), keptOffset);

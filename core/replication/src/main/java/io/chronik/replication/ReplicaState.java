@@ -126,6 +126,14 @@ final class ReplicaState {
         unstoredStartOffset = 0;
     }
 
+    /// Whether it may have records that an unclean election has lost, and no leader has checked its position since. The
+    /// object store may then have other records at the same offsets.
+    boolean awaitsHistoryCheck() {
+        return assignment.uncleanEpoch() > highWatermarkEpoch
+                && !assignment.isr().contains(self)
+                && !(role instanceof Following following && following.hasLeaderStart());
+    }
+
     /// How far the local log may be deleted. The producers of unseen batches can still retry them as long as the
     /// object store serves them, so those are repaired first.
     long deletableEndOffset() {

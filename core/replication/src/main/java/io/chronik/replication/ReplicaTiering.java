@@ -63,7 +63,7 @@ public final class ReplicaTiering extends ReplicaPart {
     /// Deletes the local segments below `endOffset` that are in the object store, and returns the bytes freed.
     public long dropUploaded(long endOffset) {
         RemotePart remote = replica.remote();
-        if (replica.isClosed() || !remote.isServed()) return 0;
+        if (replica.isClosed() || !remote.isServed() || replica.awaitsHistoryCheck()) return 0;
         replica.deleteBelow(Math.min(Math.min(endOffset, remote.endOffset()), replica.deletableEndOffset()));
         return replica.partition
                 .retention()

@@ -9,6 +9,7 @@ import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
 import io.chronik.log.TestSettings;
 import io.chronik.log.batch.EndMarker;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.config.LogSettings;
@@ -330,11 +331,11 @@ class AbsentReplicaTest {
 
         // When
         follower.partition.assign(new Assignment(List.of(1, 2), List.of(1), 1, 1, 1, 1));
-        follower.partition.onFetched(new FetchResult.Records(
-                follower.peers.lastPoint().fetchId(), MemoryRecords.EMPTY, 2, LogStart.confirmed(0)));
+        follower.partition.onFetched(new FetchResult.OutOfRange(
+                follower.peers.lastPoint().fetchId(), LogStart.confirmed(0), 2, LogHistory.NONE));
 
         // Then
-        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
     }
 
     @Test

@@ -26,10 +26,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.ControlRecordType;
+import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Copies of a compacted partition. In its history, offset 0 is from leader epoch 0, offsets 1 and 2 are from epoch 1,
@@ -83,6 +86,10 @@ class CopiedLogTest {
 
         void compact() {
             log.roll();
+            compactSealed();
+        }
+
+        void compactSealed() {
             Compaction compaction = log.compaction()
                     .prepare(log.view().endOffset(), Long.MAX_VALUE, 10_000)
                     .orElseThrow();
@@ -134,8 +141,8 @@ class CopiedLogTest {
                 new FollowerPosition(2, 1, CURRENT_EPOCH, point.fetchOffset(), point.lastFetchedEpoch(), 0));
         if (check instanceof FollowerCheck.Diverged(var end, var _))
             return new FetchResult.Diverged(point.fetchId(), end.epoch(), end.endOffset());
-        if (check instanceof FollowerCheck.OutOfRange(var start, long end, var producers))
-            return new FetchResult.OutOfRange(point.fetchId(), start, end, producers);
+        if (check instanceof FollowerCheck.OutOfRange(var start, long end, var history))
+            return new FetchResult.OutOfRange(point.fetchId(), start, end, history);
         PartitionView view = ((FollowerCheck.Serve) check).view();
         try (LogSlice slice = view.log().read(point.fetchOffset(), Long.MAX_VALUE, 1, true)) {
             return new FetchResult.Records(
@@ -227,6 +234,66 @@ class CopiedLogTest {
     }
 
     @Test
+    void aReplicaIsCopiedAfreshIfItsUncleanLeaderIsHalfACopyOfACompactedLog() throws IOException {
+        copyHalfOfCompactedLog(leader);
+        follower.add(batch(0, 0, "balance", "committed"), batch(1, 0, "other", "v1"), batch(2, 0, "last", "v2"));
+        Partition complete = follower.start(3, CURRENT_EPOCH, 1);
+
+        replicate(leader.start(3, CURRENT_EPOCH, 1), complete);
+
+        assertThat(leader.peers.proposals).as("ISR changes").isEmpty();
+        assertThat(complete.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
+    }
+
+    @Test
+    void aNewCopyOfSuchALeaderGoesOnAfterARestart() throws IOException {
+        // Given
+        copyHalfOfCompactedLog(leader);
+        Partition leading = leader.start(3, CURRENT_EPOCH, 1);
+        replicate(leading, follower.start(0, CURRENT_EPOCH, 1));
+        follower.restart();
+        Partition copy = follower.start(3, CURRENT_EPOCH, 1);
+
+        // When
+        replicate(leading, copy);
+
+        // Then
+        assertThat(copy.repair().deadEnd()).isEmpty();
+        assertThat(follower.values()).containsExactly("0=committed", "2=v2");
+    }
+
+    /// The source has removed offset 1 for a record at offset 8, which the replica does not get.
+    private static void copyHalfOfCompactedLog(Replica replica) throws IOException {
+        replica.add(batch(0, 0, "balance", "committed"));
+        replica.add(
+                new LogHistory(LeaderEpochHistory.EMPTY, new CompactionLevel(0, 9), Optional.empty()),
+                batch(2, 0, "last", "v2"));
+        replica.restart();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"COMMIT", "ABORT"})
+    void aReplicaThatWasCompactedWithALostMarkerIsCopiedAfresh(ControlRecordType outcome) throws IOException {
+        // Given
+        var update = new SimpleRecord(1, "balance".getBytes(UTF_8), "new".getBytes(UTF_8));
+        for (Replica replica : List.of(leader, follower))
+            replica.add(
+                    batch(0, 0, "balance", "old"),
+                    MemoryRecords.withTransactionalRecords(1, Compression.NONE, PRODUCER, (short) 0, 0, 0, update));
+        follower.log.roll();
+        follower.add(MemoryRecords.withEndTransactionMarker(
+                2, 1, 0, PRODUCER, (short) 0, new EndTransactionMarker(outcome, 0)));
+        follower.compactSealed();
+        Partition returned = follower.start(3, CURRENT_EPOCH, 1);
+
+        // When
+        replicate(leader.start(2, CURRENT_EPOCH, 1), returned);
+
+        // Then
+        assertThat(returned.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
+    }
+
+    @Test
     void aLeaderLearnsTheEpochOfTheReplicaThatItHasShutOut() throws IOException {
         // Given
         leader.addCompactedByOlderRelease(LeaderEpochHistory.EMPTY);
@@ -281,6 +348,28 @@ class CopiedLogTest {
 
         assertThat(follower.start(5, 3, 1).repair().committedEpochs(CURRENT_EPOCH))
                 .isEmpty();
+    }
+
+    @Test
+    void aLogThatGetsAnEmptyBatchWithoutALevelKnowsThatItHasGaps() throws IOException {
+        follower.add(MemoryRecords.readableRecords(GapBatch.of(0, 3, 0)));
+        follower.restart();
+
+        follower.log.configure(LogSettings.defaults());
+
+        assertThat(follower.start(3, -1, 1).repair().mayHaveGaps()).isTrue();
+    }
+
+    @Test
+    void aFollowerThatHasCaughtUpOverCompactedBatchesIsCopiedAfreshIfTheirSuccessorsAreLost() throws IOException {
+        leader.add(batch(0, 0, "balance", "committed"), batch(1, 0, "other", "v1"), batch(2, 0, "last", "v2"));
+        copyHalfOfCompactedLog(follower);
+        follower.add(batch(8, 0, "other", "lost"));
+        Partition returned = follower.start(9, CURRENT_EPOCH, 1);
+
+        replicate(leader.start(3, CURRENT_EPOCH, 1), returned);
+
+        assertThat(returned.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
     }
 
     @Test

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.TestSettings;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.replication.append.Acks;
@@ -15,7 +16,6 @@ import io.chronik.replication.fetch.FetchResult;
 import io.chronik.replication.fetch.FollowerPosition;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
@@ -202,8 +202,8 @@ class FollowingPartitionTest extends OneReplica {
 
         // When
         if (successor.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0))
-                instanceof FollowerCheck.OutOfRange(var start, long end, var producers)) {
-            partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), start, end, producers));
+                instanceof FollowerCheck.OutOfRange(var start, long end, var history)) {
+            partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), start, end, history));
         }
         partition.assign(led(SELF, 3, 3, SELF));
         partition.append(Batches.idempotent(7, 0, 0, "uncommitted"), Acks.ALL, TIMEOUT_MS, answers::add);
@@ -219,8 +219,8 @@ class FollowingPartitionTest extends OneReplica {
         followWithTwoRecords();
 
         // When
-        partition.onFetched(new FetchResult.OutOfRange(
-                peers.lastPoint().fetchId(), LogStart.confirmed(100), 200, Optional.empty()));
+        partition.onFetched(
+                new FetchResult.OutOfRange(peers.lastPoint().fetchId(), LogStart.confirmed(100), 200, LogHistory.NONE));
         syncer.runRound();
 
         // Then

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.TestSettings;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.producer.ProducerSnapshot;
 import io.chronik.replication.append.Acks;
 import io.chronik.replication.fetch.DeadEnd;
@@ -121,7 +123,7 @@ class LeaderStartTest extends OneReplica {
         follow(-1, 9L * BATCH_BYTES);
 
         partition.onFetched(new FetchResult.OutOfRange(
-                peers.lastPoint().fetchId(), new LogStart(20, 0), batches * BATCH_BYTES, 30, Optional.empty()));
+                peers.lastPoint().fetchId(), new LogStart(20, 0), batches * BATCH_BYTES, 30, LogHistory.NONE));
 
         assertThat(partition.view().startOffset()).isEqualTo(expected);
     }
@@ -241,7 +243,10 @@ class LeaderStartTest extends OneReplica {
                 peers.lastPoint().fetchId(),
                 new LogStart(offset, 0),
                 offset,
-                Optional.of(new ProducerSnapshot(offset, List.of()))));
+                new LogHistory(
+                        LeaderEpochHistory.EMPTY,
+                        CompactionLevel.NONE,
+                        Optional.of(new ProducerSnapshot(offset, List.of())))));
     }
 
     private void fetch(long nodeEpoch, long startOffset) {

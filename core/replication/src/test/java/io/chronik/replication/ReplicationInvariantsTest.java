@@ -8,6 +8,7 @@ import io.chronik.log.Batches;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.TestLogs;
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.read.LogView;
@@ -139,7 +140,7 @@ class ReplicationInvariantsTest extends OneReplica {
         // Given
         LogStart insideBatch = LogStart.confirmed(1);
         partition.assign(led(OTHER, 1, 1, OTHER));
-        partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), insideBatch, 2, Optional.empty()));
+        partition.onFetched(new FetchResult.OutOfRange(peers.lastPoint().fetchId(), insideBatch, 2, LogHistory.NONE));
         var batch = Batches.of(1_000, "deleted", "kept");
         batch.batches().iterator().next().setPartitionLeaderEpoch(1);
         disk.faults((_, path) -> {

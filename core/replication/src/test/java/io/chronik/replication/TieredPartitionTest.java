@@ -3,6 +3,8 @@ package io.chronik.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.Batches;
+import io.chronik.log.checkpoint.LogHistory;
+import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.config.LogSettings.SegmentSettings;
@@ -12,6 +14,7 @@ import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
 import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
+import io.chronik.replication.fetch.DeadEnd;
 import io.chronik.replication.fetch.FetchResult;
 import io.chronik.replication.fetch.FollowerPosition;
 import java.io.IOException;
@@ -73,6 +76,38 @@ class TieredPartitionTest extends OneReplica {
         assertThat(beforeUpload).isZero();
         assertThat(tiered.view().log().startOffset()).isEqualTo(3);
         assertThat(tiered.view().startOffset()).isZero();
+    }
+
+    private void returnAfterUncleanElection() {
+        tiered.tiering().assign(served(0, 9, 2));
+        tiered.assign(new Assignment(List.of(SELF, OTHER), List.of(OTHER), OTHER, 2, 2, 2));
+    }
+
+    @Test
+    void aReturningReplicaDoesNotTakeItsLostRecordsForUploaded() {
+        leadWithRecords(5);
+        returnAfterUncleanElection();
+
+        tiered.retention().deleteOldSegments();
+        var _ = tiered.tiering().dropUploaded(5);
+
+        assertThat(tiered.view().log().startOffset()).isZero();
+    }
+
+    @Test
+    void oneThatHasDeletedThemDoesNotGoOnWithTheirProducers() {
+        // Given
+        leadWithRecords(5);
+        tiered.tiering().assign(served(0, 5, 1));
+        var _ = tiered.tiering().dropUploaded(5);
+        returnAfterUncleanElection();
+
+        // When
+        tiered.onFetched(
+                new FetchResult.OutOfRange(peers.lastPoint().fetchId(), LogStart.confirmed(2), 9, LogHistory.NONE));
+
+        // Then
+        assertThat(tiered.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
     }
 
     @Test
@@ -218,7 +253,7 @@ class TieredPartitionTest extends OneReplica {
         Partition fresh = open(TIERED, 1);
         fresh.assign(led(OTHER, 1, 1, OTHER));
         fresh.onFetched(new FetchResult.OutOfRange(
-                peers.lastPoint().fetchId(), rejection.start(), rejection.endOffset(), rejection.producers()));
+                peers.lastPoint().fetchId(), rejection.start(), rejection.endOffset(), rejection.history()));
 
         // When
         fresh.assign(elected(2, -1));
@@ -245,7 +280,7 @@ class TieredPartitionTest extends OneReplica {
         // When
         var rejection = (FollowerCheck.OutOfRange) tiered.onFollowerFetch(new FollowerPosition(OTHER, 1, 2, 1, 1, 0));
         deposed.onFetched(new FetchResult.OutOfRange(
-                peers.lastPoint().fetchId(), rejection.start(), rejection.endOffset(), rejection.producers()));
+                peers.lastPoint().fetchId(), rejection.start(), rejection.endOffset(), rejection.history()));
         deposed.assign(elected(3, -1));
         write(deposed, Batches.idempotent(PRODUCER, 0, 0, "uncommitted"));
 

@@ -91,7 +91,10 @@ record TrashedReplicas(int nodeId, LogStore store) {
             // The settings may be those of another topic of this name. None of them decides what is deleted here.
             PartitionLog log = store.openOrCreate(id, settings.logSettings(image, topic.name()), nowMs);
             try {
-                if (log.view().damaged()) continue;
+                PartitionImage state = topic.partitions().get(index);
+                boolean mayHaveLostRecords =
+                        state.uncleanEpoch() > log.view().lastEpoch() && !state.isCandidate(nodeId);
+                if (log.view().damaged() || mayHaveLostRecords) continue;
                 log.tiering().setUploaded(new Uploaded(remote.endOffset(), remote.newestMs()));
                 log.advanceStartOffset(Math.min(remote.endOffset(), store.highWatermark(log)));
                 freedBytes += log.retention().deleteOldSegments(log.view().startOffset(), nowMs);

@@ -63,7 +63,12 @@ final class ScrubSkip extends ClientCommand {
             if (status.skippedOffsets() == 0)
                 throw new Failure(
                         "nothing was skipped at " + range + "; `chronik scrub status` lists what has no intact copy");
-            output.show(status, out -> out.println("Skipped " + status.skippedOffsets() + " of the " + range + "."));
+            output.show(status, out -> {
+                out.println("Skipped " + status.skippedOffsets() + " of the " + range + ".");
+                if (force)
+                    out.println(
+                            "A replica that is down may still have them. When it is back, run: chronik scrub start");
+            });
             return 0;
         }
     }

@@ -51,19 +51,20 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
                         level.purgedEndOffset(),
                         level.dedupedEndOffset(),
                         firstExpiry.endOffset,
-                        firstExpiry.horizonMs)
+                        firstExpiry.horizonMs,
+                        level.usedEndOffset())
                 .map(String::valueOf)
                 .toList();
     }
 
-    /// An older release wrote only the first of the [#words].
+    /// An older release wrote only the first of the [#words], or all but the last.
     public static CleanerState parse(List<String> words) {
         long[] numbers = words.stream().mapToLong(Long::parseLong).toArray();
-        return numbers.length == 1
-                ? assumed(numbers[0])
-                : new CleanerState(
-                        numbers[0],
-                        new CompactionLevel(numbers[1], numbers[2]),
-                        new FirstExpiry(numbers[3], numbers[4]));
+        if (numbers.length == 1) return assumed(numbers[0]);
+        CompactionLevel level = new CompactionLevel(numbers[1], numbers[2]);
+        return new CleanerState(
+                numbers[0],
+                numbers.length > 5 ? level.withUsedEnd(numbers[5]) : level,
+                new FirstExpiry(numbers[3], numbers[4]));
     }
 }

@@ -14,9 +14,4 @@ public record LogHistory(LeaderEpochHistory epochs, CompactionLevel level, Optio
     /// The history of a source that has lost no batch, or whose release sends none.
     public static final LogHistory NONE =
             new LogHistory(LeaderEpochHistory.EMPTY, CompactionLevel.NONE, Optional.empty());
-
-    /// What a copy needs of the batches that its source has deleted at its start.
-    public static LogHistory of(ProducerSnapshot producers) {
-        return new LogHistory(NONE.epochs, NONE.level, Optional.of(producers));
-    }
 }

@@ -160,14 +160,17 @@ public final class SegmentCompaction implements Compaction {
             KeyScan keys = scan(reader);
             long dedupedEndOffset = Math.max(before.level().dedupedEndOffset(), cleanEndOffset);
             var keptHeaders = new KeptHeaders(history);
-            var filter = new CompactionFilter(keys, new TransactionSweep(log), keptHeaders, policy, dedupedEndOffset);
+            var transactions = new TransactionSweep(log);
+            var filter = new CompactionFilter(keys, transactions, keptHeaders, policy, dedupedEndOffset);
             var check = new CompactionCheck(keys, new TransactionSweep(log), keptHeaders, policy, cleanEndOffset);
             BatchFilter batches = aroundFilter.apply(batch -> isMapped(batch) ? filter.apply(batch) : batch);
             for (List<Segment> group :
                     SegmentGroups.of(mapped(), merges ? settings.segment().bytes() : 0))
                 copy(reader, group, filter, batches, check);
             long purgedEndOffset = Math.max(before.level().purgedEndOffset(), filter.purgedEndOffset());
-            CompactionLevel level = new CompactionLevel(purgedEndOffset, dedupedEndOffset);
+            long usedEndOffset = transactions.hasUnended() ? log.endOffset() : dedupedEndOffset;
+            CompactionLevel level = new CompactionLevel(
+                    purgedEndOffset, dedupedEndOffset, Math.max(before.level().usedEndOffset(), usedEndOffset));
             check.checkLevel(level);
             hasPurged = filter.purgedEndOffset() > 0;
             after = new CleanerState(Math.max(before.cleanEndOffset(), cleanEndOffset), level, filter.firstExpiry());

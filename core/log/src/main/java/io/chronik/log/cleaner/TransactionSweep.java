@@ -61,4 +61,9 @@ final class TransactionSweep {
         aborting.remove(producerId);
         return !unended.remove(producerId);
     }
+
+    /// Whether a transaction has batches among those that were processed, and its marker behind them.
+    boolean hasUnended() {
+        return !unended.isEmpty();
+    }
 }

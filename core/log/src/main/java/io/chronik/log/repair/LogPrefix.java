@@ -33,6 +33,7 @@ public final class LogPrefix implements AutoCloseable {
     private LeaderEpochHistory epochs = LeaderEpochHistory.EMPTY;
     private long baseOffset = -1;
     private long nextOffset = -1;
+    private boolean hasEmptyBatch;
     private boolean isFinished;
 
     public LogPrefix(LogState log, LogSettings settings) {
@@ -96,6 +97,7 @@ public final class LogPrefix implements AutoCloseable {
         long offset = BatchHeader.baseOffset(batch, 0);
         nextOffset = BatchHeader.lastOffset(batch, 0) + 1;
         epochs = epochs.begin(BatchHeader.leaderEpoch(batch, 0), offset);
+        hasEmptyBatch |= BatchHeader.recordCount(batch, 0) == 0;
         if (offset < storedOffset) write(batch, appendedMs);
     }
 
@@ -131,6 +133,10 @@ public final class LogPrefix implements AutoCloseable {
         return files.directory().list().stream()
                 .noneMatch(name -> name.endsWith(PartitionDirectory.LOG_SUFFIX)
                         && files.directory().file(name).compareTo(first) < 0);
+    }
+
+    public boolean hasEmptyBatch() {
+        return hasEmptyBatch;
     }
 
     public long baseOffset() {

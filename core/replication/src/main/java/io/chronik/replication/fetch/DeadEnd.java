@@ -4,10 +4,9 @@ package io.chronik.replication.fetch;
 public enum DeadEnd {
     /// It ends below the leader's log start offset, with records that have not expired here.
     BELOW_LEADERS_START,
-    /// It has records that were never committed, or it has compacted or deleted records that an unclean election has
-    /// lost. No truncation can undo that.
+    /// It has records that were never committed, or has deleted records that an unclean election has lost. Or either
+    /// it or its leader was compacted with such records. No truncation can undo that.
     OTHER_HISTORY,
-    /// The leader has removed tombstones or transaction markers that it never got. Or it is a partial copy of a log
-    /// that was compacted with records which an unclean election has lost.
+    /// The leader has removed tombstones or transaction markers that it never got.
     MISSED_TOMBSTONES
 }

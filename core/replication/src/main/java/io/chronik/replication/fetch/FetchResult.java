@@ -3,7 +3,6 @@ package io.chronik.replication.fetch;
 import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.cleaner.PurgeLimit;
-import io.chronik.log.producer.ProducerSnapshot;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -38,18 +37,13 @@ public sealed interface FetchResult {
     record Diverged(long fetchId, int epoch, long endOffset) implements FetchResult {}
 
     /// The fetch offset is outside the leader's log, [leaderStart, leaderEndOffset].
-    /// `producers` is their state at that start offset, if the follower must restart its log there.
+    /// `history` has the leader's level, and its producers at that start offset if the follower must restart there.
     record OutOfRange(
-            long fetchId,
-            LogStart leaderStart,
-            long leaderRetainedBytes,
-            long leaderEndOffset,
-            Optional<ProducerSnapshot> producers)
+            long fetchId, LogStart leaderStart, long leaderRetainedBytes, long leaderEndOffset, LogHistory history)
             implements FetchResult {
         /// From a leader that has not said what it retains.
-        public OutOfRange(
-                long fetchId, LogStart leaderStart, long leaderEndOffset, Optional<ProducerSnapshot> producers) {
-            this(fetchId, leaderStart, 0, leaderEndOffset, producers);
+        public OutOfRange(long fetchId, LogStart leaderStart, long leaderEndOffset, LogHistory history) {
+            this(fetchId, leaderStart, 0, leaderEndOffset, history);
         }
     }
 

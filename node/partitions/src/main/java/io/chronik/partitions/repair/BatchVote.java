@@ -42,6 +42,7 @@ record BatchVote(Map<Integer, List<Fingerprint>> outvoted, List<Fingerprint> dis
         for (int i = 0; i < sorted.size(); i++) {
             Fingerprint batch = sorted.get(i);
             for (int k = i + 1; k < sorted.size() && sorted.get(k).baseOffset() < batch.endOffset(); k++) {
+                if (!batch.contradicts(sorted.get(k))) continue;
                 rivals.computeIfAbsent(batch, _ -> new ArrayList<>()).add(sorted.get(k));
                 rivals.computeIfAbsent(sorted.get(k), _ -> new ArrayList<>()).add(batch);
             }

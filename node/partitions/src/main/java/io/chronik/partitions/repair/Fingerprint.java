@@ -2,6 +2,7 @@ package io.chronik.partitions.repair;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.GapBatch;
+import io.chronik.log.read.LogView;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -10,16 +11,28 @@ import java.util.Optional;
 public record Fingerprint(long baseOffset, long endOffset, long hash) {
     private static final long MULTIPLIER = 0x9e3779b97f4a7c15L;
 
-    /// Empty for a batch that compaction or a skip has changed, since replicas may differ in those.
-    public static Optional<Fingerprint> of(ByteBuffer buffer, int at) {
+    static final long SKIPPED = -1;
+
+    /// Empty for a batch that compaction has changed, since replicas may differ in those. Where `log` is compacted,
+    /// skipped offsets cannot be told from those.
+    public static Optional<Fingerprint> of(ByteBuffer buffer, int at, LogView log) {
         long base = BatchHeader.baseOffset(buffer, at);
         long end = BatchHeader.lastOffset(buffer, at) + 1;
-        if (BatchHeader.recordCount(buffer, at) != end - base
-                || BatchHeader.hasDeleteHorizon(buffer, at)
-                || GapBatch.isAt(buffer, at)) return Optional.empty();
+        if (GapBatch.isAt(buffer, at)) {
+            boolean mayBeCompacted =
+                    base < log.cleanEndOffset() || log.compactionLevel().usesFrom(end);
+            return mayBeCompacted ? Optional.empty() : Optional.of(new Fingerprint(base, end, SKIPPED));
+        }
+        if (BatchHeader.recordCount(buffer, at) != end - base || BatchHeader.hasDeleteHorizon(buffer, at))
+            return Optional.empty();
         long crc = Integer.toUnsignedLong(buffer.getInt(at + BatchHeader.CRC_AT));
         return Optional.of(
                 new Fingerprint(base, end, ((long) BatchHeader.leaderEpoch(buffer, at) << Integer.SIZE) | crc));
+    }
+
+    /// Two skipped ranges agree, wherever they begin and end.
+    boolean contradicts(Fingerprint overlapping) {
+        return hash != SKIPPED || overlapping.hash != SKIPPED;
     }
 
     /// Whether the two batches differ at most in their leader epochs.

@@ -56,14 +56,19 @@ record RangeCopy(
         long intactOffset = in.getLong();
         int proofEpoch = in.getInt();
         byte flags = in.get();
-        Optional<CompactionLevel> level = (flags & HAS_LEVEL) == 0
-                ? Optional.empty()
-                : Optional.of(new CompactionLevel(in.getLong(), in.getLong()));
+        Optional<CompactionLevel> level =
+                (flags & HAS_LEVEL) == 0 ? Optional.empty() : Optional.of(readLevel(in, highWatermark));
         RangeCopy copy =
                 new RangeCopy(start, highWatermark, intactOffset, proofEpoch, (flags & TIERED) != 0, level, in.slice());
         Optional<String> problem = FetchedBatches.findProblem(copy.batches, 0, -1);
         if (problem.isPresent()) throw Errors.CORRUPT_MESSAGE.exception(problem.get());
         return copy;
+    }
+
+    /// The response does not say which offsets compaction has used, so all committed ones count.
+    private static CompactionLevel readLevel(ByteBuffer in, long highWatermark) {
+        CompactionLevel level = new CompactionLevel(in.getLong(), in.getLong());
+        return level.withUsedEnd(Math.max(level.usedEndOffset(), highWatermark));
     }
 
     RangeCopy committedTo(long offset) {

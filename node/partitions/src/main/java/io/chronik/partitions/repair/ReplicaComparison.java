@@ -55,9 +55,8 @@ public final class ReplicaComparison {
         }
     }
 
-    /// @param confirmedEpochs whether the replica trusts its leader epochs. Empty if it may still get batches for
-    /// these
-    ///     offsets, and from an older release.
+    /// @param confirmedEpochs whether the replica trusts its leader epochs. Empty if it may still get batches
+    ///     for these offsets, and from an older release.
     public record Response(boolean same, List<Fingerprint> batches, Optional<Boolean> confirmedEpochs) {
         static final Response ABSTAINS = new Response(false, List.of(), Optional.empty());
     }
@@ -231,7 +230,7 @@ public final class ReplicaComparison {
                     offset,
                     toOffset,
                     STEP_BYTES,
-                    (buffer, at) -> Fingerprint.of(buffer, at).ifPresent(batches::add));
+                    (buffer, at) -> Fingerprint.of(buffer, at, log).ifPresent(batches::add));
             offset = Math.max(offset + 1, step.nextOffset());
             bytes += step.bytes();
         }

@@ -30,12 +30,16 @@ final class CompactionFields {
     static void add(PartitionData response, CompactionLevel level) {
         response.unknownTaggedFields()
                 .add(field(Tags.COMPACTION_LEVEL, level.purgedEndOffset(), level.dedupedEndOffset()));
+        response.unknownTaggedFields().add(field(Tags.COMPACTION_USED_END, level.usedEndOffset()));
     }
 
     static CompactionLevel levelIn(PartitionData response) {
-        return find(response.unknownTaggedFields(), Tags.COMPACTION_LEVEL, 2)
+        CompactionLevel level = find(response.unknownTaggedFields(), Tags.COMPACTION_LEVEL, 2)
                 .map(in -> new CompactionLevel(in.getLong(), in.getLong()))
                 .orElse(CompactionLevel.NONE);
+        return find(response.unknownTaggedFields(), Tags.COMPACTION_USED_END, 1)
+                .map(in -> level.withUsedEnd(in.getLong()))
+                .orElse(level);
     }
 
     static void add(PartitionData response, PurgeLimit limit) {

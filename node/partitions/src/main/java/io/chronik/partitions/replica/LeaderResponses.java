@@ -24,7 +24,7 @@ final class LeaderResponses {
                     LogStartField.in(data),
                     LogStartField.retainedBytesIn(data),
                     data.lastStableOffset(),
-                    HistoryFields.in(data).producers());
+                    HistoryFields.in(data));
         }
         if (error != Errors.NONE) return new FetchResult.Failed(id, error);
         if (FetchResponse.isDivergingEpoch(data)) {

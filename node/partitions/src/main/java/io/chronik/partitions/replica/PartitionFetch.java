@@ -113,11 +113,10 @@ final class PartitionFetch {
                 Optional.of(from(view)
                         .setDivergingEpoch(
                                 new EpochEndOffset().setEpoch(end.epoch()).setEndOffset(end.endOffset())));
-            case FollowerCheck.OutOfRange(LogStart start, long endOffset, var producers) -> {
+            case FollowerCheck.OutOfRange(LogStart start, long endOffset, LogHistory history) -> {
                 PartitionView view = watched.partition().view();
                 PartitionData response =
                         LogStartField.addRetainedBytes(LogStartField.add(outOfRange(endOffset), start), view);
-                LogHistory history = producers.map(LogHistory::of).orElse(LogHistory.NONE);
                 yield Optional.of(
                         HistoryFields.add(response, history, view.log().stateFormat()));
             }

@@ -21,7 +21,7 @@ class HistoryFieldsTest {
         // Given
         LogHistory history = new LogHistory(
                 LeaderEpochHistory.EMPTY.begin(1, 4).begin(7, 5_000_000_000L),
-                new CompactionLevel(3, 9),
+                new CompactionLevel(3, 9, 12),
                 Optional.of(new ProducerSnapshot(4, List.of())));
         PartitionData sent = LogStartField.add(new PartitionData(), new LogStart(4, 2));
         short version = ApiKeys.FETCH.latestVersion();

@@ -3,6 +3,7 @@ package io.chronik.server.scrub;
 import io.chronik.base.Cap;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.RecordCursor;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.AbortedTransaction;
@@ -55,10 +56,12 @@ record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) 
     /// Call it after the read, which may have gone on in the output of a compaction.
     private static Offsets offsetsOf(PartitionView view) {
         LogView now = view.log().current();
+        CompactionLevel level = now.compactionLevel();
+        long usedEndOffset = Math.min(level.usedEndOffset(), view.lastStableOffset());
         return new Offsets(
                 now.startOffset(),
-                Math.max(now.cleanEndOffset(), now.compactionLevel().dedupedEndOffset()),
-                now.compactionLevel().purgedEndOffset(),
+                Math.max(now.cleanEndOffset(), Math.max(level.dedupedEndOffset(), usedEndOffset)),
+                level.purgedEndOffset(),
                 view.lastStableOffset(),
                 view.highWatermark(),
                 view.log().endOffset());

@@ -175,7 +175,7 @@ final class ScrubPass {
         List<Fingerprint> committed = new ArrayList<>();
         LogView.Verified step = view.log().verify(offset, endOffset, STEP_BYTES, (buffer, at) -> {
             if (compares && BatchHeader.lastOffset(buffer, at) < view.highWatermark())
-                Fingerprint.of(buffer, at).ifPresent(committed::add);
+                Fingerprint.of(buffer, at, view.log()).ifPresent(committed::add);
         });
         if (!committed.isEmpty())
             onDisputed(id, comparison.compare(id, view, committed).join());
