@@ -11,6 +11,7 @@ import io.chronik.simulator.features.LostMajority;
 import io.chronik.simulator.features.NewReplicas;
 import io.chronik.simulator.features.PolicyChanges;
 import io.chronik.simulator.features.TrashOperator;
+import io.chronik.simulator.features.UncleanElections;
 import io.chronik.simulator.features.Upgrade;
 import io.chronik.simulator.links.SimulatedLink;
 import io.chronik.simulator.queues.SimulatedQueue;
@@ -33,6 +34,7 @@ public enum Feature {
     GROWTH(6, Growth::new),
     TRASH(15, TrashOperator::new),
     ABSENCES(45, Absences::new),
+    UNCLEAN_ELECTIONS(12, UncleanElections::new),
     CALENDAR(2, Calendar::new),
     UPGRADE(30, Upgrade::new),
     BAD_MACHINE(25, Cluster::badMachine),
@@ -53,8 +55,10 @@ public enum Feature {
     List<Feature> excluded() {
         return switch (this) {
             case LINK -> List.of(TIERS, QUEUE);
-            case CALENDAR -> List.of(MEMBERS, TIERS, QUEUE, LINK, COMPACTION, POLICY_CHANGES, ABSENCES);
-            case RECOVERY -> List.of(TIERS, LINK, TRASH, CALENDAR, BAD_MACHINE);
+            case UNCLEAN_ELECTIONS -> List.of(TIERS, QUEUE, LINK);
+            case CALENDAR ->
+                List.of(MEMBERS, TIERS, QUEUE, LINK, COMPACTION, POLICY_CHANGES, ABSENCES, UNCLEAN_ELECTIONS);
+            case RECOVERY -> List.of(TIERS, LINK, TRASH, UNCLEAN_ELECTIONS, CALENDAR, BAD_MACHINE);
             default -> List.of();
         };
     }

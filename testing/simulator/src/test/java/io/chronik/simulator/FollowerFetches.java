@@ -1,5 +1,6 @@
 package io.chronik.simulator;
 
+import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.OffsetOutOfRange;
@@ -89,9 +90,9 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                             point.fetchId(),
                             diverged.end().epoch(),
                             diverged.end().endOffset()));
-                case FollowerCheck.OutOfRange(var start, long end, var producers) ->
+                case FollowerCheck.OutOfRange(var start, long end, var history) ->
                     asked.answer(new FetchResult.OutOfRange(
-                            point.fetchId(), start, partition.view().log().retainedBytes(), end, producers));
+                            point.fetchId(), start, partition.view().log().retainedBytes(), end, history));
                 case FollowerCheck.Rejected(Errors error) -> asked.answer(failed(point, error));
             }
         });
@@ -161,7 +162,7 @@ final class FollowerFetches implements LogEndListener, HighWatermarkListener {
                     view.localStart(),
                     view.log().retainedBytes(),
                     view.log().endOffset(),
-                    Optional.empty());
+                    LogHistory.NONE);
         } catch (LogFailure | LogDamaged | IOException e) {
             // Its files went while it was read: the log was cut or deleted by a later event.
             return failed(point, Errors.KAFKA_STORAGE_ERROR);

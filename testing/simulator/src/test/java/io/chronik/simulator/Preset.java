@@ -26,6 +26,7 @@ public enum Preset {
     LINK(3_000, 100),
     BALANCING(4_500, 25),
     TRASH(3_000, 36),
+    UNCLEAN(3_000, 60),
     RECOVERY(1_500, 50);
 
     final int faultsMs;
@@ -77,6 +78,18 @@ public enum Preset {
             case LINK -> Map.of(Feature.LINK, 100);
             case BALANCING -> Map.of(GROWTH, 100, GROUPS, 20, TRANSACTIONS, 20);
             case TRASH -> Map.of(Feature.TRASH, 100, TRANSACTIONS, 35);
+            case UNCLEAN ->
+                Map.of(
+                        Feature.UNCLEAN_ELECTIONS,
+                        100,
+                        COMPACTION,
+                        70,
+                        TRANSACTIONS,
+                        35,
+                        Feature.NEW_REPLICAS,
+                        40,
+                        Feature.TRASH,
+                        15);
             case RECOVERY -> Map.of(Feature.RECOVERY, 100, GROUPS, 20, TRANSACTIONS, 20);
         };
         return odds.getOrDefault(feature, 0);

@@ -40,6 +40,7 @@ class SimulationTest {
             case LINK -> List.of(SimulatedLink.Outcome.values());
             case BALANCING -> List.of(Milestone.MOVED_UNDER_FAULTS);
             case TRASH -> List.of(Milestone.UNDELETED, Milestone.PURGED, Milestone.MARKER_MISSED_IN_TRASH);
+            case UNCLEAN -> List.of(Milestone.UNCLEAN_ELECTION);
             case RECOVERY ->
                 List.of(
                         RecoveredPartition.Status.IN_SYNC,

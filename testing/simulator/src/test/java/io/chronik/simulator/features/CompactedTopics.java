@@ -124,12 +124,15 @@ public final class CompactedTopics implements Activity, Workload {
     public void settle() {
         cluster.await(
                 "P3: compaction does not catch up",
-                () -> cluster.replicas().filter(CompactedTopics::isDirty).findFirst());
+                () -> cluster.replicas().filter(this::isDirty).findFirst());
     }
 
     /// Whether most of the sealed bytes are not compacted, which is far more than the settings allow.
-    private static boolean isDirty(Replica replica) {
+    private boolean isDirty(Replica replica) {
         LogView log = replica.partition().view().log();
+        // An unclean election can lose a marker, and compaction stops at that transaction.
+        if (cluster.oracle().isUnclean(replica.partitionIndex())
+                && replica.partition().view().lastStableOffset() < log.sealedEndOffset()) return false;
         long cleanOffset = Math.max(log.startOffset(), log.cleanEndOffset());
         if (!replica.partition().compaction().isEnabled() || cleanOffset >= log.sealedEndOffset()) return false;
         return 2 * (bytesFrom(log, cleanOffset) - bytesFrom(log, log.sealedEndOffset())) > log.sizeBytes();

@@ -112,13 +112,24 @@ public final class TrashOperator implements Activity {
         if (cluster.topics().exists(cluster.image(), index)) {
             if (chance.percent(25)) deleteAllAndLoseDisk();
             else operator.delete(id.topic());
-        } else if (purges && chance.percent(50)) {
+        } else if (purges && chance.percent(50) && mayPurge()) {
             purged.add(index);
             cluster.reached().add(Milestone.PURGED);
             operator.changeTrash(new TrashChange.Purge(Set.of(id.topic()), Optional.empty()));
         } else {
             restore(index);
         }
+    }
+
+    /// Kafka's group coordinator blocks its thread if it learns of a deletion and the purge in one step.
+    private boolean mayPurge() {
+        return cluster.topics().offsetsCount() == 0
+                || cluster.nodes().stream()
+                        .flatMap(node -> node.running().stream())
+                        .allMatch(running -> running.process().runs()
+                                && running.known()
+                                        .trash()
+                                        .equals(cluster.image().trash()));
     }
 
     private void deleteAllAndLoseDisk() {

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class AbsenceMutantsTest {
 
     private static final String ABSENT = "replication.AbsentReplicaTest#";
+    private static final String COPIES = "replication.CopiedLogTest#";
     private static final String REPAIR = "log.repair.DeletedKeysTest#";
     private static final String SCRUB = "server.scrub.KeyComparisonTest#";
     private static final String EPOCHS = "quorum.host.CommittedEpochsTest#";
@@ -90,7 +91,11 @@ class AbsenceMutantsTest {
                                 "withCompactedEndOffset(batch, endOffset(batch))"),
                         ABSENT + "aMarkerCountsAsPurgedUpToTheRecordThatHasReplacedItsTransaction"),
                 Arguments.of(
-                        mutant("a copy inherits nothing", "SegmentedLog", "compaction.beforeCopying(source);", ""),
+                        mutant(
+                                "a copy inherits nothing",
+                                "SegmentedLog",
+                                "compaction.beforeCopying(source.level());",
+                                ""),
                         ABSENT + "aNewCopyGoesOnAfterARestartAndPassesOnWhatItLacks"),
                 Arguments.of(
                         mutant(
@@ -127,8 +132,14 @@ class AbsenceMutantsTest {
                                 "(false)"),
                         ABSENT + "aFollowerThatWasCompactedWithRecordsThatAnUncleanLeaderLacksIsCopiedAfresh"),
                 Arguments.of(
-                        mutant("a copy mixes two histories", "Following", "|| isCopyOfLostLog(fetched)", ""),
+                        mutant("a copy mixes two histories", "Following", "level.usesFrom(own.endOffset()) || ", ""),
                         ABSENT + "aCopyOfACompactedLogDoesNotGoOnFromAnUncleanLeaderThatIsCompactedLess"),
+                Arguments.of(
+                        mutant("a leader's compaction is ignored", "Following", " || isLevelInDoubt(log) ?", " ?"),
+                        COPIES + "aReplicaIsCopiedAfreshIfItsUncleanLeaderIsHalfACopyOfACompactedLog"),
+                Arguments.of(
+                        mutant("a used marker is not noted", "SegmentCompaction", "transactions.hasUnended()", "false"),
+                        COPIES + "aReplicaThatWasCompactedWithALostMarkerIsCopiedAfresh COMMIT"),
                 Arguments.of(
                         mutant("a majority outvotes an unclean leader", "KeyComparison", " && !hadUncleanElection", ""),
                         SCRUB + "afterAnUncleanElectionTheOnlyReplicaWithAValueIsNotOutvoted"),
@@ -221,7 +232,7 @@ class AbsenceMutantsTest {
                         mutant(
                                 "a truncated marker still ends its transaction",
                                 "SegmentedLog",
-                                "producers.beforeTruncation(newEndOffset, headers());",
+                                "producers.rebuild().beforeTruncation(newEndOffset, headers());",
                                 ""),
                         PRODUCERS + "aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired"),
                 Arguments.of(

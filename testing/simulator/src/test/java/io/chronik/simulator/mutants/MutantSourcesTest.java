@@ -10,8 +10,11 @@ import org.junit.jupiter.api.Test;
 class MutantSourcesTest {
     @Test
     void everyMutantStillApplies() {
-        assertAll(Stream.concat(
-                        MutantsTest.searches().map(MutantsTest.Search::mutant), AimedMutantsTest.mutants().stream())
+        assertAll(Stream.of(
+                        MutantsTest.searches().map(MutantsTest.Search::mutant),
+                        AimedMutantsTest.mutants().stream(),
+                        AbsenceMutantsTest.aimed().stream().map(aimed -> (Mutant) aimed.get()[0]))
+                .flatMap(mutants -> mutants)
                 .map(mutant -> () -> {
                     var _ = MutantSources.patched(mutant);
                 }));

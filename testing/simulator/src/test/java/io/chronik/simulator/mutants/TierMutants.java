@@ -68,7 +68,7 @@ final class TierMutants {
             mutant(
                     "a replica that copies only the tail gets no producer state",
                     "Following",
-                    "range.producers().ifPresent(replica.log.tiering()::adoptProducers);",
+                    "range.history().producers().ifPresent(replica.log.tiering()::adoptProducers);",
                     "",
                     74L),
             mutant(

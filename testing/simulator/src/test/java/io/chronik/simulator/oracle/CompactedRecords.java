@@ -1,7 +1,6 @@
 package io.chronik.simulator.oracle;
 
 import io.chronik.log.read.LogView;
-import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
@@ -9,14 +8,12 @@ import io.chronik.simulator.Milestone;
 import io.chronik.simulator.Replica;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -88,8 +85,7 @@ final class CompactedRecords {
     }
 
     /// Whether the key at `offset` has a record in [offset, endOffset) whose marker is not committed yet. A log that
-    /// was
-    /// just opened acts on such a marker, because its outcome is decided. K2 checks the result later.
+    /// was just opened acts on such a marker, because its outcome is decided. K2 checks the result later.
     boolean awaitsMarker(long offset, long endOffset) {
         return open.values().stream()
                 .flatMap(List::stream)
@@ -163,17 +159,12 @@ final class CompactedRecords {
 
     /// The offsets of the values that a consumer ends up with.
     private List<Long> read(Replica replica, LogView log, long endOffset) {
-        var ahead = new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        ahead.addAll(log.aborted(log.startOffset(), endOffset));
+        CommittedReader reader = new CommittedReader(log, log.startOffset(), endOffset);
         Set<Long> missing = new TreeSet<>(newest.values()).subSet(log.startOffset(), endOffset);
-        Set<Long> aborting = new HashSet<>();
         Map<ByteBuffer, Long> latest = new HashMap<>();
         for (Batch batch : Oracle.read(log, log.startOffset(), endOffset)) {
-            while (!ahead.isEmpty() && ahead.peek().firstOffset() < batch.endOffset())
-                aborting.add(ahead.remove().producerId());
-            if (batch.kind() == Batch.Kind.ABORT) aborting.remove(batch.producerId());
+            boolean isHidden = !reader.accepts(batch);
             if (batch.endsTransaction()) continue;
-            boolean isHidden = batch.kind() == Batch.Kind.IN_TRANSACTION && aborting.contains(batch.producerId());
             RecordBatch stored = Oracle.records(log, batch).firstBatch();
             checkRecords(stored, replica);
             for (var record : stored) {

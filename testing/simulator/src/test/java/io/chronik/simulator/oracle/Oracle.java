@@ -90,8 +90,10 @@ public final class Oracle {
         long startOffset;
 
         long givenUpOffset;
-        /// An unclean election has lost committed data, so the invariants no longer hold.
+        /// An unclean election has lost committed data, so only `unclean` judges the partition.
         boolean isUnclean;
+
+        final UncleanHistory unclean = new UncleanHistory();
 
         OfPartition(int index) {
             this.index = index;
@@ -129,7 +131,7 @@ public final class Oracle {
         batchListeners.add(listener);
     }
 
-    /// From now on, an unclean election ends the checks of its partition and those of transactions.
+    /// From now on, an unclean election leaves its partition to [UncleanHistory], and ends the checks of transactions.
     public void allowUncleanElections() {
         allowsUnclean = true;
     }
@@ -233,6 +235,7 @@ public final class Oracle {
                 replica,
                 view.log().damage());
         if (cluster.badMachine().mayLoseData(replica.node().id())) partition.onBadMachine.onLog(view.log());
+        if (leadsLastHistory(partition, view)) partition.unclean.onLeading(view);
         if (partition.isUnclean) return;
         check(
                 !(view.dispute().orElse(null) instanceof Dispute.End)
@@ -262,6 +265,12 @@ public final class Oracle {
         }
         if (hasTransactions()) transactions.afterEvent(replica, view);
         if (partition.compacted != null) partition.compacted.afterEvent(replica, partition.compactedOffset);
+    }
+
+    private boolean leadsLastHistory(OfPartition partition, PartitionView view) {
+        return partition.isUnclean
+                && view.leading()
+                && view.leaderEpoch() >= state(partition).uncleanEpoch();
     }
 
     private boolean hasTransactions() {
@@ -373,7 +382,8 @@ public final class Oracle {
                 trashed,
                 state);
         // Without a leader, the ISR may still name a node that has not yet reported its empty disk.
-        if (state.hasLeader()) checkInSync(of(index), state, of(index).committed.all(), "U1: the restore");
+        if (state.hasLeader() && !isUnclean(index))
+            checkInSync(of(index), state, of(index).committed.all(), "U1: the restore");
     }
 
     private void onCommitted(int index, PartitionImage old, PartitionImage state) {
@@ -390,6 +400,7 @@ public final class Oracle {
                 old);
         OfPartition partition = of(index);
         partition.isUnclean = allowsUnclean && state.uncleanEpoch() != PartitionImage.NEVER;
+        if (state.uncleanEpoch() != old.uncleanEpoch()) partition.unclean.onElection();
         hasLosses |= partition.isUnclean;
         if (partition.isUnclean) return;
         List<Integer> joined = state.isr().stream()
@@ -424,10 +435,11 @@ public final class Oracle {
 
     public void onAck(Replica leader, SimulatedClient.Sent sent, long baseOffset) {
         OfPartition partition = of(leader.partitionIndex());
+        PartitionView view = leader.partition().view();
+        if (leadsLastHistory(partition, view)) partition.unclean.onAck(view, baseOffset);
         if (partition.isUnclean) return;
         PartitionImage state = state(partition);
         // The view may not have been looked at since the event that led here.
-        PartitionView view = leader.partition().view();
         onHighWatermark(leader, partition, view, view.highWatermark());
         int at = partition.committed.indexFrom(baseOffset);
         check(
@@ -500,8 +512,21 @@ public final class Oracle {
             checkReplicas(partition, state(partition));
             if (cluster.topics().isData(partition.index)) checkProducers(partition);
         });
+        if (!cluster.has(Feature.TIERS))
+            existing().filter(partition -> partition.isUnclean).forEach(this::checkUnclean);
         if (hasTransactions()) transactions.atEnd();
         checkMetadata();
+    }
+
+    private void checkUnclean(OfPartition partition) {
+        List<Replica> replicas = cluster.replicas(partition.index).stream()
+                .filter(replica ->
+                        state(partition).isr().contains(replica.node().id()))
+                .toList();
+        for (Replica leader : replicas) {
+            PartitionView view = leader.partition().view();
+            if (view.leading()) partition.unclean.check(view, replicas, partition.compactedOffset);
+        }
     }
 
     private Stream<OfPartition> existing() {
@@ -524,7 +549,7 @@ public final class Oracle {
         for (Replica replica : replicas) {
             PartitionView view = replica.partition().view();
             long endOffset = partition.isUnclean
-                    ? view.log().endOffset()
+                    ? replicas.getFirst().partition().view().log().endOffset()
                     : Math.max(partition.committed.endOffset(), view.log().startOffset());
             if (view.log().damaged()
                     || view.highWatermark() != endOffset

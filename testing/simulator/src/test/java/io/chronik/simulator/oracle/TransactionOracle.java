@@ -2,7 +2,6 @@ package io.chronik.simulator.oracle;
 
 import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.read.LogView;
-import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
 import io.chronik.replication.PartitionView;
@@ -10,13 +9,10 @@ import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.client.SimulatedTransaction;
 import io.chronik.simulator.environment.SeededRandom;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -271,34 +267,25 @@ final class TransactionOracle {
         // `CompactedRecords` checks what is below.
         long from = Math.max(fromOffset, cluster.oracle().compactedOffset(replica.partitionIndex()));
         if (from >= to) return;
-        PriorityQueue<AbortedTransaction> ahead =
-                new PriorityQueue<>(Comparator.comparingLong(AbortedTransaction::firstOffset));
-        List<AbortedTransaction> told;
+        CommittedReader reader;
         try {
-            told = log.aborted(from, to);
+            reader = new CommittedReader(log, from, to);
         } catch (LogDamaged consumersWait) {
             return;
         }
-        ahead.addAll(told);
-        Set<Long> aborted = new HashSet<>();
         for (Batch batch : Oracle.read(log, from, to)) {
             if (log.damage().stream()
                     .anyMatch(range -> range.toOffset() > from && range.fromOffset() < batch.baseOffset())) return;
-            while (!ahead.isEmpty() && ahead.peek().firstOffset() < batch.endOffset()) {
-                aborted.add(ahead.remove().producerId());
-            }
-            if (batch.kind() == Batch.Kind.ABORT) aborted.remove(batch.producerId());
+            boolean shown = reader.accepts(batch);
             if (batch.kind() != Batch.Kind.IN_TRANSACTION || MirroredProducerIds.contains(batch.producerId())) continue;
-            boolean shown = !aborted.contains(batch.producerId());
             Oracle.check(
                     partition.transactions.allows(batch, shown),
-                    "T6: %s shows %s to who reads from %d to %d: %s; told of aborted ones: %s",
+                    "T6: %s shows %s to who reads from %d to %d: %s",
                     replica,
                     batch,
                     from,
                     to,
-                    shown,
-                    told);
+                    shown);
         }
     }
 

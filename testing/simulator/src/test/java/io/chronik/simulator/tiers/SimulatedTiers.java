@@ -14,6 +14,7 @@ import io.chronik.simulator.Feature;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.features.UncleanElections;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -106,7 +107,7 @@ public final class SimulatedTiers implements Activity {
         bucket.start();
         if (chance.percent(UNCLEAN_PERCENT)
                 && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH))
-            new ForcedElection(cluster, chance).start();
+            new UncleanElections(cluster, chance).startOne();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
         consumers.forEach(TwinConsumer::start);
