@@ -63,6 +63,7 @@ final class PartitionReader {
                     partition = read(partition, offset, log, maxBytes, bytes == 0, terms.client());
                     partitions.set(i, partition);
                 } while (skipEmptyBatch(partition, view.leaderEpoch(), limit));
+                if (partition.sizeBytes() > 0) partition.source().onRead();
             }
             bytes += partition.sizeBytes();
             urgent |= partition.urgent();

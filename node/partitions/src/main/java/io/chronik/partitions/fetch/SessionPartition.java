@@ -78,6 +78,11 @@ final class SessionPartition implements Runnable {
         empty = new EmptyRange(leaderEpoch, read.fetchOffset(), toOffset);
     }
 
+    /// Records were read, so the empty batches before them are looked at again if the consumer goes back.
+    void onRead() {
+        if (empty != null) empty = null;
+    }
+
     /// Where the records for `read` begin. Empty batches are not read again after a wait for the disk or the store.
     long readOffset(FetchTarget read, int leaderEpoch, long limit) {
         EmptyRange known = empty;
@@ -96,6 +101,7 @@ final class SessionPartition implements Runnable {
     void unsubscribe() {
         if (replica != null) replica.unsubscribe(this);
         replica = null;
+        empty = null;
     }
 
     void remember() {
