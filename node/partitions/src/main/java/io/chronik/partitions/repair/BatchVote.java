@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 
 /// Finds the committed batches in which replicas contradict each other. A batch that one of them lacks is no
 /// contradiction: it may be compacted or deleted there, and the log itself notices any other gap.
+/// Skipped offsets contradict a batch, but never outvote it, because it may be the only intact copy.
 ///
 /// @param outvoted by node, its batches for whose offsets a majority of the replicas has another one
 /// @param disputed the contradictions that no majority settles
@@ -21,8 +22,8 @@ record BatchVote(Map<Integer, List<Fingerprint>> outvoted, List<Fingerprint> dis
         Map<Fingerprint, List<Integer>> holders = new HashMap<>();
         batches.forEach((node, own) -> own.forEach(
                 batch -> holders.computeIfAbsent(batch, _ -> new ArrayList<>()).add(node)));
-        Predicate<Fingerprint> hasMajority =
-                batch -> 2 * holders.getOrDefault(batch, List.of()).size() > replicaCount;
+        Predicate<Fingerprint> hasMajority = batch ->
+                !batch.isSkipped() && 2 * holders.getOrDefault(batch, List.of()).size() > replicaCount;
         BatchVote vote = new BatchVote(new TreeMap<>(), new ArrayList<>());
         rivals(holders.keySet()).forEach((batch, rivals) -> {
             if (rivals.stream().anyMatch(hasMajority)) {
@@ -42,7 +43,7 @@ record BatchVote(Map<Integer, List<Fingerprint>> outvoted, List<Fingerprint> dis
         for (int i = 0; i < sorted.size(); i++) {
             Fingerprint batch = sorted.get(i);
             for (int k = i + 1; k < sorted.size() && sorted.get(k).baseOffset() < batch.endOffset(); k++) {
-                if (!batch.contradicts(sorted.get(k))) continue;
+                if (batch.isSkipped() && sorted.get(k).isSkipped()) continue;
                 rivals.computeIfAbsent(batch, _ -> new ArrayList<>()).add(sorted.get(k));
                 rivals.computeIfAbsent(sorted.get(k), _ -> new ArrayList<>()).add(batch);
             }

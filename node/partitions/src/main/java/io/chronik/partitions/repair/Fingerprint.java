@@ -30,9 +30,8 @@ public record Fingerprint(long baseOffset, long endOffset, long hash) {
                 new Fingerprint(base, end, ((long) BatchHeader.leaderEpoch(buffer, at) << Integer.SIZE) | crc));
     }
 
-    /// Two skipped ranges agree, wherever they begin and end.
-    boolean contradicts(Fingerprint overlapping) {
-        return hash != SKIPPED || overlapping.hash != SKIPPED;
+    boolean isSkipped() {
+        return hash == SKIPPED;
     }
 
     /// Whether the two batches differ at most in their leader epochs.

@@ -45,8 +45,11 @@ class BatchVoteTest {
         var skipped = new Fingerprint(0, 10, Fingerprint.SKIPPED);
         var halves = List.of(new Fingerprint(0, 4, Fingerprint.SKIPPED), new Fingerprint(4, 10, Fingerprint.SKIPPED));
 
-        assertThat(BatchVote.of(Map.of(1, List.of(skipped), 2, List.of(skipped), 3, List.of(FIRST)), 3))
-                .isEqualTo(new BatchVote(Map.of(3, List.of(FIRST)), List.of()));
+        BatchVote onlyCopy = BatchVote.of(Map.of(1, List.of(skipped), 2, List.of(skipped), 3, List.of(FIRST)), 3);
+        assertThat(onlyCopy.outvoted()).isEmpty();
+        assertThat(onlyCopy.disputed()).containsExactlyInAnyOrder(FIRST, skipped);
+        assertThat(BatchVote.of(Map.of(1, List.of(skipped), 2, List.of(FIRST), 3, List.of(FIRST)), 3))
+                .isEqualTo(new BatchVote(Map.of(1, List.of(skipped)), List.of()));
         assertThat(BatchVote.of(Map.of(1, List.of(skipped), 2, halves), 2))
                 .isEqualTo(new BatchVote(Map.of(), List.of()));
     }
@@ -55,6 +58,7 @@ class BatchVoteTest {
     void aSkippedRangeHasAFingerprint() {
         try (PartitionLog log = new TestLogs(new SimulatedDisk(), Path.of("/data")).open(LogSettings.defaults())) {
             var _ = log.appendAsFollower(MemoryRecords.readableRecords(GapBatch.of(0, 10, 0)), 0);
+            var _ = log.appendAsFollower(MemoryRecords.readableRecords(GapBatch.of(10, 20, 0)), 0);
 
             assertThat(Fingerprint.of(GapBatch.of(0, 10, 0), 0, log.view()))
                     .contains(new Fingerprint(0, 10, Fingerprint.SKIPPED));
