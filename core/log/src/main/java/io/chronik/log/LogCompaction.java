@@ -13,6 +13,7 @@ import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SegmentCompaction;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -281,13 +282,25 @@ public final class LogCompaction {
     /// Call it before `batches` are written.
     void beforeWriting(ByteBuffer batches) {
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at))
-            if (BatchHeader.recordCount(batches, at) == 0) onEmptyBatch(BatchHeader.lastOffset(batches, at) + 1);
+            if (BatchHeader.recordCount(batches, at) == 0) change(state.withEmptyBatches());
     }
 
-    /// The log gets an empty batch that ends at `endOffset`. So its source was compacted, although a backup or a
-    /// link has no level to pass on.
-    void onEmptyBatch(long endOffset) {
-        if (!state.level().usesFrom(0)) store(state.withCopied(state.level().withUsedEnd(endOffset)));
+    /// Call it before the log gets the batches of `prefix`.
+    void beforePrepending(LogPrefix prefix) {
+        change(prefix.noteIn(state));
+    }
+
+    private void change(CleanerState next) {
+        if (!next.equals(state)) store(next);
+    }
+
+    /// See [CleanerState#checkedEpoch].
+    public boolean isCheckedAfter(int uncleanEpoch) {
+        return state.checkedEpoch() >= uncleanEpoch;
+    }
+
+    public void noteCheckedAfter(int uncleanEpoch) {
+        if (!isCheckedAfter(uncleanEpoch)) store(state.checkedAfter(uncleanEpoch));
     }
 
     /// A repair's swap has stored `next`.

@@ -143,7 +143,7 @@ public final class LogTiering {
                     || log.isRewriting()
                     || log.view().damaged()
                     || !prefix.fits(log.view())) return false;
-            if (prefix.hasEmptyBatch()) log.compaction().onEmptyBatch(prefix.endOffset());
+            log.compaction().beforePrepending(prefix);
             log.makeDurable();
             healStartSnapshot();
             install(prefix, startOffset);

@@ -267,6 +267,8 @@ final class Following implements ReplicaRole {
             return;
         }
         if (!hasAppended && isEndInDoubt(fetched) && dropUnprovenEnd()) return;
+        if (usesLaterOffsets(replica.log.view(), fetched.history().level()))
+            replica.log.compaction().noteCheckedAfter(replica.assignment().uncleanEpoch());
         switch (replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
                 hasAppended |= fetched.records().sizeInBytes() > 0;
@@ -307,13 +309,16 @@ final class Following implements ReplicaRole {
         return true;
     }
 
-    /// Whether only one of the two logs was compacted with later offsets, which an unclean election may have lost. The
-    /// other one would keep the values that those have replaced. A copy of the leader has the leader's offset.
-    private static boolean mayHaveOtherValues(LogView own, CompactionLevel leader) {
-        CompactionLevel level = own.compactionLevel();
-        return (level.usesFrom(own.endOffset()) || leader.usesFrom(own.endOffset()))
-                && level.usedEndOffset() != leader.usedEndOffset()
-                && own.startOffset() < own.endOffset();
+    /// Whether this log is from before the unclean election, which may have lost offsets with which one of the two logs
+    /// was compacted. The other one would keep the values that those have replaced.
+    private boolean mayHaveOtherValues(LogView own, CompactionLevel leader) {
+        return own.startOffset() < own.endOffset()
+                && usesLaterOffsets(own, leader)
+                && !replica.log.compaction().isCheckedAfter(replica.assignment().uncleanEpoch());
+    }
+
+    private static boolean usesLaterOffsets(LogView own, CompactionLevel leader) {
+        return own.compactionLevel().usesFrom(own.endOffset()) || leader.usesFrom(own.endOffset());
     }
 
     /// Whether compaction has removed values below `endOffset` for records that an unclean leader need not have.
@@ -341,14 +346,18 @@ final class Following implements ReplicaRole {
     }
 
     private void onOutOfRange(FetchResult.OutOfRange range) {
-        if (isLevelInDoubt(replica.log.view())) {
+        LogView own = replica.log.view();
+        if (isLevelInDoubt(own)) {
             leaderLevel = range.history().level();
-            syncThenFetch();
+            // The truncation comes first, because it reports the lost records.
+            if (range.leaderEndOffset() < own.endOffset())
+                truncateTo(Math.max(own.startOffset(), range.leaderEndOffset()));
+            else syncThenFetch();
             return;
         }
         long startOffset = range.leaderStart().offset();
-        long ownEnd = replica.log.view().endOffset();
-        if (isStartInDoubt(replica.log.view())) {
+        long ownEnd = own.endOffset();
+        if (isStartInDoubt(own)) {
             if (ownEnd > startOffset) {
                 stopAt(DeadEnd.OTHER_HISTORY);
                 return;

@@ -367,8 +367,10 @@ final class Leading implements ReplicaRole {
         }
         if (progress.isStale(follower, position.nodeEpoch())) return rejected(Errors.STALE_BROKER_EPOCH);
         LogView log = view.log();
+        long sharedEndOffset = log.endOffset();
         if (position.lastFetchedEpoch() >= 0) {
             EpochEnd end = log.endOf(position.lastFetchedEpoch());
+            if (position.fetchOffset() == FetchPoint.NO_OFFSET) sharedEndOffset = end.endOffset();
             if (end.equals(EpochEnd.UNDEFINED)) return rejected(Errors.UNKNOWN_LEADER_EPOCH);
             if (end.epoch() != position.lastFetchedEpoch() || end.endOffset() < position.fetchOffset()) {
                 return Optional.of(new FollowerCheck.Diverged(end, view));
@@ -382,7 +384,7 @@ final class Leading implements ReplicaRole {
                 LeaderEpochHistory.EMPTY,
                 log.compactionLevel(),
                 skipsRecords ? Optional.of(replica.log.tiering().producersAtStart()) : Optional.empty());
-        return Optional.of(new FollowerCheck.OutOfRange(view.localStart(), log.endOffset(), history));
+        return Optional.of(new FollowerCheck.OutOfRange(view.localStart(), sharedEndOffset, history));
     }
 
     /// Whether the follower's log ends at the local start, in an epoch that this log can no longer confirm. Its last

@@ -41,6 +41,8 @@ class CopiedLogTest {
     private static final LogSettings SETTINGS = TestSettings.compacted(1 << 20);
     private static final LeaderEpochHistory EPOCHS =
             LeaderEpochHistory.EMPTY.begin(0, 0).begin(1, 1).begin(2, 3);
+    private static final LogHistory COMPACTED_TO_NINE =
+            new LogHistory(LeaderEpochHistory.EMPTY, new CompactionLevel(0, 9), Optional.empty());
     private static final int CURRENT_EPOCH = 5;
     private static final long PRODUCER = 7;
 
@@ -246,6 +248,29 @@ class CopiedLogTest {
     }
 
     @Test
+    void lostRecordsAreSetAsideAlthoughTheUncleanLeaderHasCompactedSince() throws IOException {
+        leader.addAll();
+        leader.compact();
+        follower.add(batch(0, 0, "balance", "committed"), batch(1, 0, "balance", "lost"));
+
+        replicate(leader.start(5, 1, 1), follower.start(2, 1, 1));
+
+        assertThat(OneReplica.quarantinedValues(follower.disk)).containsExactly("1=lost");
+    }
+
+    @Test
+    void anotherHalfCopyOfTheSameSourceIsCopiedAfreshToo() throws IOException {
+        leader.add(batch(0, 0, "balance", "committed"), batch(1, 0, "other", "v1"));
+        leader.add(COMPACTED_TO_NINE, batch(2, 0, "last", "v2"));
+        copyHalfOfCompactedLog(follower);
+        Partition other = follower.start(3, CURRENT_EPOCH, 1);
+
+        replicate(leader.start(3, CURRENT_EPOCH, 1), other);
+
+        assertThat(other.repair().deadEnd()).contains(DeadEnd.OTHER_HISTORY);
+    }
+
+    @Test
     void aNewCopyOfSuchALeaderGoesOnAfterARestart() throws IOException {
         // Given
         copyHalfOfCompactedLog(leader);
@@ -265,9 +290,7 @@ class CopiedLogTest {
     /// The source has removed offset 1 for a record at offset 8, which the replica does not get.
     private static void copyHalfOfCompactedLog(Replica replica) throws IOException {
         replica.add(batch(0, 0, "balance", "committed"));
-        replica.add(
-                new LogHistory(LeaderEpochHistory.EMPTY, new CompactionLevel(0, 9), Optional.empty()),
-                batch(2, 0, "last", "v2"));
+        replica.add(COMPACTED_TO_NINE, batch(2, 0, "last", "v2"));
         replica.restart();
     }
 
@@ -358,6 +381,21 @@ class CopiedLogTest {
         follower.log.configure(LogSettings.defaults());
 
         assertThat(follower.start(3, -1, 1).repair().mayHaveGaps()).isTrue();
+    }
+
+    @Test
+    void suchALogStillNoticesAFlippedBaseOffset() throws IOException {
+        follower.add(MemoryRecords.readableRecords(GapBatch.of(0, 3, 0)));
+        follower.add(batch(3, 0, "key", "value"), batch(4, 0, "key", "value"));
+        follower.disk.kill();
+        Path segment = follower.logs.directory().resolve("%020d.log".formatted(0));
+        int lastPosition = follower.disk.content(segment).length
+                - batch(4, 0, "key", "value").sizeInBytes();
+
+        follower.disk.corrupt(segment, lastPosition + 7, 0x10);
+
+        assertThat(follower.logs.open(LogSettings.defaults()).view().endOffset())
+                .isLessThanOrEqualTo(5);
     }
 
     @Test

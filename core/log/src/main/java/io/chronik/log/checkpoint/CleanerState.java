@@ -6,8 +6,10 @@ import java.util.stream.Stream;
 /// What a log stores about its compactions.
 ///
 /// @param cleanEndOffset batches may have been rewritten or removed below it
-public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpiry firstExpiry) {
-    public static final CleanerState NONE = new CleanerState(0, CompactionLevel.NONE, FirstExpiry.NONE);
+/// @param checkedEpoch the leader epoch of the last unclean election after which a leader has accepted this log,
+///     although one of the two was compacted with offsets beyond its end; or -1
+public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpiry firstExpiry, int checkedEpoch) {
+    public static final CleanerState NONE = new CleanerState(0, CompactionLevel.NONE, FirstExpiry.NONE, -1);
 
     /// The tombstone in the compacted part that expires first, at `horizonMs`. Its batch ends at `endOffset`.
     public record FirstExpiry(long endOffset, long horizonMs) {
@@ -25,7 +27,7 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
         return cleanEndOffset == 0
                 ? NONE
                 : new CleanerState(
-                        cleanEndOffset, new CompactionLevel(cleanEndOffset, cleanEndOffset), FirstExpiry.UNKNOWN);
+                        cleanEndOffset, new CompactionLevel(cleanEndOffset, cleanEndOffset), FirstExpiry.UNKNOWN, -1);
     }
 
     /// The next compaction maps the keys from here on.
@@ -36,12 +38,36 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
     /// After the log has got batches of another one, and so has the level `next`.
     public CleanerState withCopied(CompactionLevel next) {
         long cleanEnd = Math.max(cleanEndOffset, next.purgedEndOffset());
-        return new CleanerState(cleanEnd, next, cleanEnd == 0 ? firstExpiry : FirstExpiry.anywhereBelow(cleanEnd));
+        return new CleanerState(
+                cleanEnd, next, cleanEnd == 0 ? firstExpiry : FirstExpiry.anywhereBelow(cleanEnd), checkedEpoch);
+    }
+
+    /// With a level that [CompactionLevel#usesFrom] every offset below `endOffset`.
+    public CleanerState usingBelow(long endOffset) {
+        return new CleanerState(
+                cleanEndOffset,
+                level.withUsedEnd(Math.max(level.usedEndOffset(), endOffset)),
+                firstExpiry,
+                checkedEpoch);
+    }
+
+    /// For a log that has empty batches. A backup, a link and a skip bring those without a level.
+    public CleanerState withEmptyBatches() {
+        return usingBelow(1);
+    }
+
+    /// Whether it says nothing but [#withEmptyBatches], so that the log's offsets have no gap.
+    public boolean hasOnlyEmptyBatches() {
+        return cleanEndOffset == 0 && level.equals(NONE.withEmptyBatches().level);
+    }
+
+    public CleanerState checkedAfter(int uncleanEpoch) {
+        return new CleanerState(cleanEndOffset, level, firstExpiry, uncleanEpoch);
     }
 
     /// For a log whose offsets from `endOffset` on get other records.
     public CleanerState below(long endOffset) {
-        return new CleanerState(Math.min(cleanEndOffset, endOffset), level.below(endOffset), firstExpiry);
+        return new CleanerState(Math.min(cleanEndOffset, endOffset), level.below(endOffset), firstExpiry, checkedEpoch);
     }
 
     /// The cleaner offset comes first, where older releases expect it.
@@ -52,19 +78,20 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
                         level.dedupedEndOffset(),
                         firstExpiry.endOffset,
                         firstExpiry.horizonMs,
-                        level.usedEndOffset())
+                        level.usedEndOffset(),
+                        (long) checkedEpoch)
                 .map(String::valueOf)
                 .toList();
     }
 
-    /// An older release wrote only the first of the [#words], or all but the last.
+    /// An older release wrote only the first of the [#words], or the first five.
     public static CleanerState parse(List<String> words) {
         long[] numbers = words.stream().mapToLong(Long::parseLong).toArray();
         if (numbers.length == 1) return assumed(numbers[0]);
         CompactionLevel level = new CompactionLevel(numbers[1], numbers[2]);
-        return new CleanerState(
-                numbers[0],
-                numbers.length > 5 ? level.withUsedEnd(numbers[5]) : level,
-                new FirstExpiry(numbers[3], numbers[4]));
+        FirstExpiry expiry = new FirstExpiry(numbers[3], numbers[4]);
+        return numbers.length < 7
+                ? new CleanerState(numbers[0], level, expiry, -1)
+                : new CleanerState(numbers[0], level.withUsedEnd(numbers[5]), expiry, (int) numbers[6]);
     }
 }

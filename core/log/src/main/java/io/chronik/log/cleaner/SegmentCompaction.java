@@ -173,7 +173,11 @@ public final class SegmentCompaction implements Compaction {
                     purgedEndOffset, dedupedEndOffset, Math.max(before.level().usedEndOffset(), usedEndOffset));
             check.checkLevel(level);
             hasPurged = filter.purgedEndOffset() > 0;
-            after = new CleanerState(Math.max(before.cleanEndOffset(), cleanEndOffset), level, filter.firstExpiry());
+            after = new CleanerState(
+                    Math.max(before.cleanEndOffset(), cleanEndOffset),
+                    level,
+                    filter.firstExpiry(),
+                    before.checkedEpoch());
         } catch (Invariant.Violation e) {
             violation = e;
         } catch (IOException | RuntimeException e) {

@@ -108,12 +108,16 @@ final class CheckpointedState {
         return names.contains(UnconfirmedEpochs.FILE);
     }
 
-    boolean wasCompacted() {
+    boolean wasCompacted() throws IOException {
+        return hasCleanerFiles() && !cleaner().hasOnlyEmptyBatches();
+    }
+
+    private boolean hasCleanerFiles() {
         return names.contains(OffsetCheckpoints.CLEAN_END) || names.contains(OffsetCheckpoints.CLEANER_STATE);
     }
 
     CleanerState cleaner() throws IOException {
-        return wasCompacted() ? OffsetCheckpoints.of(files).readCleaner() : CleanerState.NONE;
+        return hasCleanerFiles() ? OffsetCheckpoints.of(files).readCleaner() : CleanerState.NONE;
     }
 
     /// The sorted base offsets of the segment files. Also deletes the leftovers of interrupted writes and

@@ -90,7 +90,8 @@ final class SegmentRecovery {
             CheckpointedState known,
             long startOffset,
             boolean foundDurable,
-            long nowMs) {
+            long nowMs)
+            throws IOException {
         this.files = files;
         this.disk = files.disk();
         this.damage = files.damage();

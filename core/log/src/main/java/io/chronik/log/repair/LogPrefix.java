@@ -34,6 +34,7 @@ public final class LogPrefix implements AutoCloseable {
     private long baseOffset = -1;
     private long nextOffset = -1;
     private boolean hasEmptyBatch;
+    private boolean isCompacted;
     private boolean isFinished;
 
     public LogPrefix(LogState log, LogSettings settings) {
@@ -82,6 +83,7 @@ public final class LogPrefix implements AutoCloseable {
 
     private void fill(long toOffset, LeaderEpochHistory known, long appendedMs) throws IOException {
         while (nextOffset < Math.min(toOffset, endOffset)) {
+            isCompacted = true;
             long limitOffset =
                     Math.min(known.nextStartAbove(nextOffset), nextOffset < storedOffset ? storedOffset : endOffset);
             add(
@@ -135,8 +137,10 @@ public final class LogPrefix implements AutoCloseable {
                         && files.directory().file(name).compareTo(first) < 0);
     }
 
-    public boolean hasEmptyBatch() {
-        return hasEmptyBatch;
+    /// `state` with what these batches show of their source's compaction.
+    public CleanerState noteIn(CleanerState state) {
+        if (isCompacted) return state.usingBelow(endOffset);
+        return hasEmptyBatch ? state.withEmptyBatches() : state;
     }
 
     public long baseOffset() {

@@ -292,7 +292,8 @@ public final class SegmentRepair implements AutoCloseable {
         Segment.Metadata copy = Objects.requireNonNull(result);
         List<Long> bases =
                 Stream.of(copy.baseOffset(), source.baseOffset()).distinct().toList();
-        return new CompactionSwap(bases, List.of(copy), source.nextOffset(), next);
+        return new CompactionSwap(
+                bases, List.of(copy), source.nextOffset(), gaps.isEmpty() ? next : next.withEmptyBatches());
     }
 
     /// The damage in the copy.

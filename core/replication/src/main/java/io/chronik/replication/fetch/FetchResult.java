@@ -37,6 +37,7 @@ public sealed interface FetchResult {
     record Diverged(long fetchId, int epoch, long endOffset) implements FetchResult {}
 
     /// The fetch offset is outside the leader's log, [leaderStart, leaderEndOffset].
+    /// For [FetchPoint#NO_OFFSET], the end is that of the follower's last epoch, if it has named one.
     /// `history` has the leader's level, and its producers at that start offset if the follower must restart there.
     record OutOfRange(
             long fetchId, LogStart leaderStart, long leaderRetainedBytes, long leaderEndOffset, LogHistory history)

@@ -160,7 +160,8 @@ class CompactedScrubTest {
                 List<String> lines = new ArrayList<>(file.read().orElseThrow());
                 lines.set(
                         lines.size() - 1,
-                        String.join(" ", new CleanerState(state.cleanEndOffset(), level, state.firstExpiry()).words()));
+                        String.join(
+                                " ", new CleanerState(state.cleanEndOffset(), level, state.firstExpiry(), -1).words()));
                 file.write(lines, CheckpointFile.Sync.BEFORE_RENAME);
             }
         }

@@ -132,7 +132,11 @@ class AbsenceMutantsTest {
                                 "(false)"),
                         ABSENT + "aFollowerThatWasCompactedWithRecordsThatAnUncleanLeaderLacksIsCopiedAfresh"),
                 Arguments.of(
-                        mutant("a copy mixes two histories", "Following", "level.usesFrom(own.endOffset()) || ", ""),
+                        mutant(
+                                "a copy mixes two histories",
+                                "Following",
+                                "own.compactionLevel().usesFrom(own.endOffset()) || ",
+                                ""),
                         ABSENT + "aCopyOfACompactedLogDoesNotGoOnFromAnUncleanLeaderThatIsCompactedLess"),
                 Arguments.of(
                         mutant("a leader's compaction is ignored", "Following", " || isLevelInDoubt(log) ?", " ?"),

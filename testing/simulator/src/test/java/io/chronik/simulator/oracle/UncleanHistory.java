@@ -41,18 +41,27 @@ final class UncleanHistory {
         for (Replica replica : replicas) {
             PartitionView view = replica.partition().view();
             acked.forEach((offset, epoch) -> Oracle.check(
-                    offset < deletedOffset || view.log().epochAt(offset).orElse(-1) == epoch,
+                    offset < deletedOffset
+                            || (offset >= view.log().startOffset() && offset < firstKnownOffset(view))
+                            || view.log().epochAt(offset).orElse(-1) == epoch,
                     "W5: %s lacks the acknowledged batch of epoch %d at %d",
                     replica,
                     epoch,
                     offset));
-            long from = Math.max(view.log().startOffset(), leader.log().startOffset());
+            long from = Math.max(firstKnownOffset(view), firstKnownOffset(leader));
             long to = Math.min(view.lastStableOffset(), leader.lastStableOffset());
             if (from >= to) continue;
             List<?> own = contents(view, from, to, compactedOffset);
             List<?> leaders = contents(leader, from, to, compactedOffset);
             Oracle.check(own.equals(leaders), "W4: %s has %s, and its leader %s", replica, own, leaders);
         }
+    }
+
+    /// As in W1, a log may know no epoch before its first batch.
+    private static long firstKnownOffset(PartitionView view) {
+        LogView log = view.log();
+        var starts = log.epochs().from(log.startOffset()).starts();
+        return starts.isEmpty() ? log.startOffset() : starts.getFirst().startOffset();
     }
 
     private static List<?> contents(PartitionView view, long from, long to, long compactedOffset) {
