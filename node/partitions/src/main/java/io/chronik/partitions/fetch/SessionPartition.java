@@ -86,8 +86,8 @@ final class SessionPartition implements Runnable {
     /// Where the records for `read` begin. Empty batches are not read again after a wait for the disk or the store.
     long readOffset(FetchTarget read, int leaderEpoch, long limit) {
         EmptyRange known = empty;
-        boolean applies = known != null && known.leaderEpoch == leaderEpoch && known.fromOffset == read.fetchOffset();
-        return applies && known.toOffset < limit ? known.toOffset : read.fetchOffset();
+        if (known == null || known.leaderEpoch != leaderEpoch || known.toOffset >= limit) return read.fetchOffset();
+        return known.fromOffset == read.fetchOffset() ? known.toOffset : read.fetchOffset();
     }
 
     /// Returns a view of `found`, after which no change is missed.
