@@ -141,9 +141,20 @@ class SurfaceTest {
                         .pollDelay(Duration.ZERO)
                         .ignoreException(UncheckedIOException.class)
                         .until(() -> page(route).statusCode(), status -> status == 200));
-        List<String> metrics = offered("metric");
+        List<String> metrics = new ArrayList<>(offered("metric"));
         assertThat(metrics).hasSizeGreaterThan(90);
-        Awaitility.await("all metrics").untilAsserted(() -> assertThat(types()).containsAll(metrics));
+        if (!isOnBlockDevice()) metrics.removeIf(metric -> metric.matches("chronik_disk_(bytes|operation).*"));
+        try (var connected = Clients.admin(NODE)) {
+            Clients.get(connected.describeCluster().clusterId());
+            Awaitility.await("all metrics")
+                    .untilAsserted(() -> assertThat(types()).containsAll(metrics));
+        }
+    }
+
+    /// Linux gives overlayfs, tmpfs and ZFS a device with the major number 0, which has no statistics.
+    private static boolean isOnBlockDevice() throws IOException {
+        return Files.isDirectory(Path.of("/sys/dev/block"))
+                && (((Long) Files.getAttribute(DIRECTORY, "unix:dev") >> 8) & 0xfff) != 0;
     }
 
     @Test
