@@ -75,6 +75,7 @@ class UnusedFeaturesTest {
                             "io.chronik.groups.api.GroupApis",
                             "io.chronik.links.service.NodeLinks",
                             "io.chronik.objectstore.ClaimedStore",
+                            "io.chronik.objectstore.ClusterStore",
                             "io.chronik.objectstore.StoreOpener",
                             "io.chronik.queues.QueueService",
                             "io.chronik.queues.deadletter.DeadLetterResumption",
