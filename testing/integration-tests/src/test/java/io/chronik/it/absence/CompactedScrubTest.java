@@ -50,7 +50,10 @@ class CompactedScrubTest {
             3,
             TempDirs.create("chronik-it-key-scrub"),
             new LoopbackNetwork(),
-            node -> node.set("log.cleaner.backoff.ms", "200"));
+            // A producer's last marker stays until the producer has expired.
+            node -> node.set("log.cleaner.backoff.ms", "200")
+                    .set("producer.id.expiration.ms", "1000")
+                    .set("log.retention.check.interval.ms", "1000"));
 
     /// The topics, by what is wrong with one replica.
     private record Damage(
