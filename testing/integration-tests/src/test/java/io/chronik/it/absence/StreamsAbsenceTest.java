@@ -52,7 +52,10 @@ class StreamsAbsenceTest {
             new LoopbackNetwork(),
             node -> node.set("offsets.topic.num.partitions", "1")
                     .set("transaction.state.log.num.partitions", "1")
-                    .set("log.cleaner.backoff.ms", "200"));
+                    .set("log.cleaner.backoff.ms", "200")
+                    // A producer's last marker stays until the producer has expired.
+                    .set("producer.id.expiration.ms", "5000")
+                    .set("log.retention.check.interval.ms", "1000"));
 
     @SuppressWarnings("NullAway.Init")
     private TotalsApplication totals;
