@@ -1,9 +1,8 @@
 package io.chronik.groups.coordinator;
 
 import java.lang.reflect.Field;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
@@ -34,12 +33,13 @@ final class CoordinatorInternals {
         return field(offsets, "offsetsByGroup");
     }
 
-    /// The same for the offsets of each open transaction.
-    static List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pendingOffsets(GroupCoordinatorShard shard) {
+    /// The same for the offsets of each open transaction, by producer id.
+    static Map<Long, Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pendingOffsets(
+            GroupCoordinatorShard shard) {
         OffsetMetadataManager manager = field(shard, "offsetMetadataManager");
         Map<Long, Object> byProducer = field(manager, "pendingTransactionalOffsets");
-        List<Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pending = new ArrayList<>();
-        for (Object offsets : byProducer.values()) pending.add(field(offsets, "offsetsByGroup"));
+        Map<Long, Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pending = new TreeMap<>();
+        byProducer.forEach((producerId, offsets) -> pending.put(producerId, field(offsets, "offsetsByGroup")));
         return pending;
     }
 

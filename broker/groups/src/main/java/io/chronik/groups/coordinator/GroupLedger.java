@@ -39,7 +39,7 @@ import org.jspecify.annotations.Nullable;
 /// The estimated heap of the groups in one partition of `__consumer_offsets`. Kafka's coordinator does not expose its
 /// state, so this follows the same records. The members of a classic group take memory before any record names them,
 /// so they are also reported when they have joined. It also keeps the [StoredTopology] of each streams group, whose
-/// description the coordinator does not read. Any thread.
+/// description the coordinator does not read, and the producer epochs of open transactions. Any thread.
 final class GroupLedger {
     /// The kinds of record that a group has, each with any number of keys.
     enum Part {
@@ -85,6 +85,7 @@ final class GroupLedger {
     private final Map<String, Group> groups = new HashMap<>();
     /// The offsets of open transactions, by producer id.
     private final Map<Long, Map<OffsetKey, Integer>> pending = new HashMap<>();
+    private final Map<Long, Short> producerEpochs = new HashMap<>();
     private long bytes;
     private boolean counted;
 
@@ -240,7 +241,18 @@ final class GroupLedger {
         onGroupTombstone(groupId);
     }
 
+    /// Does nothing for a batch without a producer.
+    synchronized void onBatch(long producerId, short producerEpoch) {
+        if (producerId != RecordBatch.NO_PRODUCER_ID) producerEpochs.put(producerId, producerEpoch);
+    }
+
+    /// Empty if the producer has no open transaction here.
+    synchronized Optional<Short> producerEpoch(long producerId) {
+        return Optional.ofNullable(producerEpochs.get(producerId));
+    }
+
     synchronized void onTransactionEnd(long producerId, boolean committed) {
+        producerEpochs.remove(producerId);
         Map<OffsetKey, Integer> offsets = pending.remove(producerId);
         if (offsets == null) return;
         offsets.forEach((offset, offsetBytes) -> {

@@ -78,6 +78,7 @@ final class GroupLedgers {
         @Override
         public void replay(long offset, long producerId, short producerEpoch, CoordinatorRecord record) {
             coordinator.replay(offset, producerId, producerEpoch, record);
+            ledger.onBatch(producerId, producerEpoch);
             ledger.onRecord(producerId, record);
         }
 
@@ -137,6 +138,7 @@ final class GroupLedgers {
         }
 
         private void enter(RecordBatch batch, GroupLedger ledger) {
+            ledger.onBatch(batch.producerId(), batch.producerEpoch());
             for (Record record : batch) {
                 if (batch.isControlBatch()) {
                     ledger.onTransactionEnd(

@@ -39,7 +39,7 @@ final class GroupShards implements CoordinatorShards {
         this.members = members;
         this.configs = configs;
         this.admission = new GroupAdmission(ledgers, ports.partitionCount(), ports.timer());
-        this.trashed = new TrashedOffsets(library, ports.time());
+        this.trashed = new TrashedOffsets(library, ledgers, ports.time());
         this.time = ports.time();
         library.startup(ports::partitionCount);
     }

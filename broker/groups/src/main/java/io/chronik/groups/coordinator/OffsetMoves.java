@@ -27,9 +27,11 @@ import org.apache.kafka.coordinator.group.OffsetAndMetadata;
 ///
 /// Removing a key would also drop the offset that an open transaction has sent for it. Such a key is *deferred*: its
 /// committed offset is copied, and it is moved when the transaction has ended. Writing a key would override that offset
-/// too, so its restore is *postponed* until then.
+/// too, so its restore is *postponed* until then. A new topic of the old name can override the deferred key, so the
+/// transaction also gets a parked copy of the offset that it has *sent*, which its marker commits or aborts.
 final class OffsetMoves {
     private static final String PARKED_PREFIX = "trash:";
+    private static final String SENT_SUFFIX = ":sent";
 
     private final String group;
     private final Map<String, Map<Integer, OffsetAndMetadata>> offsets;
@@ -45,16 +47,21 @@ final class OffsetMoves {
     /// @param isPostponed whether the key waits for its offset, and not for its removal
     record Deferred(String group, TopicPartition key, Uuid topicId, boolean isPostponed) {}
 
-    /// `trash:<topic id>:<metadata index>`. An image before that index says nothing about the offset.
-    private record Parked(Uuid topicId, long index) {
+    /// `trash:<topic id>:<metadata index>[:sent]`. An image before that index says nothing about the offset.
+    private record Parked(Uuid topicId, long index, boolean isSent) {
+        static final Comparator<Parked> LATEST_FIRST = Comparator.comparingLong(Parked::index)
+                .thenComparing(Parked::isSent)
+                .reversed();
+
         static Optional<Parked> parse(String name) {
             if (!isParked(name)) return Optional.empty();
             String[] parts = name.split(":", -1);
-            return Optional.of(new Parked(Uuid.fromString(parts[1]), Long.parseLong(parts[2])));
+            return Optional.of(
+                    new Parked(Uuid.fromString(parts[1]), Long.parseLong(parts[2]), name.endsWith(SENT_SUFFIX)));
         }
 
         String name() {
-            return PARKED_PREFIX + topicId + ":" + index;
+            return PARKED_PREFIX + topicId + ":" + index + (isSent ? SENT_SUFFIX : "");
         }
     }
 
@@ -79,9 +86,31 @@ final class OffsetMoves {
             if (hasLostName(topicId, name)) {
                 found.add(new Deferred(group, key, topicId, false));
                 deferred.add(key);
+                image.topic(image.trash().currentId(topicId))
+                        .ifPresent(topic -> inTransaction.add(new TopicPartition(topic.name(), partition)));
             } else inTransaction.add(key);
         }));
         return found;
+    }
+
+    /// The records that park one open transaction's offsets of deleted topics. Write them in that transaction.
+    List<CoordinatorRecord> sentCopies(Map<String, Map<Integer, OffsetAndMetadata>> pending) {
+        pending.forEach((name, partitions) -> partitions.forEach((partition, offset) -> {
+            if (isParked(name) || !hasLostName(ownerOf(name, offset), name)) return;
+            Uuid topicId = image.trash().currentId(ownerOf(name, offset));
+            boolean isCopied = latestFirst(Stream.concat(offsets.keySet().stream(), pending.keySet().stream()))
+                    .filter(parked -> parked.topicId().equals(topicId))
+                    .findFirst()
+                    .map(latest -> pending.getOrDefault(latest.name(), Map.of()).get(partition))
+                    .filter(copy -> copy.committedOffset == offset.committedOffset)
+                    .isPresent();
+            if (!isCopied) write(new Parked(topicId, image.appliedIndex(), true).name(), topicId, partition, offset);
+        }));
+        return records;
+    }
+
+    private static Stream<Parked> latestFirst(Stream<String> names) {
+        return names.flatMap(name -> Parked.parse(name).stream()).sorted(Parked.LATEST_FIRST);
     }
 
     /// Whether the committed offset of a deferred key, if any, is not that of the topic which has the name now.
@@ -110,10 +139,7 @@ final class OffsetMoves {
     List<CoordinatorRecord> records() {
         // Names are vacated before they are filled, and a later commit wins over an earlier one.
         offsets.forEach(this::vacate);
-        offsets.keySet().stream()
-                .flatMap(name -> Parked.parse(name).stream())
-                .sorted(Comparator.comparingLong(Parked::index).reversed())
-                .forEach(this::unpark);
+        latestFirst(offsets.keySet().stream()).forEach(this::unpark);
         return records;
     }
 
@@ -130,10 +156,10 @@ final class OffsetMoves {
             Optional<TopicImage> existing = image.topic(topicId);
             if (image.trash().topic(topicId).isPresent()) {
                 if (!isCopied(name, topicId, partition, offset))
-                    write(new Parked(topicId, image.appliedIndex()).name(), topicId, partition, offset);
+                    write(new Parked(topicId, image.appliedIndex(), false).name(), topicId, partition, offset);
                 remove(name, partition);
             } else if (existing.isPresent() && !existing.get().name().equals(name)) {
-                // A transaction may have advanced it after its copy was restored.
+                // An older release restores the copy at once, so a transaction may have advanced it since.
                 if (restore(existing.get(), partition, offset, !deferred.contains(new TopicPartition(name, partition))))
                     remove(name, partition);
             }

@@ -7,7 +7,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
@@ -18,6 +20,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.NotCoordinatorException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.TxnOffsetCommitRequest;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
@@ -37,6 +40,7 @@ final class TrashedOffsets {
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
     private final GroupCoordinator library;
+    private final GroupLedgers ledgers;
     private final Time time;
     // Guarded by this.
     private final Map<Integer, Attempt> attempts = new HashMap<>();
@@ -48,8 +52,13 @@ final class TrashedOffsets {
 
     private record Attempt(TrashImage trash, CompletableFuture<Void> committed) {}
 
-    TrashedOffsets(GroupCoordinator library, Time time) {
+    /// @param hidden the deferred keys that clients must not see
+    /// @param producers those whose transactions have offsets of deleted topics
+    private record Moved(List<OffsetMoves.Deferred> hidden, Set<Long> producers) {}
+
+    TrashedOffsets(GroupCoordinator library, GroupLedgers ledgers, Time time) {
         this.library = library;
+        this.ledgers = ledgers;
         this.time = time;
     }
 
@@ -185,17 +194,19 @@ final class TrashedOffsets {
                         "follow-trash",
                         new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition),
                         shard -> moves(shard, followed, deferredIn(partition)))
-                .thenAccept(keys -> {
-                    if (keys.isEmpty()) deferred.remove(partition);
-                    else deferred.put(partition, keys);
+                .thenCompose(moved -> {
+                    if (moved.hidden.isEmpty()) deferred.remove(partition);
+                    else deferred.put(partition, moved.hidden);
+                    return CompletableFuture.allOf(moved.producers.stream()
+                            .map(producerId -> parkSent(partition, producerId, followed))
+                            .toArray(CompletableFuture<?>[]::new));
                 })
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(retriable(failure)));
         attempts.put(partition, new Attempt(followed.trash(), committed));
         return committed;
     }
 
-    /// The result has the deferred keys that clients must not see.
-    private CoordinatorResult<List<OffsetMoves.Deferred>, CoordinatorRecord> moves(
+    private CoordinatorResult<Moved, CoordinatorRecord> moves(
             GroupCoordinatorShard shard, ClusterImage followed, List<OffsetMoves.Deferred> before) {
         long nowMs = time.milliseconds();
         Map<String, OffsetMoves> groups = new LinkedHashMap<>();
@@ -204,15 +215,48 @@ final class TrashedOffsets {
         Function<String, OffsetMoves> ofGroup =
                 group -> groups.computeIfAbsent(group, _ -> new OffsetMoves(group, Map.of(), followed, nowMs));
         List<OffsetMoves.Deferred> stale = new ArrayList<>();
-        for (var transaction : CoordinatorInternals.pendingOffsets(shard))
-            transaction.forEach(
-                    (group, pending) -> stale.addAll(ofGroup.apply(group).defer(pending)));
+        Set<Long> producers = new TreeSet<>();
+        for (var transaction : CoordinatorInternals.pendingOffsets(shard).entrySet())
+            transaction.getValue().forEach((group, pending) -> {
+                if (stale.addAll(ofGroup.apply(group).defer(pending))) producers.add(transaction.getKey());
+            });
         before.forEach(former -> ofGroup.apply(former.group()).dropIfPurged(former));
         List<CoordinatorRecord> records = new ArrayList<>();
         groups.values().forEach(moves -> records.addAll(moves.records()));
         stale.removeIf(one -> !ofGroup.apply(one.group()).isStale(one.key()));
         groups.values().forEach(moves -> stale.addAll(moves.postponed()));
-        return new CoordinatorResult<>(records, stale, null, true, false);
+        return new CoordinatorResult<>(records, new Moved(stale, producers), null, true, false);
+    }
+
+    /// Writes the [OffsetMoves#sentCopies] of one transaction. If that fails, the next move tries again. The log admits
+    /// an open transaction without its id, and the operation finds no offsets of one that has ended.
+    private CompletableFuture<Void> parkSent(int partition, long producerId, ClusterImage followed) {
+        Optional<Short> epoch = ledgers.of(partition).flatMap(ledger -> ledger.producerEpoch(producerId));
+        if (epoch.isEmpty()) return DONE;
+        return CoordinatorInternals.runtime(library)
+                .scheduleTransactionalWriteOperation(
+                        "park-sent-offsets",
+                        new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition),
+                        "",
+                        producerId,
+                        epoch.get(),
+                        shard -> sentCopies(shard, producerId, followed),
+                        TxnOffsetCommitRequest.LAST_STABLE_VERSION_BEFORE_TRANSACTION_V2)
+                .exceptionally(_ -> null);
+    }
+
+    private CoordinatorResult<Void, CoordinatorRecord> sentCopies(
+            GroupCoordinatorShard shard, long producerId, ClusterImage followed) {
+        var offsets = CoordinatorInternals.offsets(shard);
+        List<CoordinatorRecord> records = new ArrayList<>();
+        CoordinatorInternals.pendingOffsets(shard)
+                .getOrDefault(producerId, Map.of())
+                .forEach((group, pending) -> {
+                    var moves = new OffsetMoves(
+                            group, offsets.getOrDefault(group, Map.of()), followed, time.milliseconds());
+                    records.addAll(moves.sentCopies(pending));
+                });
+        return new CoordinatorResult<>(records);
     }
 
     private static Throwable retriable(Throwable failure) {

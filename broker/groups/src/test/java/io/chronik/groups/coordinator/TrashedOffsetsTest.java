@@ -2,6 +2,7 @@ package io.chronik.groups.coordinator;
 
 import static io.chronik.groups.coordinator.GroupNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.CoordinatorLoadInProgressException;
 import org.apache.kafka.common.message.OffsetCommitRequestData;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestPartition;
 import org.apache.kafka.common.message.OffsetCommitRequestData.OffsetCommitRequestTopic;
@@ -213,6 +215,35 @@ class TrashedOffsetsTest {
 
         assertThat(offsets()).isEqualTo(Map.of(name, expected));
         assertThat(storedNames()).containsOnly(name);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "orders, COMMIT, true, 50",
+        "orders, COMMIT, false, 50",
+        "orders, ABORT, true, 42",
+        "orders, ABORT, false, 42",
+        "orders-old, COMMIT, true, 50",
+        "orders-old, COMMIT, false, 50"
+    })
+    void aCommitOnANewTopicOfTheSameNameDoesNotOverrideIt(
+            String name, TransactionResult result, boolean endsInTrash, long expected) {
+        Uuid between = new Uuid(5, 5);
+        trashWithOpenTransaction();
+        publish(create("orders", between));
+        commit("orders", 7);
+        publish(trash(between));
+        whileNobodyCoordinates(() -> {});
+
+        if (endsInTrash) endTransaction(result);
+        publish(restore(name.equals("orders") ? orders : RENAMED, name));
+        if (!endsInTrash) {
+            assertThatThrownBy(this::offsets).rootCause().isInstanceOf(CoordinatorLoadInProgressException.class);
+            endTransaction(result);
+        }
+
+        assertThat(offsets()).isEqualTo(Map.of(name, expected));
+        assertThat(storedNames()).noneMatch(stored -> stored.contains(orders.toString()));
     }
 
     @ParameterizedTest
