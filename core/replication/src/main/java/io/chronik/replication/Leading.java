@@ -82,7 +82,7 @@ final class Leading implements ReplicaRole {
         progress.setHasElr(assignment.hasElr());
         this.leaderAcks = new PendingAcks(() -> replica.log.view().durableEndOffset());
         this.allAcks = new PendingAcks(() -> replica.view().highWatermark());
-        this.proposer = new IsrProposer(progress);
+        this.proposer = new IsrProposer(progress, replica.peers::isFenced);
         this.mirror = new MirrorLeading(replica, this);
     }
 

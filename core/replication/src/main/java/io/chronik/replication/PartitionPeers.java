@@ -16,6 +16,11 @@ public interface PartitionPeers {
     /// Sends the proposal to the controller. Its outcome is delivered once to [Partition#onIsrProposalResult].
     void proposeIsr(Partition partition, IsrProposal proposal);
 
+    /// Whether the controller would reject every ISR that adds `member`, as far as this node's metadata says.
+    default boolean isFenced(IsrProposal.Member member) {
+        return false;
+    }
+
     /// For metrics: an unclean election has lost the records [fromOffset, toOffset), which this replica knew to be
     /// committed.
     default void onCommittedLost(TopicIdPartition id, long fromOffset, long toOffset) {}

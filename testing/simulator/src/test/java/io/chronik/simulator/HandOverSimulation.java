@@ -21,6 +21,7 @@ import java.util.stream.Stream;
 /// - H5: then no leader changes while the fault lasts, and afterwards the node returns.
 /// - H6: a fault of all disks changes no leader and closes no connection.
 /// - H7: a node that has missed its replacement serves no clients.
+/// - H8: a follower that is fenced, but still fetches, keeps no other out of the ISR.
 public final class HandOverSimulation {
     private static final long SESSION_MS = SimulatedNode.SESSION_MS;
     private static final List<Outage> OUTAGES = List.of(Outage.values());
@@ -75,6 +76,7 @@ public final class HandOverSimulation {
             default -> leaderIsReplacedWithinItsLease();
         }
         pass(5);
+        if (scenario < OUTAGES.size()) followerReachesOnlyItsLeader();
         cluster.clients().forEach(SimulatedClient::stop);
         pass(8);
 
@@ -154,12 +156,8 @@ public final class HandOverSimulation {
             pass(1);
         }
         StaleClient client = leased(stale);
-        long epoch = cluster.image().node(stale.id()).orElseThrow().epoch();
         stale.diskSpeed().stall();
-        new Operator(cluster)
-                .decide(image -> new NodeLifecycle(image, cluster.controllerSettings(), new KafkaConfigCatalog())
-                        .fence(stale.id(), epoch)
-                        .commands());
+        fence(stale.id());
         SimulatedClient next = new SimulatedClient(cluster.clients().size() + 1, writer.partition(), cluster, chance);
         cluster.clients().add(next);
         cluster.runFor(10);
@@ -169,6 +167,31 @@ public final class HandOverSimulation {
             cluster.runFor(5);
         }
         stale.diskSpeed().recover();
+    }
+
+    private void followerReachesOnlyItsLeader() {
+        pass(8);
+        int leader = written().leader();
+        List<Integer> followers = written().replicas().stream().filter(id -> id != leader).toList();
+        int cutOff = followers.getFirst();
+        while (controller() == leader || controller() == cutOff) {
+            cluster.quorum().elect();
+            pass(1);
+        }
+        cluster.network().cut(cutOff, controller());
+        pass(4);
+        fence(followers.getLast());
+        pass(8);
+        Oracle.check(written().isr().contains(followers.getLast()), "H8: a follower stays out of %s", written());
+        cluster.network().calmDown();
+    }
+
+    private void fence(int node) {
+        long epoch = cluster.image().node(node).orElseThrow().epoch();
+        new Operator(cluster)
+                .decide(image -> new NodeLifecycle(image, cluster.controllerSettings(), new KafkaConfigCatalog())
+                        .fence(node, epoch)
+                        .commands());
     }
 
     private StaleClient leased(SimulatedNode leader) {

@@ -690,5 +690,10 @@ public final class SimulatedNode {
             cluster.trace("node %d: %s proposes %s", id, partition.id(), proposal);
             isrProposals.propose(partition, proposal);
         }
+
+        @Override
+        public boolean isFenced(IsrProposal.Member member) {
+            return isrProposals.isFenced(member);
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.partitions.replica;
 
 import io.chronik.base.Cap;
 import io.chronik.base.Lane;
+import io.chronik.metadata.NodeImage;
 import io.chronik.quorum.controller.ControllerChannel;
 import io.chronik.replication.Partition;
 import io.chronik.replication.isr.IsrProposal;
@@ -11,8 +12,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
@@ -52,7 +54,7 @@ public final class IsrProposals {
     /// Bounded by the number of partitions that this node leads, since each has one proposal at a time.
     private final Queue<Pending> queue = new ArrayDeque<>();
 
-    private volatile IntPredicate handedOver = _ -> false;
+    private volatile IntFunction<Optional<NodeImage>> nodes = _ -> Optional.empty();
     private volatile ToIntFunction<TopicIdPartition> requiredInSync = _ -> 0;
     private boolean gathering;
     private boolean inFlight;
@@ -67,13 +69,28 @@ public final class IsrProposals {
         this.meter = meter;
     }
 
-    /// Asks to add one of `nodes`, which go on fetching, only to an ISR that is otherwise smaller than `required`.
-    /// The controller would reject the whole proposal, and until then `acks=all` would wait for the very node that
-    /// is too slow.
-    public IsrProposals excluding(IntPredicate nodes, ToIntFunction<TopicIdPartition> required) {
+    /// A node that has handed over goes on fetching. It is proposed only for an ISR that is otherwise smaller than
+    /// `required`. The controller would reject the whole proposal, and until then `acks=all` would wait for the
+    very
+    /// node that is too slow.
+    public IsrProposals knowing(IntFunction<Optional<NodeImage>> nodesById, ToIntFunction<TopicIdPartition> required) {
         requiredInSync = required;
-        handedOver = nodes;
+        nodes = nodesById;
         return this;
+    }
+
+    /// Also true for a process that another has replaced. Any thread.
+    public boolean isFenced(IsrProposal.Member member) {
+        return nodes.apply(member.replica())
+                .filter(node ->
+                        node.epoch() > member.nodeEpoch() || (node.epoch() == member.nodeEpoch() && node.fenced()))
+                .isPresent();
+    }
+
+    private boolean hasHandedOver(int replica) {
+        return nodes.apply(replica)
+                .filter(node -> node.state() == NodeImage.State.SHUTTING_DOWN)
+                .isPresent();
     }
 
     /// Any thread. The outcome is delivered once, on the partition's lane.
@@ -83,7 +100,7 @@ public final class IsrProposals {
             Pending pending = new Pending(partition, proposal, isr);
             List<Integer> wanted = proposal.replicas();
             List<IsrProposal.Member> allowed = proposal.isr().stream()
-                    .filter(member -> isr.contains(member.replica()) || !handedOver.test(member.replica()))
+                    .filter(member -> isr.contains(member.replica()) || !hasHandedOver(member.replica()))
                     .toList();
             if (allowed.size() == wanted.size() || allowed.size() < requiredInSync.applyAsInt(partition.id()))
                 queue.add(pending);

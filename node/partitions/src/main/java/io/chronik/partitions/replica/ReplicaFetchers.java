@@ -89,6 +89,11 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
         proposals.propose(partition, proposal);
     }
 
+    @Override
+    public boolean isFenced(IsrProposal.Member member) {
+        return proposals.isFenced(member);
+    }
+
     /// Stops fetching. Late responses are dropped.
     @Override
     public void close() {

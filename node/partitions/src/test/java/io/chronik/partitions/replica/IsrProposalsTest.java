@@ -6,13 +6,16 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.chronik.metadata.NodeImage;
 import io.chronik.quorum.controller.ControllerChannel;
 import io.chronik.replication.Partition;
 import io.chronik.replication.fetch.FollowerPosition;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.message.AlterPartitionRequestData;
 import org.apache.kafka.common.message.AlterPartitionResponseData;
@@ -237,7 +240,18 @@ class IsrProposalsTest {
 
     @Test
     void aNodeThatHasHandedOverIsProposedOnlyForAnIsrThatNeedsIt() {
-        proposals.excluding(id -> id == OneNode.OTHER, id -> id.partition() == 1 ? 2 : 1);
+        NodeImage handedOver = new NodeImage(
+                OneNode.OTHER,
+                7,
+                Uuid.ZERO_UUID,
+                Uuid.ZERO_UUID,
+                List.of(),
+                null,
+                NodeImage.State.SHUTTING_DOWN,
+                false,
+                0);
+        proposals.knowing(
+                id -> Optional.of(handedOver).filter(_ -> id == OneNode.OTHER), id -> id.partition() == 1 ? 2 : 1);
 
         expanding(1);
         Partition sufficient = node.leader(0, 1);

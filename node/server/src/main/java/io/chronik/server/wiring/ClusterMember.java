@@ -87,13 +87,7 @@ public final class ClusterMember {
 
     public IsrProposals isrProposals(ReplicationMeter meter) {
         return new IsrProposals(nodeId, session::epoch, channel, lanes.apply("ISR changes"), meter)
-                .excluding(
-                        id -> quorum.image
-                                .current()
-                                .node(id)
-                                .filter(node -> node.state() == NodeImage.State.SHUTTING_DOWN)
-                                .isPresent(),
-                        quorum.controller::requiredInSync);
+                .knowing(id -> quorum.image.current().node(id), quorum.controller::requiredInSync);
     }
 
     /// The metadata for request handlers. A change is acknowledged once `replicas` have applied it.
