@@ -35,9 +35,10 @@ public final class ReplicaLosses {
         takeOffline(replica, ReplicaLoss.PARTS);
     }
 
-    /// Replaces a replica that has missed tombstones or transaction markers, unless it is the last in the ISR.
-    public void copyOutdated(ReadOnlyReplica replica) {
-        takeOffline(replica, ReplicaLoss.OUTDATED);
+    /// Replaces a replica that a scrub has outvoted, unless it is the last in the ISR. Its files are quarantined: the
+    /// others may lack a value because of a skip, and not because of a tombstone.
+    public void copyOutvoted(ReadOnlyReplica replica) {
+        takeOffline(replica, ReplicaLoss.DIVERGED);
     }
 
     /// Lets another replica lead, because this one cannot repair its log while it does. It keeps its files.

@@ -155,11 +155,11 @@ public final class Repairs {
         return request.skipped;
     }
 
-    /// Replaces a replica that has missed tombstones or transaction markers. It counts as one range.
-    public void copyOutdated(ReadOnlyReplica partition) {
+    /// Replaces a replica that a scrub has outvoted. It counts as one range.
+    public void copyOutvoted(ReadOnlyReplica partition) {
         foundCount.incrementAndGet();
         repairedCount.incrementAndGet();
-        context.registry.lost().copyOutdated(partition);
+        context.registry.lost().copyOutvoted(partition);
     }
 
     private Entry entryOf(ReplicaRepair partition) {

@@ -79,11 +79,16 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
                         range.fromOffset(),
                         Math.max(range.fromOffset(), range.toOffset() - 1),
                         range.noIntactCopy() ? Damage.NO_COPY : Damage.REPAIRING));
-        return Stream.concat(
-                        ranges,
-                        scrubber.recent().stream()
-                                .flatMap(pass ->
-                                        Stream.concat(pass.disputes().stream(), pass.trash().damage().stream())))
+        Stream<Damage> disputed = scrubber.disputes().stream()
+                .map(range -> new Damage(
+                        cluster.nodeId(),
+                        range.id().topic(),
+                        range.id().partition(),
+                        range.firstOffset(),
+                        range.lastOffset(),
+                        Damage.DISPUTED));
+        Stream<Damage> trashed = scrubber.recent().stream().flatMap(pass -> pass.trash().damage().stream());
+        return Stream.concat(ranges, Stream.concat(disputed, trashed))
                 .distinct()
                 .sorted(Comparator.comparing(Damage::state)
                         .thenComparing(Damage::topic)

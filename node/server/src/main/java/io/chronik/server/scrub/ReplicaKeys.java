@@ -94,7 +94,7 @@ public record ReplicaKeys(int nodeId, PartitionRegistry registry, Repairs repair
                 .orElseThrow(Errors.REPLICA_NOT_AVAILABLE::exception);
         try {
             KeyPage page = KeyPage.read(partition.view(), request.fromOffset(), request.toOffset());
-            if (request.outdated()) repairs.copyOutdated(partition);
+            if (request.outdated()) repairs.copyOutvoted(partition);
             return page;
         } catch (IOException | LogFailure | LogDamaged | OffsetOutOfRange failure) {
             throw new KafkaStorageException(failure.getMessage(), failure);

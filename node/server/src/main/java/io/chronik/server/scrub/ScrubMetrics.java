@@ -17,10 +17,7 @@ final class ScrubMetrics {
                         "When the last scrub ended, or 0 before the first.")
                 .add(Math.max(0, scrubber.state().completedMs()) / 1_000);
         families.localGauge("chronik_scrub_disputed_ranges", "Ranges in which replicas differ, with no majority.")
-                .add(scrubber.recent().stream()
-                        .flatMap(pass -> pass.disputes().stream())
-                        .distinct()
-                        .count());
+                .add(scrubber.disputes().size());
         families.localGauge(
                         "chronik_compaction_abandoned_partitions",
                         "Replicas whose last compaction was discarded because it violated an invariant.")

@@ -33,19 +33,21 @@ final class ScrubPass {
     private static final Logger LOG = LoggerFactory.getLogger(ScrubPass.class);
     private static final int MAX_ATTEMPTS = 20;
 
-    private final int nodeId;
     private final PartitionRegistry registry;
     private final ReplicaComparison comparison;
     private final ReplicaKeys keys;
     private final TrashScrub trash;
     private final NavigableMap<String, TopicIdPartition> remaining = new TreeMap<>();
-    private final DisputedRanges disputes = new DisputedRanges();
+    private final DisputedRanges disputes;
     private final Set<TopicIdPartition> unreadable = ConcurrentHashMap.newKeySet();
     private final AtomicLong doneBytes = new AtomicLong();
 
     private long offset;
     /// Where the current replica ended when its turn came. Producers may be faster than the scrub.
     private long endOffset = Long.MAX_VALUE;
+
+    /// Whether this pass has read the current replica from its start, with all replicas in sync.
+    private boolean isWhole;
 
     private int failures;
     /// Set while the current replica, which has been read, is compared by its keys in `keysEpoch`.
@@ -54,15 +56,15 @@ final class ScrubPass {
     private int keysEpoch;
 
     ScrubPass(
-            int nodeId,
             PartitionRegistry registry,
             ReplicaComparison comparison,
             ReplicaKeys keys,
             TrashScrub trash,
+            DisputedRanges disputes,
             ScrubState from) {
         this.trash = trash;
         this.keys = keys;
-        this.nodeId = nodeId;
+        this.disputes = disputes;
         this.registry = registry;
         this.comparison = comparison;
         for (ReadOnlyReplica partition : registry.allReadOnly()) {
@@ -77,6 +79,7 @@ final class ScrubPass {
             if (name.compareTo(from.partition()) >= 0) remaining.put(name, id);
         }
         this.offset = remaining.containsKey(from.partition()) ? from.offset() : 0;
+        this.isWhole = offset == 0;
     }
 
     boolean isDone() {
@@ -116,7 +119,9 @@ final class ScrubPass {
     }
 
     private void nextReplica() {
-        remaining.pollFirstEntry();
+        TopicIdPartition done = remaining.pollFirstEntry().getValue();
+        if (isWhole && failures == 0) disputes.onCompared(done);
+        isWhole = true;
         offset = 0;
         endOffset = Long.MAX_VALUE;
         failures = 0;
@@ -146,16 +151,21 @@ final class ScrubPass {
         switch (verdict) {
             case KeyComparison.Verdict.Same _ -> {}
             case KeyComparison.Verdict.Disputed(long first, long last) -> onDisputed(id, first, last);
-            case KeyComparison.Verdict.Undecided _ ->
+            case KeyComparison.Verdict.Undecided _ -> {
+                isWhole = false;
                 LOG.atWarn()
                         .addKeyValue("partition", id)
                         .log("could not compare the keys of the replicas; the next scrub tries again");
+            }
+            // The majority may lack the value because it has skipped that batch.
+            case KeyComparison.Verdict.Outdated outdated when disputes.isFoundIn(id) ->
+                onDisputed(id, outdated.offset(), outdated.offset());
             case KeyComparison.Verdict.Outdated(int node, long wrongOffset) -> {
                 LOG.atError()
                         .addKeyValue("partition", id)
                         .addKeyValue("node", node)
                         .addKeyValue("offset", wrongOffset)
-                        .log("a replica has missed a tombstone or a transaction marker; it is copied afresh");
+                        .log("a replica has missed a tombstone or a transaction marker, or has a value that was skipped; it is quarantined and copied afresh");
                 if (!keys.copyAfresh(id, keysEpoch, node)) onDisputed(id, wrongOffset, wrongOffset);
             }
         }
@@ -171,6 +181,7 @@ final class ScrubPass {
 
     private long verify(TopicIdPartition id, PartitionView view) {
         endOffset = Math.min(endOffset, view.log().durableEndOffset());
+        isWhole &= view.assignment().isr().size() == view.assignment().replicas().size();
         boolean compares = view.leading() && view.assignment().isr().size() > 1;
         List<Fingerprint> committed = new ArrayList<>();
         LogView.Verified step = view.log().verify(offset, endOffset, STEP_BYTES, (buffer, at) -> {
@@ -190,7 +201,7 @@ final class ScrubPass {
     }
 
     private void onDisputed(TopicIdPartition id, long first, long last) {
-        if (!disputes.add(nodeId, id.topic(), id.partition(), first, last)) return;
+        if (!disputes.add(id, first, last)) return;
         LOG.atError()
                 .addKeyValue("partition", id)
                 .addKeyValue("firstOffset", first)
@@ -200,10 +211,6 @@ final class ScrubPass {
 
     long doneBytes() {
         return doneBytes.get();
-    }
-
-    List<ScrubStatus.Damage> disputes() {
-        return disputes.all();
     }
 
     TrashScrub trash() {

@@ -19,6 +19,9 @@ record ScrubState(
 
     private static final String VERSION = "version 1";
 
+    /// Of [#lines]. The file goes on with the [DisputedRanges].
+    static final int LINE_COUNT = 7;
+
     /// A start in the future came from a wrong clock, and must not put scrubs off.
     boolean isDue(long intervalMs, int finalizedVersion, long uptimeMs, long nowMs) {
         if (intervalMs < 0 || uptimeMs < Math.min(intervalMs, AFTER_START_MS)) return false;

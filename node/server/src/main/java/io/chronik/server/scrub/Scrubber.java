@@ -31,6 +31,7 @@ final class Scrubber implements AutoCloseable {
     private final LongSupplier wallMs;
     private final LongSupplier uptimeMs;
     private final Function<ScrubState, ScrubPass> passes;
+    private final DisputedRanges disputes;
     private final AtomicLong readBytes = new AtomicLong();
 
     private ScrubState state = ScrubState.NONE;
@@ -45,14 +46,18 @@ final class Scrubber implements AutoCloseable {
             Settings settings,
             LongSupplier wallMs,
             LongSupplier uptimeMs,
+            DisputedRanges disputes,
             Function<ScrubState, ScrubPass> passes) {
         this.file = file;
         this.settings = settings;
         this.wallMs = wallMs;
         this.uptimeMs = uptimeMs;
+        this.disputes = disputes;
         this.passes = passes;
         try {
-            state = ScrubState.of(file.read().orElse(List.of()));
+            List<String> lines = file.read().orElse(List.of());
+            state = ScrubState.of(lines);
+            if (!state.equals(ScrubState.NONE)) disputes.load(lines.stream().skip(ScrubState.LINE_COUNT).toList());
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("could not read the scrubber's progress; it starts over");
         }
@@ -77,6 +82,7 @@ final class Scrubber implements AutoCloseable {
     private void begin(ScrubState from) {
         if (closed) return;
         state = from;
+        disputes.beginPass();
         pass = passes.apply(from);
         if (thread == null)
             thread = Thread.ofPlatform().name("chronik-scrubber").daemon().start(this::run);
@@ -130,7 +136,8 @@ final class Scrubber implements AutoCloseable {
     private void save() {
         synchronized (file) {
             try {
-                file.write(state().lines(), CheckpointFile.Sync.BEFORE_RENAME);
+                List<String> lines = Stream.concat(state().lines().stream(), disputes.lines().stream()).toList();
+                file.write(lines, CheckpointFile.Sync.BEFORE_RENAME);
             } catch (IOException e) {
                 LOG.atWarn().setCause(e).log("could not store the scrubber's progress");
             }
@@ -143,6 +150,10 @@ final class Scrubber implements AutoCloseable {
 
     synchronized Optional<ScrubPass> running() {
         return Optional.ofNullable(pass);
+    }
+
+    List<DisputedRanges.Range> disputes() {
+        return disputes.all();
     }
 
     /// The passes whose findings are current: the last complete one, and the one that is running.

@@ -87,6 +87,8 @@ public final class Scrubs {
 
     private static Scrubber scrubber(ClusterContext cluster, Repairs repairs, long startNs) {
         NodeConfig config = cluster.node().config();
+        var disputes = new DisputedRanges(
+                id -> cluster.replicas().readOnly(id).isPresent() || cluster.replicas().lost().isOffline(id));
         return new Scrubber(
                 new CheckpointFile(new FileDisk(), config.storage().directory().resolve("scrub-progress")),
                 new Scrubber.Settings(
@@ -95,12 +97,13 @@ public final class Scrubs {
                         () -> MetadataVersions.finalized(cluster.metadata().image())),
                 cluster.replicas().wallClock()::nowMs,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs),
+                disputes,
                 from -> new ScrubPass(
-                        cluster.nodeId(),
                         cluster.replicas(),
                         comparison(cluster),
                         keys(cluster, repairs),
                         new TrashScrub(cluster.nodeId(), cluster.replicas(), cluster.metadata()::image),
+                        disputes,
                         from));
     }
 

@@ -100,6 +100,12 @@ class CompactedScrubTest {
         for (String topic : List.of(topics.keyBack, topics.keyBackOnLeader, topics.unended))
             awaitKeysOnTheWrongNode(topic, "filler", "kept");
         awaitKeysOnTheWrongNode(topics.abortedValue, "committed", "filler", "kept");
+        assertThat(cluster.node(WRONG).dataDir().resolve("quarantine").toFile().list()).hasSize(4);
+
+        // And a restart does not clear the finding
+        cluster.node(1).terminate();
+        cluster.start().awaitHealthy(3);
+        assertThat(chronik("health").out()).contains(topics.abortedDeletion + "-0 differ between the replicas");
 
         // When the operator follows the manual
         cluster.node(WRONG).terminate();
