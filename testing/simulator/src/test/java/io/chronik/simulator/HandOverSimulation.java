@@ -172,7 +172,8 @@ public final class HandOverSimulation {
     private void followerReachesOnlyItsLeader() {
         pass(8);
         int leader = written().leader();
-        List<Integer> followers = written().replicas().stream().filter(id -> id != leader).toList();
+        List<Integer> followers =
+                written().replicas().stream().filter(id -> id != leader).toList();
         int cutOff = followers.getFirst();
         while (controller() == leader || controller() == cutOff) {
             cluster.quorum().elect();

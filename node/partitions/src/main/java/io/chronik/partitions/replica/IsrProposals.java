@@ -71,8 +71,7 @@ public final class IsrProposals {
 
     /// A node that has handed over goes on fetching. It is proposed only for an ISR that is otherwise smaller than
     /// `required`. The controller would reject the whole proposal, and until then `acks=all` would wait for the
-    very
-    /// node that is too slow.
+    /// very node that is too slow.
     public IsrProposals knowing(IntFunction<Optional<NodeImage>> nodesById, ToIntFunction<TopicIdPartition> required) {
         requiredInSync = required;
         nodes = nodesById;

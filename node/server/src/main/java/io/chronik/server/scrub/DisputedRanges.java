@@ -45,7 +45,10 @@ final class DisputedRanges {
     }
 
     synchronized List<String> lines() {
-        return Stream.concat(earlier.stream(), found.stream()).distinct().map(Range::line).toList();
+        return Stream.concat(earlier.stream(), found.stream())
+                .distinct()
+                .map(Range::line)
+                .toList();
     }
 
     synchronized void beginPass() {

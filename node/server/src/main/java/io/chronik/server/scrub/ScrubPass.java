@@ -8,7 +8,6 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.repair.Fingerprint;
 import io.chronik.partitions.repair.ReplicaComparison;
-import io.chronik.protocol.scrub.ScrubStatus;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import java.io.IOException;
@@ -158,14 +157,15 @@ final class ScrubPass {
                         .log("could not compare the keys of the replicas; the next scrub tries again");
             }
             // The majority may lack the value because it has skipped that batch.
-            case KeyComparison.Verdict.Outdated outdated when disputes.isFoundIn(id) ->
-                onDisputed(id, outdated.offset(), outdated.offset());
+            case KeyComparison.Verdict.Outdated outdated
+            when disputes.isFoundIn(id) -> onDisputed(id, outdated.offset(), outdated.offset());
             case KeyComparison.Verdict.Outdated(int node, long wrongOffset) -> {
                 LOG.atError()
                         .addKeyValue("partition", id)
                         .addKeyValue("node", node)
                         .addKeyValue("offset", wrongOffset)
-                        .log("a replica has missed a tombstone or a transaction marker, or has a value that was skipped; it is quarantined and copied afresh");
+                        .log(
+                                "a replica has missed a tombstone or a transaction marker, or has a value that was skipped; it is quarantined and copied afresh");
                 if (!keys.copyAfresh(id, keysEpoch, node)) onDisputed(id, wrongOffset, wrongOffset);
             }
         }
@@ -181,7 +181,8 @@ final class ScrubPass {
 
     private long verify(TopicIdPartition id, PartitionView view) {
         endOffset = Math.min(endOffset, view.log().durableEndOffset());
-        isWhole &= view.assignment().isr().size() == view.assignment().replicas().size();
+        isWhole &=
+                view.assignment().isr().size() == view.assignment().replicas().size();
         boolean compares = view.leading() && view.assignment().isr().size() > 1;
         List<Fingerprint> committed = new ArrayList<>();
         LogView.Verified step = view.log().verify(offset, endOffset, STEP_BYTES, (buffer, at) -> {

@@ -57,7 +57,8 @@ final class Scrubber implements AutoCloseable {
         try {
             List<String> lines = file.read().orElse(List.of());
             state = ScrubState.of(lines);
-            if (!state.equals(ScrubState.NONE)) disputes.load(lines.stream().skip(ScrubState.LINE_COUNT).toList());
+            if (!state.equals(ScrubState.NONE))
+                disputes.load(lines.stream().skip(ScrubState.LINE_COUNT).toList());
         } catch (IOException e) {
             LOG.atWarn().setCause(e).log("could not read the scrubber's progress; it starts over");
         }
@@ -136,7 +137,8 @@ final class Scrubber implements AutoCloseable {
     private void save() {
         synchronized (file) {
             try {
-                List<String> lines = Stream.concat(state().lines().stream(), disputes.lines().stream()).toList();
+                List<String> lines = Stream.concat(state().lines().stream(), disputes.lines().stream())
+                        .toList();
                 file.write(lines, CheckpointFile.Sync.BEFORE_RENAME);
             } catch (IOException e) {
                 LOG.atWarn().setCause(e).log("could not store the scrubber's progress");

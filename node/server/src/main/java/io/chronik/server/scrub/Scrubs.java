@@ -87,8 +87,8 @@ public final class Scrubs {
 
     private static Scrubber scrubber(ClusterContext cluster, Repairs repairs, long startNs) {
         NodeConfig config = cluster.node().config();
-        var disputes = new DisputedRanges(
-                id -> cluster.replicas().readOnly(id).isPresent() || cluster.replicas().lost().isOffline(id));
+        var disputes = new DisputedRanges(id -> cluster.replicas().readOnly(id).isPresent()
+                || cluster.replicas().lost().isOffline(id));
         return new Scrubber(
                 new CheckpointFile(new FileDisk(), config.storage().directory().resolve("scrub-progress")),
                 new Scrubber.Settings(

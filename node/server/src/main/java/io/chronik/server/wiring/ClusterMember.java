@@ -2,7 +2,6 @@ package io.chronik.server.wiring;
 
 import io.chronik.base.Lane;
 import io.chronik.host.liveness.LoadAwareClock;
-import io.chronik.metadata.NodeImage;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.LossReport;
 import io.chronik.partitions.LostReplicaReport;

@@ -100,7 +100,8 @@ class CompactedScrubTest {
         for (String topic : List.of(topics.keyBack, topics.keyBackOnLeader, topics.unended))
             awaitKeysOnTheWrongNode(topic, "filler", "kept");
         awaitKeysOnTheWrongNode(topics.abortedValue, "committed", "filler", "kept");
-        assertThat(cluster.node(WRONG).dataDir().resolve("quarantine").toFile().list()).hasSize(4);
+        assertThat(cluster.node(WRONG).dataDir().resolve("quarantine").toFile().list())
+                .hasSize(4);
 
         // And a restart does not clear the finding
         cluster.node(1).terminate();
