@@ -8,23 +8,26 @@ import io.chronik.partitions.PartitionMaintenance;
 import io.chronik.replication.Partition;
 import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.client.Operator;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.common.config.ConfigResource;
 
-/// Switches tiering on and off, moves a partition, deletes records, and fills the disks.
+/// Switches tiering on and off, moves a partition, changes its leader, deletes records, and fills the disks.
 public final class TierOperator {
 
     private final Cluster cluster;
     private final SeededRandom chance;
     private final SimulatedTiers tiers;
     private final Operator operator;
+    private long copiedOffset;
 
     TierOperator(Cluster cluster, SeededRandom chance, SimulatedTiers tiers) {
         this.cluster = cluster;
@@ -47,6 +50,23 @@ public final class TierOperator {
             keep(index, true, firstMs, chance.percent(30));
         }
         if (chance.percent(40)) cluster.every(chance.between(50, 400), chance, this::pressDisk);
+        SeededRandom ofElections = cluster.chance("elections during a backlog");
+        if (cluster.has(Feature.POLICY_CHANGES) && ofElections.percent(80))
+            cluster.addCommitListener(_ -> electDuringBacklog(ofElections));
+    }
+
+    /// A backlog is uploaded within milliseconds, so that other elections seldom find the copy's end in old records.
+    private void electDuringBacklog(SeededRandom ofElections) {
+        long before = copiedOffset;
+        copiedOffset = tiers.model(0).copy().log().endOffset();
+        boolean isOld = cluster.replicas(0).stream()
+                .anyMatch(replica ->
+                        copiedOffset < replica.partition().view().log().cleanEndOffset());
+        if (copiedOffset <= before || !isOld || cluster.state(0).moving()) return;
+        List<Integer> replicas = new ArrayList<>(cluster.state(0).replicas());
+        Collections.swap(replicas, 0, ofElections.below(replicas.size()));
+        cluster.time().afterUs(0, () -> operator.reassign(0, replicas));
+        cluster.time().afterMs(2, () -> operator.electPreferred(0));
     }
 
     /// A decision can be lost, so it is repeated until it is committed.
