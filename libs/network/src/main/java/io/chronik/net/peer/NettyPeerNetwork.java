@@ -111,7 +111,8 @@ public final class NettyPeerNetwork implements PeerNetwork {
         PeerLink.Timeouts timeouts = new PeerLink.Timeouts(
                 clock.on(dialer),
                 DETECTING_SILENCE.contains(purpose) ? clock.on(dialer) : dialer,
-                purpose == Purpose.HEARTBEAT);
+                purpose == Purpose.HEARTBEAT,
+                purpose == Purpose.REPLICA || purpose == Purpose.REPAIR || purpose == Purpose.SCRUB);
         String name = isRollCall ? clientId + ROLL_CALL_SUFFIX : clientId;
         return new PeerLink(
                 dialer,

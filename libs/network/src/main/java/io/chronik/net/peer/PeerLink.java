@@ -56,7 +56,9 @@ final class PeerLink implements PeerConnection {
     ///
     /// @param keepsConnection whether a connection that timed out stays open, unused, until another one has brought
     ///     a response. The controller takes a closed heartbeat connection for the end of this process
-    record Timeouts(Lane ofOpening, Lane ofRequests, boolean keepsConnection) {}
+    /// @param measuresSilence whether a request's timeout begins again whenever bytes arrive. Otherwise a response
+    ///     that is too large for a slow network would be requested for ever
+    record Timeouts(Lane ofOpening, Lane ofRequests, boolean keepsConnection, boolean measuresSilence) {}
 
     private final Dialer dialer;
     private final Timeouts timeouts;
@@ -129,12 +131,21 @@ final class PeerLink implements PeerConnection {
             request.fail(new DisconnectException(closed ? "closed" : "too many requests are queued for this node"));
             return;
         }
-        request.startTimer(timeouts.ofRequests().after(timeoutMs, () -> onTimeout(request, timeoutMs)));
+        startTimer(request, timeoutMs, timeoutMs);
         waiting.add(request);
         advance();
     }
 
+    private void startTimer(PeerRequest request, long restMs, int timeoutMs) {
+        request.startTimer(timeouts.ofRequests().after(restMs, () -> onTimeout(request, timeoutMs)));
+    }
+
     private void onTimeout(PeerRequest request, int timeoutMs) {
+        long restMs = session == null ? 0 : session.lastBytesMs + timeoutMs - dialer.nowMs();
+        if (restMs > 0) {
+            startTimer(request, restMs, timeoutMs);
+            return;
+        }
         TimeoutException late = new TimeoutException("no response within " + timeoutMs + " ms");
         if (waiting.remove(request)) request.fail(late);
         else if (session != null && session.inFlight.remove(request)) {
@@ -201,6 +212,8 @@ final class PeerLink implements PeerConnection {
         private boolean ended;
         /// Sends no more requests; the next session will.
         private boolean renewing;
+        /// See [Timeouts#measuresSilence].
+        private long lastBytesMs = Long.MIN_VALUE / 2;
 
         void open() {
             Optional<HostPort> known = address.get();
@@ -252,6 +265,11 @@ final class PeerLink implements PeerConnection {
                 return;
             }
             inFlight.add(request);
+        }
+
+        @Override
+        public void onBytes() {
+            if (timeouts.measuresSilence() && versions != null) lastBytesMs = dialer.nowMs();
         }
 
         @Override

@@ -102,6 +102,7 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter impleme
             return;
         }
         reader.offer((ByteBuf) bytes);
+        events.onBytes();
         try {
             for (FrameReader.Frame frame; !closing && (frame = reader.next()) != null; ) {
                 onAnswered.run();

@@ -15,6 +15,9 @@ public interface OutboundConnection {
     interface Events {
         void onOpen();
 
+        /// Bytes have arrived, which need not complete a frame.
+        default void onBytes() {}
+
         /// A frame without its size prefix. It is valid until `release` is run, which must happen once, on any
         /// thread.
         void onFrame(ByteBuffer frame, Runnable release);

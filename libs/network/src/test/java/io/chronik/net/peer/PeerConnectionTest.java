@@ -40,9 +40,13 @@ class PeerConnectionTest {
     private PeerLink link = link(false);
 
     private PeerLink link(boolean keepsConnection) {
+        return link(new PeerLink.Timeouts(dialer, dialer, keepsConnection, false));
+    }
+
+    private PeerLink link(PeerLink.Timeouts timeouts) {
         PeerLink made = new PeerLink(
                 dialer,
-                new PeerLink.Timeouts(dialer, dialer, keepsConnection),
+                timeouts,
                 PeerLink.BACKOFF,
                 () -> address,
                 () -> new PeerIdentity("chronik-node-1", Optional.of("cluster"), 2));
@@ -134,6 +138,24 @@ class PeerConnectionTest {
         assertThat(first.released).isEqualTo(2);
         first.end(null);
         assertThat(reasons).hasSize(1);
+    }
+
+    @Test
+    void aLargeResponseOnASlowNetworkTimesOutOnlyWhenItsBytesStop() {
+        link = link(new PeerLink.Timeouts(dialer, dialer, false, true));
+        CompletableFuture<PeerResponse> large = ask(100);
+        wire().acceptWith(SERVED);
+
+        for (int i = 0; i < 10; i++) {
+            time.advance(90);
+            wire().sendPart();
+        }
+        time.advance(99);
+        assertThat(large).isNotDone();
+        time.advance(1);
+
+        assertThat(large).isCompletedExceptionally();
+        assertThat(reasons).containsExactly(Reason.TIMED_OUT);
     }
 
     @Test

@@ -93,6 +93,10 @@ final class ScriptedDialer implements Dialer {
             events.onFrame(frame(request, response), () -> released++);
         }
 
+        void sendPart() {
+            events.onBytes();
+        }
+
         void answerNext(AbstractResponse response) {
             answer(asked.removeFirst(), response);
         }

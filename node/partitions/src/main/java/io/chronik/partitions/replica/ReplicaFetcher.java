@@ -34,7 +34,7 @@ final class ReplicaFetcher {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaFetcher.class);
     private static final int FIRST_PAUSE_MS = 20;
 
-    /// The request timeout is the wait at the leader plus this.
+    /// A request times out if no byte arrives for the wait at the leader plus this.
     private static final int TIMEOUT_MARGIN_MS = 3_000;
 
     /// How long the next request waits for the acknowledgements of a response. It bounds what a slow group commit, or
