@@ -48,7 +48,7 @@ final class RangeSearch {
         UNDECIDED,
         /// A replica that can lead lacks these records or may have others, and they are not committed here.
         UNCOMMITTED,
-        /// A replica in the ISR runs a release that can only be copied as a whole.
+        /// A replica in the ISR runs a release that can only be copied as a whole, or has too little heap for a batch.
         OLD_RELEASE,
         /// The metadata starts the log later, or it starts later on all other replicas.
         DELETED
@@ -113,7 +113,7 @@ final class RangeSearch {
                         found -> found.isEmpty() ? askNext(nodes) : CompletableFuture.completedFuture(found.get()));
     }
 
-    /// Empty if the node runs a release that does not know the request.
+    /// Empty if the node runs a release that does not know the request, or cannot send that batch.
     private CompletableFuture<Optional<RangeCopy>> ask(int node) {
         if (silent.contains(node)) return CompletableFuture.failedFuture(Errors.REPLICA_NOT_AVAILABLE.exception());
         var request = new RangeRequest(

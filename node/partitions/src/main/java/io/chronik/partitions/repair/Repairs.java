@@ -122,7 +122,7 @@ public final class Repairs {
 
     /// Handles other replicas' requests for ranges.
     public RangeHandler handler() {
-        return new RangeHandler(context.registry, context.image, context.diskReaders);
+        return new RangeHandler(context.nodeId, context.registry, context.image, context.diskReaders);
     }
 
     public RepairStatus status() {
