@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("cluster")
 class LargeBatchRepairTest {
-    private static final int VALUE_BYTES = 60 << 20;
+    private static final int VALUE_BYTES = 95 << 20;
     private static final String MAX_BYTES = Integer.toString(VALUE_BYTES + (1 << 20));
 
     private final ClusterProcess cluster = ClusterProcess.of(
@@ -34,7 +34,7 @@ class LargeBatchRepairTest {
     }
 
     @Test
-    void aBatchOfAQuarterOfTheHeapIsRepairedAndStopsNoNode() throws IOException {
+    void aBatchOfAThirdOfTheHeapIsRepairedAndStopsNoNode() throws IOException {
         cluster.start().awaitHealthy(3);
         String topic = cluster.createTopic("large", 1, 3, Map.of("max.message.bytes", MAX_BYTES));
         try (var producer = Clients.producer(cluster, "max.request.size", MAX_BYTES, "buffer.memory", MAX_BYTES)) {

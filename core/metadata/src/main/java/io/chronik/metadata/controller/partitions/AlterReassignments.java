@@ -94,7 +94,7 @@ public final class AlterReassignments {
                 throw new InvalidRequestException("Duplicate partition.");
             PartitionImage state = topic.partitions().get(partition);
             Optional<PartitionImage> next =
-                    requested.replicas() == null ? Optional.of(cancelled(state)) : move(state, requested.replicas());
+                    requested.replicas() == null ? cancelled(state) : move(state, requested.replicas());
             next.ifPresent(one -> admission.admitMove(state, one));
             next.ifPresent(one -> commands.add(new Command.AssignPartition(topic.id(), partition, one)));
             return ApiError.NONE;
@@ -103,13 +103,16 @@ public final class AlterReassignments {
         }
     }
 
-    private PartitionImage cancelled(PartitionImage state) {
+    /// While added replicas stand in for original ones, it is a reassignment to those.
+    private Optional<PartitionImage> cancelled(PartitionImage state) {
         if (!state.moving()) {
             throw new NoReassignmentInProgressException("No partition reassignment is in progress.");
         }
-        return Reassignments.settle(state, Reassignments.original(state), mayLead)
+        List<Integer> original = Reassignments.original(state);
+        PartitionImage back = Reassignments.settle(state, original, mayLead)
                 .orElseThrow(() -> new InvalidReplicaAssignmentException(
                         "Cannot cancel the reassignment: none of the original replicas can become leader now."));
+        return standIns(state, original).isEmpty() ? Optional.of(back) : moved(state, original, mayLead);
     }
 
     private Optional<PartitionImage> move(PartitionImage state, List<Integer> target) {

@@ -115,6 +115,21 @@ class ReassignmentTest {
     }
 
     @Test
+    void aCancelledMoveKeepsTheReplicaThatStandsInForAnOriginalOne() {
+        // Given that 2 is down, and 3 has the second copy
+        ClusterImage moving = image(new PartitionImage(
+                List.of(1, 3, 4, 2), List.of(3, 4), List.of(2), List.of(1, 3), 1, 5, 9, PartitionImage.NEVER));
+
+        // When
+        PartitionImage after = alter(moving, null);
+
+        // Then
+        assertThat(after.isr()).containsExactly(1, 3);
+        assertThat(after.replicas()).containsExactly(1, 2, 3);
+        assertThat(Reassignments.target(after)).containsExactly(1, 2);
+    }
+
+    @Test
     void aMoveIsNotCancelledWhenNobodyCouldLead() {
         // Given
         ClusterImage moving = image(new PartitionImage(
