@@ -62,6 +62,9 @@ final class OfflineReplicas {
         boolean forget(Partition partition);
 
         CompletableFuture<Void> close(Partition partition);
+
+        /// Enqueues a step that quarantines the directories which the metadata no longer needs.
+        void removeStrays();
     }
 
     private final int nodeId;
@@ -208,11 +211,11 @@ final class OfflineReplicas {
         });
         if (reliedOn.isEmpty()) noneNeeded.complete(null);
         else reportLost(reliedOn, to);
-        return registry.open(opened);
+        return registry.open(opened).thenRun(this::forgetMoved);
     }
 
     private void forgetMoved() {
-        lost.keySet().removeIf(id -> registry.assigned(id).isEmpty());
+        if (lost.keySet().removeIf(id -> registry.assigned(id).isEmpty())) registry.removeStrays();
         ioErrors.keySet().retainAll(lost.keySet());
         closedEpochs.keySet().removeIf(id -> registry.assigned(id).isEmpty());
     }

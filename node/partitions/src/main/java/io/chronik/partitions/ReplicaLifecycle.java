@@ -141,7 +141,7 @@ public final class ReplicaLifecycle implements ImageListener {
             // A replica that has moved away meanwhile was never opened, so no other step removes its files.
             boolean hasMoved = latest.appliedIndex() > first.appliedIndex()
                     && kept.stream().anyMatch(stored -> !trashed.isNeeded(stored, latest));
-            if (hasMoved) enqueue(() -> onWorker(() -> quarantineStrays(latest)));
+            if (hasMoved) removeStrays();
         });
     }
 
@@ -434,11 +434,19 @@ public final class ReplicaLifecycle implements ImageListener {
             partition.lane().execute(() -> done.complete(null));
             return done;
         }
+
+        @Override
+        public void removeStrays() {
+            ReplicaLifecycle.this.removeStrays();
+        }
+    }
+
+    private void removeStrays() {
+        enqueue(() -> onWorker(() -> quarantineStrays(latest)));
     }
 
     /// Quarantines the partitions on this disk that the metadata neither assigns to this node nor has in the trash.
     private void quarantineStrays(ClusterImage image) {
-
         for (StoredPartition stored : store.stored()) {
             if (trashed.isNeeded(stored, image)) continue;
             if (replicas.uses(stored)) continue;

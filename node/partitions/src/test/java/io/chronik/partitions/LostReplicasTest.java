@@ -170,6 +170,23 @@ class LostReplicasTest {
     }
 
     @Test
+    void aLostReplicaThatIsMovedAwayLeavesNoDirectory() throws Exception {
+        // Given
+        tenRecords(List.of(SELF, 2));
+        assign(List.of(SELF, 2), List.of(SELF, 2), SELF);
+        Files.write(segment(FIRST), new byte[0]);
+        restart(false);
+        var _ = report();
+        await().until(() -> !reports.isEmpty());
+
+        // When
+        assign(List.of(2), List.of(2), 2);
+
+        // Then
+        await().until(() -> !Files.exists(directory(FIRST)));
+    }
+
+    @Test
     void aReplicaThatHasLostItsTailIsReportedAndKeepsTheRest() throws Exception {
         // Given
         tenRecords(List.of(SELF, 2));
