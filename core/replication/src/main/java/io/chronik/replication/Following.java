@@ -267,7 +267,10 @@ final class Following implements ReplicaRole {
             return;
         }
         if (!hasAppended && isEndInDoubt(fetched) && dropUnprovenEnd()) return;
-        if (usesLaterOffsets(replica.log.view(), fetched.history().level()))
+        LogView own = replica.log.view();
+        boolean beginsCopy =
+                own.startOffset() == own.endOffset() && replica.log.compaction().isEnabled();
+        if (beginsCopy || usesLaterOffsets(own, fetched.history().level()))
             replica.log.compaction().noteCheckedAfter(replica.assignment().uncleanEpoch());
         switch (replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
@@ -303,7 +306,7 @@ final class Following implements ReplicaRole {
     private boolean dropUnprovenEnd() {
         LogView own = replica.log.view();
         long provenOffset = Math.max(replica.highWatermark(), own.cleanEndOffset());
-        if (mayHaveOtherHistory(own)) stopAt(DeadEnd.OTHER_HISTORY);
+        if (mayHaveOtherHistory(own) && !isChecked()) stopAt(DeadEnd.OTHER_HISTORY);
         else if (provenOffset < own.endOffset()) truncateTo(provenOffset);
         else return false;
         return true;
@@ -312,9 +315,12 @@ final class Following implements ReplicaRole {
     /// Whether this log is from before the unclean election, which may have lost offsets with which one of the two logs
     /// was compacted. The other one would keep the values that those have replaced.
     private boolean mayHaveOtherValues(LogView own, CompactionLevel leader) {
-        return own.startOffset() < own.endOffset()
-                && usesLaterOffsets(own, leader)
-                && !replica.log.compaction().isCheckedAfter(replica.assignment().uncleanEpoch());
+        return own.startOffset() < own.endOffset() && usesLaterOffsets(own, leader) && !isChecked();
+    }
+
+    /// Whether this log is known to be from after the last unclean election.
+    private boolean isChecked() {
+        return replica.log.compaction().isCheckedAfter(replica.assignment().uncleanEpoch());
     }
 
     private static boolean usesLaterOffsets(LogView own, CompactionLevel leader) {

@@ -287,6 +287,27 @@ class CopiedLogTest {
         assertThat(follower.values()).containsExactly("0=committed", "2=v2");
     }
 
+    @Test
+    void aNewCopyGoesOnAlthoughTheLeaderFirstCompactsDuringItsRestart() throws IOException {
+        // Given
+        leader.addAll();
+        Partition leading = leader.start(5, CURRENT_EPOCH, 1);
+        Partition begun = follower.start(0, CURRENT_EPOCH, 1);
+        begun.onFetched(respond(leading, follower.peers.lastPoint()));
+        syncer.runRound();
+        follower.restart();
+        leader.compact();
+        leader.restart();
+        Partition copy = follower.start(1, CURRENT_EPOCH, 1);
+
+        // When
+        replicate(leader.start(5, CURRENT_EPOCH, 1), copy);
+
+        // Then
+        assertThat(copy.repair().deadEnd()).isEmpty();
+        assertThat(follower.values()).containsExactly("0=committed", "4=v4");
+    }
+
     /// The source has removed offset 1 for a record at offset 8, which the replica does not get.
     private static void copyHalfOfCompactedLog(Replica replica) throws IOException {
         replica.add(batch(0, 0, "balance", "committed"));

@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 /// What a log stores about its compactions.
 ///
 /// @param cleanEndOffset batches may have been rewritten or removed below it
-/// @param checkedEpoch the leader epoch of the last unclean election after which a leader has accepted this log,
-///     although one of the two was compacted with offsets beyond its end; or -1
+/// @param checkedEpoch the leader epoch of the last unclean election after which this log has begun empty, or a
+///     leader has accepted it although one of the two was compacted with offsets beyond its end; or -1
 public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpiry firstExpiry, int checkedEpoch) {
     public static final CleanerState NONE = new CleanerState(0, CompactionLevel.NONE, FirstExpiry.NONE, -1);
 
@@ -56,9 +56,10 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
         return usingBelow(1);
     }
 
-    /// Whether it says nothing but [#withEmptyBatches], so that the log's offsets have no gap.
-    public boolean hasOnlyEmptyBatches() {
-        return cleanEndOffset == 0 && level.equals(NONE.withEmptyBatches().level);
+    /// Whether it says nothing but [#withEmptyBatches] or [#checkedAfter], so that the log's offsets have no gap.
+    public boolean rulesOutGaps() {
+        boolean isOnlyChecked = level.equals(CompactionLevel.NONE) && checkedEpoch >= 0;
+        return cleanEndOffset == 0 && (isOnlyChecked || level.equals(NONE.withEmptyBatches().level));
     }
 
     public CleanerState checkedAfter(int uncleanEpoch) {

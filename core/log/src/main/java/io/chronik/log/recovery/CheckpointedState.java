@@ -109,7 +109,7 @@ final class CheckpointedState {
     }
 
     boolean wasCompacted() throws IOException {
-        return hasCleanerFiles() && !cleaner().hasOnlyEmptyBatches();
+        return hasCleanerFiles() && !cleaner().rulesOutGaps();
     }
 
     private boolean hasCleanerFiles() {
