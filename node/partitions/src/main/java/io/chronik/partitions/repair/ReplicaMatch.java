@@ -30,6 +30,10 @@ record ReplicaMatch(LogView log, long toOffset, long committedEndOffset, int unc
         ByteBuffer batches = copy.batches();
         int proofEpoch = certainEpochAt(log, proofOffset());
         if (proofEpoch >= 0 && proofEpoch == copy.proofEpoch()) return batches;
+        // What this log has committed before an unclean election says nothing about the new history.
+        long committedOffset = log.epochAt(committedEndOffset - 1).orElse(-1) >= uncleanEpoch
+                ? Math.min(committedEndOffset, copy.highWatermark())
+                : 0;
         int end = 0;
         for (int at = 0, next; at < batches.limit(); at = next) {
             next = at + (int) BatchHeader.sizeBytes(batches, at);
@@ -37,7 +41,7 @@ record ReplicaMatch(LogView log, long toOffset, long committedEndOffset, int unc
             int epoch = BatchHeader.leaderEpoch(batches, at);
             // The leader that wrote this log's next known batch had written this one before.
             boolean sameLeader = epoch == certainEpochAt(log, log.seenFrom(offset));
-            boolean committed = offset < Math.min(committedEndOffset, copy.highWatermark()) && epoch >= uncleanEpoch;
+            boolean committed = offset < committedOffset && epoch >= uncleanEpoch;
             if (sameLeader || committed) end = next;
         }
         return batches.slice(0, end);

@@ -27,7 +27,9 @@ class ReplicaMatchTest {
         "committed on both,               true,  2, -1, 2, 2, -1, true",
         "committed only there,            true,  3, -1, 1, 2, -1, false",
         "committed only here,             true,  3, -1, 2, 1, -1, false",
-        "before an unclean election,      true,  3, -1, 2, 2,  4, false"
+        "before an unclean election,      true,  3, -1, 2, 2,  4, false",
+        "this log is from before one,     false, 5,  5, 3, 3,  5, false",
+        "both are from after one,         true,  2, -1, 3, 3,  2, true"
     })
     void takesOnlyWhatIsProven(
             String name,
