@@ -96,9 +96,9 @@ public final class ClosedPartitions {
     public void delete(Uuid topicId, int partition) {
         Path directory = directory(topicId, partition);
         Path doomed = directory.resolveSibling(directory.getFileName() + PartitionDirectory.DELETED_SUFFIX);
-        services.closedLogs().take(topicId, partition);
         highWatermarks.drop(topicId, partition);
         try {
+            services.closedLogs().remove(topicId, partition);
             if (!disk.hasEntry(directory)) return;
             disk.rename(directory, doomed);
         } catch (IOException e) {

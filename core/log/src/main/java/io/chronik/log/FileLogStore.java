@@ -261,7 +261,7 @@ public final class FileLogStore implements LogStore {
         Path from = services.partitions().directory().resolve(name);
         Path to = dataDir.resolve(PartitionDirectory.QUARANTINE).resolve(nowMs + "-" + name);
         try {
-            services.closedLogs().take(topicId, partition);
+            services.closedLogs().remove(topicId, partition);
             highWatermarks.forget(topicId, partition);
             if (!disk.hasEntry(from)) return;
             disk.rename(from, to);

@@ -204,6 +204,22 @@ class FileLogStoreTest {
     }
 
     @Test
+    void theStateOfACleanShutdownDoesNotOutliveAQuarantinedLog() {
+        try (FileLogStore store = open()) {
+            PartitionLog log = store.openOrCreate(TestLogs.ID, LogSettings.defaults(), 1000);
+            log.appendAsLeader(Batches.of(1000, "a"), 1, Origin.CLIENT, 1000);
+            log.close();
+        }
+        assertThat(dataDir.resolve("closed-logs")).exists();
+
+        try (FileLogStore store = open()) {
+            store.quarantine(TestLogs.ID.topicId(), TestLogs.ID.partition(), 1000);
+
+            assertThat(dataDir.resolve("closed-logs")).doesNotExist();
+        }
+    }
+
+    @Test
     void movesUnknownPartitionsAsideAndDeletesThemADayLater() {
         // Given
         FileLogStore store = open();

@@ -225,7 +225,7 @@ public final class SimulatedLogs {
         Path from = services.partitions().directory().resolve(name);
         try {
             highWatermarks.forget(topicId, partition);
-            services.closedLogs().take(topicId, partition);
+            services.closedLogs().remove(topicId, partition);
             if (!disk.exists(from)) return;
             disk.rename(from, dataDir.resolve(QUARANTINE).resolve(nowMs + "-" + name));
         } catch (IOException e) {

@@ -77,6 +77,12 @@ public final class ClosedLogs {
         return Optional.ofNullable(logs.remove(PartitionDirectory.name(topicId, partition)));
     }
 
+    /// Call it before the directory of a closed log goes. After a crash, the file would describe its successor.
+    public synchronized void remove(Uuid topicId, int partition) throws IOException {
+        logs.remove(PartitionDirectory.name(topicId, partition));
+        forget();
+    }
+
     /// The directory of a closed log has been renamed for its topic's new id.
     public synchronized void rename(Uuid formerId, Uuid topicId, int partition) {
         take(formerId, partition).ifPresent(log -> logs.put(PartitionDirectory.name(topicId, partition), log));
@@ -110,8 +116,8 @@ public final class ClosedLogs {
         stored = true;
     }
 
-    /// Durably deletes the whole file, because one log is about to be truncated, compacted or deleted and its entry
-    /// must not be trusted after a crash. The other logs then recover from their own checkpoints.
+    /// Durably deletes the whole file, because one log is about to be truncated, compacted, quarantined or deleted
+    /// and its entry must not be trusted after a crash. The other logs then recover from their own checkpoints.
     public synchronized void forget() throws IOException {
         if (!stored) return;
         disk.delete(file.path());
