@@ -164,7 +164,7 @@ public final class ReplicaLifecycle implements ImageListener {
             delta.after()
                     .topic(topic)
                     .ifPresentOrElse(
-                            image -> assign(image, delta.partitionsOf(topic), steps),
+                            image -> assign(image, delta, steps),
                             () -> delta.before().topic(topic).ifPresent(gone -> delete(gone, steps)));
             steps.purged.addAll(trashed.released(topic, delta));
         }
@@ -180,8 +180,8 @@ public final class ReplicaLifecycle implements ImageListener {
             }
         }
         for (Partition partition : steps.closed) trashed.checkMayDelete(stored(partition), delta.after());
-        if (steps.isEmpty()) return;
-        enqueue(() -> apply(steps));
+        if (!steps.isEmpty()) enqueue(() -> apply(steps));
+        if (steps.hasStrays) removeStrays();
     }
 
     /// Runs `step` on the workers after all earlier steps.
@@ -201,6 +201,7 @@ public final class ReplicaLifecycle implements ImageListener {
         final List<StoredPartition> purged = new ArrayList<>();
         final SortedMap<Uuid, List<Integer>> opened = new TreeMap<>();
         final SortedSet<Uuid> configured = new TreeSet<>();
+        boolean hasStrays;
 
         boolean isEmpty() {
             return closed.isEmpty()
@@ -211,9 +212,9 @@ public final class ReplicaLifecycle implements ImageListener {
         }
     }
 
-    private void assign(TopicImage topic, Collection<Integer> indexes, Steps steps) {
+    private void assign(TopicImage topic, ImageDelta delta, Steps steps) {
         List<Integer> absent = new ArrayList<>();
-        for (int index : indexes) {
+        for (int index : delta.partitionsOf(topic.id())) {
             PartitionImage state = topic.partitions().get(index);
             TopicIdPartition id = new TopicIdPartition(topic.id(), index, topic.name());
             boolean here = state.replicas().contains(nodeId);
@@ -221,6 +222,9 @@ public final class ReplicaLifecycle implements ImageListener {
             if (partition != null) roles.assign(partition, state, latest);
             if (partition == null && here) absent.add(index);
             if (partition != null && !here) steps.closed.add(partition);
+            // It has moved away before it was opened. An offline one may still be closing, and is removed after that.
+            if (partition == null && !here && assigned(id, delta.before()).isPresent() && !offline.contains(id))
+                steps.hasStrays = true;
         }
         if (!absent.isEmpty()) steps.opened.put(topic.id(), absent);
     }
