@@ -1,6 +1,7 @@
 package io.chronik.transactions.api;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TransactionOutcome;
 import io.chronik.metadata.controller.trash.MissedMarkers;
 import io.chronik.quorum.controller.MetadataService;
@@ -11,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.protocol.Errors;
 
 /// Records a transaction's outcome in the metadata for those of its topics that were deleted while it was open, so
 /// that a restore can end it the same way ([MissedMarkers]). Any thread.
@@ -26,8 +28,12 @@ record TrashedMarkers(MetadataService metadata) {
                 end.commits(),
                 end.version());
         Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
-        MissedMarkers.Ended ended = new MissedMarkers.Ended(outcome, end.startMs(), topics);
+        Optional<Integer> statePartition = Optional.of(end.statePartition())
+                .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.WHOLE_COPIES);
+        MissedMarkers.Ended ended = new MissedMarkers.Ended(outcome, end.startMs(), topics, statePartition);
         if (MissedMarkers.toRecord(ended, image.trash()).isEmpty()) return Optional.empty();
+        if (MissedMarkers.isFenced(end.statePartition(), end.coordinatorEpoch(), image))
+            return Optional.of(CompletableFuture.failedFuture(Errors.TRANSACTION_COORDINATOR_FENCED.exception()));
         return Optional.of(TrashChange.DECISION.submit(metadata, new TrashChange.RecordOutcome(ended)));
     }
 }

@@ -18,6 +18,7 @@ public interface MarkerWriter {
     /// The end of one transaction. `isWanted` turns false when another node coordinates it.
     record End(
             ProducerAndEpoch producer,
+            int statePartition,
             int coordinatorEpoch,
             boolean commits,
             short version,

@@ -190,6 +190,7 @@ final class TransactionShards implements CoordinatorShards {
         if (epoch == null) return;
         End end = new End(
                 ProducerAndEpoch.of(ending),
+                partition,
                 epoch,
                 ending.commits(),
                 ending.version(),

@@ -45,7 +45,7 @@ public sealed interface TrashChange {
             }
             case Purge(var names, var id) -> purged(TrashPurges.named(names, id, image));
             case FreeDisk(var ids) -> purged(TrashPurges.of(ids, TrashPurges.Reason.DISK, image));
-            case RecordOutcome(var ended) -> new Decision<>(MissedMarkers.toRecord(ended, image.trash()), nothing);
+            case RecordOutcome(var ended) -> new Decision<>(MissedMarkers.decide(ended, image), nothing);
         };
     }
 

@@ -36,10 +36,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.InvalidTopicException;
+import org.apache.kafka.common.errors.TransactionCoordinatorFencedException;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DeleteTopicsResponseData.DeletableTopicResult;
@@ -356,7 +358,7 @@ class TrashDecisionsTest {
 
         for (int producerId = 0; producerId < 10_001; producerId++) {
             var commit = new TransactionOutcome(producerId, (short) 1, 0, true, (short) 2);
-            var ended = new MissedMarkers.Ended(commit, DELETED_MS - 1, Set.of("orders"));
+            var ended = new MissedMarkers.Ended(commit, DELETED_MS - 1, Set.of("orders"), Optional.empty());
             image = applied(image, new Decision<>(MissedMarkers.toRecord(ended, image.trash()), true));
         }
 
@@ -369,8 +371,8 @@ class TrashDecisionsTest {
     void onlyTheFirstOutcomeOfATransactionFromBeforeTheDeletionIsRecorded() {
         delete("orders", DELETED_MS);
         TransactionOutcome outcome = new TransactionOutcome(7, (short) 1, 0, true, (short) 2);
-        var open = new MissedMarkers.Ended(outcome, DELETED_MS - 1, Set.of("orders", "other"));
-        var later = new MissedMarkers.Ended(outcome, DELETED_MS + HOUR_MS, Set.of("orders"));
+        var open = new MissedMarkers.Ended(outcome, DELETED_MS - 1, Set.of("orders", "other"), Optional.empty());
+        var later = new MissedMarkers.Ended(outcome, DELETED_MS + HOUR_MS, Set.of("orders"), Optional.empty());
 
         assertThat(MissedMarkers.toRecord(later, image.trash())).isEmpty();
         image = applied(image, new Decision<>(MissedMarkers.toRecord(open, image.trash()), true));
@@ -381,5 +383,19 @@ class TrashDecisionsTest {
         assertThat(MissedMarkers.interruptedBy(history, 7).orElseThrow().outcomes())
                 .containsEntry(7L, outcome);
         assertThat(MissedMarkers.interruptedBy(history, 8)).isEmpty();
+    }
+
+    @Test
+    void aCoordinatorThatHasASuccessorRecordsNoOutcome() {
+        delete("orders", DELETED_MS);
+        PartitionImage inEpochFour = new PartitionImage(List.of(1), List.of(1), 1, 4, 4);
+        image = image.apply(
+                new Command.CreateTopic("__transaction_state", new Uuid(8, 8), List.of(inEpochFour), new TreeMap<>()));
+        IntFunction<MissedMarkers.Ended> inEpoch = epoch -> new MissedMarkers.Ended(
+                new TransactionOutcome(7, (short) 1, epoch, true, (short) 2), 0, Set.of("orders"), Optional.of(0));
+
+        assertThatThrownBy(() -> MissedMarkers.decide(inEpoch.apply(3), image))
+                .isInstanceOf(TransactionCoordinatorFencedException.class);
+        assertThat(MissedMarkers.decide(inEpoch.apply(4), image)).hasSize(1);
     }
 }
