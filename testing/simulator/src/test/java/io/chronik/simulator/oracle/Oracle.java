@@ -1,5 +1,6 @@
 package io.chronik.simulator.oracle;
 
+import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -225,11 +226,17 @@ public final class Oracle {
         return cluster.state(partition.index);
     }
 
+    /// A power loss can take the last bytes of an uncommitted batch. Fewer than 8 zeros do not show that.
+    private static boolean mayBeTornEnd(DamagedRange range, OfPartition partition) {
+        int lastBytes = range.toPosition() % Disk.SECTOR_BYTES;
+        return lastBytes > 0 && lastBytes < 8 && range.fromOffset() >= partition.committed.endOffset();
+    }
+
     public void afterEvent(Replica replica) {
         PartitionView view = replica.partition().view();
         OfPartition partition = of(replica.partitionIndex());
         check(
-                !view.log().damaged()
+                view.log().damage().stream().allMatch(range -> mayBeTornEnd(range, partition))
                         || cluster.badMachine().mayLoseData(replica.node().id()),
                 "O9: %s reports %s on a sound disk",
                 replica,
