@@ -54,6 +54,14 @@ final class CompactedRecords {
         former.batches.stream().filter(batch -> batch.nextOffset() <= endOffset).forEach(this::onCommitted);
     }
 
+    /// Compaction can leave nothing of a transaction whose marker was lost with the majority. It then gets no other.
+    void abortUnknownTo(LogView log) {
+        Set<Long> unknown = new HashSet<>(open.keySet());
+        for (var producer : log.producers())
+            if (producer.transactionStart() >= 0) unknown.remove(producer.producerId());
+        unknown.forEach(producerId -> aborted.addAll(open.remove(producerId)));
+    }
+
     void onCommitted(RecordBatch batch) {
         batches.add(batch);
         for (var record : batch) {

@@ -206,6 +206,7 @@ public final class Oracle {
             if (partition.compacted != null)
                 partition.compacted.onCommitted(records(log, batch).firstBatch());
         }
+        if (partition.compacted != null) partition.compacted.abortUnknownTo(log);
         partition.compactedOffset = Math.min(former.compactedOffset(partition.index), log.endOffset());
         partition.startOffset = log.startOffset();
         hasLosses = true;
