@@ -51,13 +51,16 @@ public final class ProducerRebuild {
     }
 
     /// An empty state needs no rebuild, unless the truncation removes the marker of a forgotten producer, and so opens
-    /// its transaction again. This looks for one, since the producer may have expired before a restart.
+    /// its transaction again. This looks for one, since the producer may have expired before a restart. Damage
+    /// can hide one.
     public void beforeTruncation(long endOffset, HeaderReplay log) throws IOException {
         if (!entries.isEmpty()) return;
         log.run(endOffset, (buffer, at) -> {
             if (BatchHeader.hasProducerId(buffer, at) && BatchHeader.isControl(buffer, at))
                 states.eviction().onMarkerForgotten(BatchHeader.baseOffset(buffer, at));
         });
+        if (log.files().damage().ranges().stream().anyMatch(range -> range.toOffset() > endOffset))
+            states.eviction().onMarkerForgotten(endOffset);
     }
 
     /// Rebuilds the state after a truncation to `endOffset`, from the newest snapshot below it and the batches

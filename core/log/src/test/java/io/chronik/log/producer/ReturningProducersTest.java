@@ -20,6 +20,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// A producer that the log has forgotten, or has never known, goes on without a fatal error and stays in order.
 class ReturningProducersTest {
@@ -145,8 +147,10 @@ class ReturningProducersTest {
                 .isTrue();
     }
 
-    @Test
-    void aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired() throws IOException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired(boolean isDamaged)
+            throws IOException {
         // Given
         log.admitTransaction(9, (short) 0, false, 0);
         log.appendAsLeader(
@@ -158,6 +162,7 @@ class ReturningProducersTest {
         logs.stop(log);
         log = logs.open(LogSettings.defaults());
         assertThat(log.view().producers()).isEmpty();
+        if (isDamaged) log.view().declareDamaged(1, 2);
 
         // When
         log.truncateTo(1);
