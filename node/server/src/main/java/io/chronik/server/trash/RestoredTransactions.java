@@ -4,6 +4,7 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.MirroredProducerIds;
 import io.chronik.log.producer.ActiveProducer;
+import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicDeletion;
@@ -43,7 +44,7 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
 
     /// Runs in the event that makes the partition the leader, so the markers precede the producers' next transactions.
     public void onLeading(ReplicaWriter partition, int leaderEpoch) {
-        if (!image.get().trash().deletionsOf(partition.id().topicId()).isEmpty()) end(partition, leaderEpoch);
+        end(partition, leaderEpoch);
     }
 
     /// Continues by itself while an interrupted transaction is open.
@@ -52,17 +53,28 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
         if (!view.leading() || view.leaderEpoch() != leaderEpoch) return;
         ClusterImage now = image.get();
         List<TopicDeletion> history = now.trash().deletionsOf(partition.id().topicId());
+        if (history.isEmpty()) return;
         boolean anyOpen = false;
         for (ActiveProducer producer : view.log().producers()) {
             if (producer.transactionStart() < 0) continue;
-            long firstOffset = Math.max(producer.transactionStart(), view.log().startOffset());
             Optional<TopicDeletion> deletion = MissedMarkers.interruptedBy(
-                    history, view.log().epochAt(firstOffset).orElse(Integer.MAX_VALUE));
+                    history, latestEpochAt(view, producer.transactionStart(), history.getLast()));
             if (deletion.isEmpty()) continue;
             anyOpen = true;
             end(partition, producer, deletion.get(), now);
         }
         if (anyOpen) partition.lane().after(RECHECK_MS, () -> end(partition, leaderEpoch));
+    }
+
+    /// The leader epoch of the record at `offset`, or of a later one if the local log no longer has it. If no record
+    /// is left, the transaction counts as from before the last deletion: its marker can then decide none wrongly.
+    private static int latestEpochAt(PartitionView view, long offset, TopicDeletion last) {
+        LogView log = view.log();
+        boolean isUploaded = offset < view.remote().endOffset() && view.remote().lastEpoch() >= 0;
+        int uploaded = isUploaded ? view.remote().lastEpoch() : Integer.MAX_VALUE;
+        if (log.startOffset() == log.endOffset()) return isUploaded ? uploaded : last.endEpoch() - 1;
+        return Math.min(
+                uploaded, log.epochAt(Math.max(offset, log.startOffset())).orElse(Integer.MAX_VALUE));
     }
 
     private void end(ReplicaWriter partition, ActiveProducer producer, TopicDeletion deletion, ClusterImage now) {
