@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.chronik.metadata.PartitionImage;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -163,10 +164,12 @@ final class PartitionWrites {
         }
     }
 
-    /// From any node, which may know less than the others.
+    /// From any node, which may know less than the others. Without faults, a client finds one that is up.
     private void learnLeader() {
-        chance.pick(cluster.nodes())
-                .running()
+        SimulatedNode asked = chance.pick(cluster.nodes());
+        for (SimulatedNode node : cluster.nodes())
+            if (!asked.isUp() && cluster.network().isCalm()) asked = node;
+        asked.running()
                 .ifPresent(running -> running.known()
                         .partition(cluster.topics().id(partition))
                         .filter(PartitionImage::hasLeader)

@@ -228,7 +228,6 @@ final class TransactionOracle {
                 if (batch.endsTransaction()) endedHere.add(batch.producerId());
             }
             if (log.damaged()) return; // The markers that it knows cannot be read back now.
-
             allowed = partition.transactions.stableEnd(from, view.highWatermark(), endedHere);
         }
         Oracle.check(
