@@ -175,6 +175,11 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         return image.features().getOrDefault(FEATURE, FIRST);
     }
 
+    /// True in a new cluster until its first node registers, which chooses the version.
+    public static boolean isUndecided(ClusterImage image) {
+        return image.nodes().isEmpty() && !image.features().containsKey(FEATURE);
+    }
+
     /// @throws UnsupportedVersionException if `command` requires a newer version than the cluster's
     public void check(Command command, ClusterImage image) {
         require(image, requiredVersion.applyAsInt(command), command.getClass().getSimpleName());

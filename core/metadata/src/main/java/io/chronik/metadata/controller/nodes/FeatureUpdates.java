@@ -164,6 +164,7 @@ public final class FeatureUpdates {
             return invalid(
                     "Feature " + MetadataVersions.FEATURE + " is at level " + present + " and cannot be downgraded.");
         }
+        if (MetadataVersions.isUndecided(image)) return invalid("No node has registered yet.");
         for (NodeImage node : new TreeMap<>(image.nodes()).values()) {
             if (!node.metadataVersions().contains(level)) {
                 return invalid("Node " + node.id() + " supports only " + node.metadataVersions() + " of feature "

@@ -146,8 +146,7 @@ public record NodeLifecycle(ClusterImage image, ControllerSettings settings, Con
         short newest = (short) Math.min(
                 process.metadataVersions().newest(),
                 settings.metadataVersions().supported().newest());
-        boolean isNew = image.nodes().isEmpty() && !image.features().containsKey(MetadataVersions.FEATURE);
-        return isNew && newest > MetadataVersions.finalized(image)
+        return MetadataVersions.isUndecided(image) && newest > MetadataVersions.finalized(image)
                 ? List.of(new Command.SetFeature(MetadataVersions.FEATURE, newest))
                 : List.of();
     }

@@ -17,6 +17,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class FeatureUpdatesTest {
+    private static final ClusterImage AT_FIRST =
+            ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FIRST));
+
     @ParameterizedTest
     @CsvSource({
         "group.version, 1, UPGRADE, NONE, 1",
@@ -42,14 +45,14 @@ class FeatureUpdatesTest {
     })
     void everyUpdateHasItsAnswer(String feature, short level, UpgradeType type, Errors expected, short after) {
         // When
-        Decision<UpdateFeaturesResponseData> decision = FeatureUpdates.decide(
-                request(feature, level, type), ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
+        Decision<UpdateFeaturesResponseData> decision =
+                FeatureUpdates.decide(request(feature, level, type), AT_FIRST, MetadataVersions.OF_THIS_RELEASE);
 
         // Then
         assertThat(Errors.forCode(decision.reply().errorCode())).isEqualTo(expected);
         assertThat(Errors.forCode(decision.reply().results().find(feature).errorCode()))
                 .isEqualTo(expected);
-        assertThat(FeatureUpdates.level(Images.applied(ClusterImage.EMPTY, decision), feature))
+        assertThat(FeatureUpdates.level(Images.applied(AT_FIRST, decision), feature))
                 .isEqualTo(after);
     }
 
@@ -78,10 +81,20 @@ class FeatureUpdatesTest {
     void finalizingAnUpgradeSwitchesAutomaticMovesOff() {
         var request = request(MetadataVersions.FEATURE, MetadataVersions.OPERATIONS, UpgradeType.UPGRADE);
 
+        var decision = FeatureUpdates.decide(request, AT_FIRST, MetadataVersions.OF_THIS_RELEASE);
+
+        assertThat(Images.applied(AT_FIRST, decision).configOf(ClusterImage.ALL_NODES))
+                .containsEntry("chronik.balancer.enable", "false");
+    }
+
+    @Test
+    void aRequestBeforeTheFirstRegistrationDoesNotChooseTheVersionOfANewCluster() {
+        var request = request(MetadataVersions.FEATURE, MetadataVersions.TRANSACTIONS, UpgradeType.UPGRADE);
+
         var decision = FeatureUpdates.decide(request, ClusterImage.EMPTY, MetadataVersions.OF_THIS_RELEASE);
 
-        assertThat(Images.applied(ClusterImage.EMPTY, decision).configOf(ClusterImage.ALL_NODES))
-                .containsEntry("chronik.balancer.enable", "false");
+        assertThat(decision.commands()).isEmpty();
+        assertThat(decision.reply().errorMessage()).contains("No node has registered yet");
     }
 
     @Test
