@@ -10,6 +10,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.nodes.NodeLifecycle;
 import io.chronik.metadata.controller.partitions.DrainPlan;
 import io.chronik.metadata.controller.partitions.InternalTopicGrowth;
+import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.recovery.Regrowth;
 import io.chronik.metadata.controller.security.DelegationTokens;
 import io.chronik.metadata.controller.security.LoginChanges;
@@ -18,17 +19,19 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
-/// The controller's periodic tasks for one term. They move replicas off draining nodes, wake the balancer, grow
-/// internal topics, restore preferred leaders, add voters, remove expired delegation tokens, and record each node's
-/// metadata index. Runs on the controller's lane.
+/// The controller's periodic tasks for one term. They move replicas off draining nodes, wake the balancer, complete
+/// reassignments, grow internal topics, restore preferred leaders, add voters, remove expired delegation tokens, and
+/// record each node's metadata index. Runs on the controller's lane.
 final class ControllerTasks {
     private static final long DRAIN_MS = 1_000;
     private static final long GROWTH_MS = 5_000;
+    private static final long COMPLETION_MS = 5_000;
     private static final long REGROWTH_MS = 1_000;
     private static final long INDEXES_MS = 10_000;
     private static final long TOKENS_MS = 3_600_000;
     private static final int MAX_MOVES = 20;
     private static final int MAX_REGROWING = 100;
+    private static final int MAX_COMPLETIONS = 1_000;
 
     private final Lane lane;
     private final NodeSupervision.Decisions decisions;
@@ -59,6 +62,7 @@ final class ControllerTasks {
         tasks.add(new Task(
                 REGROWTH_MS,
                 newest -> newest.recovery().generation() == 0 ? List.of() : Regrowth.next(newest, MAX_REGROWING)));
+        tasks.add(new Task(COMPLETION_MS, newest -> Reassignments.completeReady(newest, MAX_COMPLETIONS)));
         for (String topic : InternalTopics.NAMES) {
             int replicationFactor =
                     InternalTopics.define(topic, settings.brokerProperties()).replicationFactor();

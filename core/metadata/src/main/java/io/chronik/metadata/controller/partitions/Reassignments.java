@@ -1,6 +1,10 @@
 package io.chronik.metadata.controller.partitions;
 
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.IntPredicate;
@@ -27,6 +31,24 @@ public final class Reassignments {
         List<Integer> target = target(state);
         if (!state.isr().containsAll(target)) return Optional.empty();
         return settle(state, target, mayLead);
+    }
+
+    /// Completes at most `limit` reassignments whose target replicas have entered the ISR by an election, or could not
+    /// lead when they did. An ISR proposal completes the others.
+    public static List<Command> completeReady(ClusterImage image, int limit) {
+        if (image.nodes().size() < 2) return List.of();
+        IntPredicate mayLead = new PartitionElections(image, _ -> false)::mayLead;
+        List<Command> commands = new ArrayList<>();
+        for (TopicImage topic : image.topicsById().values()) {
+            int partition = 0;
+            for (PartitionImage state : topic.partitions()) {
+                int index = partition++;
+                next(state, mayLead)
+                        .ifPresent(done -> commands.add(new Command.AssignPartition(topic.id(), index, done)));
+                if (commands.size() >= limit) return commands;
+            }
+        }
+        return commands;
     }
 
     /// Ends the reassignment with `replicas`, a subset of the current ones. Empty if none of them could lead.

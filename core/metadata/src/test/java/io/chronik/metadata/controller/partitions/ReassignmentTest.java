@@ -103,6 +103,17 @@ class ReassignmentTest {
     }
 
     @Test
+    void aMoveCompletesAfterAnElectionHasPutItsTargetIntoTheIsr() {
+        ClusterImage elected = image(new PartitionImage(List.of(3, 1), List.of(3), List.of(1), List.of(3), 3, 5, 9, 5));
+        ClusterImage copying = applied(image, decide(image, true, List.of(3, 4)));
+
+        assertThat(Reassignments.completeReady(elected, 10))
+                .containsExactly(new Command.AssignPartition(
+                        TOPIC, 0, new PartitionImage(List.of(3), List.of(), List.of(), List.of(3), 3, 6, 10, 5)));
+        assertThat(Reassignments.completeReady(copying, 10)).isEmpty();
+    }
+
+    @Test
     void aCancelledMoveGoesBack() {
         // Given
         ClusterImage moving = applied(image, decide(image, true, List.of(3, 4)));
