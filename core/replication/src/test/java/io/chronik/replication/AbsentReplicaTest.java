@@ -217,6 +217,19 @@ class AbsentReplicaTest {
     }
 
     @Test
+    void aLeaderWithoutAnyReadableCleanerFileMayLackTombstones() throws IOException {
+        deleteTheKey();
+        passAlone(8 * 24);
+        leader.disk.delete(leader.logs.directory().resolve(OffsetCheckpoints.CLEANER_STATE));
+        leader.disk.replace(leader.logs.directory().resolve(OffsetCheckpoints.CLEAN_END), new byte[18]);
+        leader.restart();
+
+        catchUp();
+
+        assertThat(follower.partition.repair().deadEnd()).contains(DeadEnd.MISSED_TOMBSTONES);
+    }
+
+    @Test
     void whateverAnOlderReleaseHasCompactedMayLackTombstones() throws IOException {
         deleteTheKey();
         passAlone(1);

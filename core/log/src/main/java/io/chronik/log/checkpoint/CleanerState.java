@@ -30,6 +30,11 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
                         cleanEndOffset, new CompactionLevel(cleanEndOffset, cleanEndOffset), FirstExpiry.UNKNOWN, -1);
     }
 
+    /// For a log whose files are both damaged: any tombstone may be missing, and any replaced record may be left.
+    public static CleanerState unknownBelow(long endOffset) {
+        return NONE.withCopied(new CompactionLevel(endOffset, 0));
+    }
+
     /// The next compaction maps the keys from here on.
     public long firstDirtyOffset() {
         return Math.min(cleanEndOffset, level.dedupedEndOffset());

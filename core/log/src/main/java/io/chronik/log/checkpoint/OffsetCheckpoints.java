@@ -66,18 +66,16 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
         return List.of(WITH_OWNER, directory.owner(), String.join(" ", state.words()));
     }
 
-    /// The cleaner offset is ahead of the state if an older release has compacted the log since.
-    public CleanerState readCleaner() throws IOException {
-        long cleanEndOffset = file(CLEAN_END)
-                .read()
-                .map(lines -> Long.parseLong(lines.getLast()))
-                .orElse(0L);
+    /// Empty if neither file can be read. The cleaner offset is ahead of the state if an older release has compacted
+    /// the log since.
+    public Optional<CleanerState> readCleaner() throws IOException {
+        Optional<Long> cleanEndOffset = file(CLEAN_END).read().map(lines -> Long.parseLong(lines.getLast()));
         return file(CLEANER_STATE)
                 .read()
                 .filter(lines -> lines.size() == 3 && directory.isOwnedBy(lines.get(1)))
                 .map(lines -> CleanerState.parse(List.of(lines.getLast().split(" ", -1))))
-                .filter(state -> state.cleanEndOffset() >= cleanEndOffset)
-                .orElseGet(() -> CleanerState.assumed(cleanEndOffset));
+                .filter(state -> state.cleanEndOffset() >= cleanEndOffset.orElse(0L))
+                .or(() -> cleanEndOffset.map(CleanerState::assumed));
     }
 
     /// The leader epochs of the batches below `endOffset`, which is 0 if an older release wrote them.

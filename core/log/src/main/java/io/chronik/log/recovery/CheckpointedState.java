@@ -109,15 +109,16 @@ final class CheckpointedState {
     }
 
     boolean wasCompacted() throws IOException {
-        return hasCleanerFiles() && !cleaner().rulesOutGaps();
+        return hasCleanerFiles() && !cleaner(Long.MAX_VALUE).rulesOutGaps();
     }
 
     private boolean hasCleanerFiles() {
         return names.contains(OffsetCheckpoints.CLEAN_END) || names.contains(OffsetCheckpoints.CLEANER_STATE);
     }
 
-    CleanerState cleaner() throws IOException {
-        return hasCleanerFiles() ? OffsetCheckpoints.of(files).readCleaner() : CleanerState.NONE;
+    CleanerState cleaner(long endOffset) throws IOException {
+        if (!hasCleanerFiles()) return CleanerState.NONE;
+        return OffsetCheckpoints.of(files).readCleaner().orElseGet(() -> CleanerState.unknownBelow(endOffset));
     }
 
     /// The sorted base offsets of the segment files. Also deletes the leftovers of interrupted writes and

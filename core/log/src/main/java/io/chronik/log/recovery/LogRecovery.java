@@ -111,7 +111,7 @@ public final class LogRecovery {
                 // The log's own checkpoint: state from the clean shutdown must be checkpointed again before
                 // retention relies on it.
                 known.writtenPoint(),
-                known.cleaner(),
+                known.cleaner(endOffset),
                 epochs,
                 producers,
                 missedEndOffset,
