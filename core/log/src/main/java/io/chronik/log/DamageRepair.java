@@ -244,6 +244,7 @@ public final class DamageRepair {
         log.segments.deleteReplaced(sources, old);
         if (missed.isEmpty()) return;
         log.producers.rebuild().onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
+        log.compaction().onProducersRebuilt();
     }
 
     void forgetMissedProducers() {

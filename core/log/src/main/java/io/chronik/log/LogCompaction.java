@@ -43,6 +43,9 @@ public final class LogCompaction {
 
     private CleanerState state;
     private PurgeLimit limit = PurgeLimit.UNLIMITED;
+    /// Where the log ended when its producer state was last loaded or rebuilt. The last stable offset overlooks the
+    /// uncommitted markers below it, whose transactions a promotion or a restore may still end the other way.
+    private long rebuiltEndOffset;
 
     /// The last compaction could not remove all expired tombstones, so the next is due at once.
     private boolean hasExpiredLeft;
@@ -57,6 +60,7 @@ public final class LogCompaction {
     LogCompaction(SegmentedLog log, CleanerState state) {
         this.log = log;
         this.state = state;
+        this.rebuiltEndOffset = log.extent.end();
     }
 
     CleanerState state() {
@@ -93,7 +97,7 @@ public final class LogCompaction {
 
     /// The offset below which [#prepare] would compact at most, or 0 if no compaction is due.
     public long dueEndOffset(long highWatermark, long nowMs) {
-        if (isSuspended()) return 0;
+        if (isSuspended(highWatermark)) return 0;
         List<Segment> due = due(policy(highWatermark, Long.MAX_VALUE, nowMs));
         return due.isEmpty() ? 0 : due.getLast().nextOffset();
     }
@@ -101,7 +105,7 @@ public final class LogCompaction {
     /// Prepares a compaction to run on a background thread, if the topic is compacted and enough of it is dirty. It
     /// leaves the records from `keptOffset` on alone. Empty while another compaction is running.
     public Optional<Compaction> prepare(long highWatermark, long keptOffset, long nowMs) {
-        if (isSuspended()) return Optional.empty();
+        if (isSuspended(highWatermark)) return Optional.empty();
         CompactionPolicy policy = policy(highWatermark, keptOffset, nowMs);
         List<Segment> due = due(policy);
         if (due.isEmpty()) return Optional.empty();
@@ -140,8 +144,8 @@ public final class LogCompaction {
     }
 
     /// In a tiered log, removing a tombstone would reveal older values.
-    private boolean isSuspended() {
-        return log.tiering().uploaded() != null || log.repair().isRunning();
+    private boolean isSuspended(long highWatermark) {
+        return log.tiering().uploaded() != null || log.repair().isRunning() || highWatermark < rebuiltEndOffset;
     }
 
     private CompactionPolicy policy(long highWatermark, long keptOffset, long nowMs) {
@@ -271,6 +275,10 @@ public final class LogCompaction {
     /// Call it before the offsets from `endOffset` on can get other records than the compacted ones.
     void forgetFrom(long endOffset) {
         if (state.cleanEndOffset() > endOffset || state.level().reachesBeyond(endOffset)) store(state.below(endOffset));
+    }
+
+    void onProducersRebuilt() {
+        rebuiltEndOffset = log.extent.end();
     }
 
     /// The log has got older records again, which may not be compacted.

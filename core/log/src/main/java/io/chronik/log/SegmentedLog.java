@@ -525,6 +525,7 @@ final class SegmentedLog implements PartitionLog {
         producers
                 .rebuild()
                 .onTruncated(extent.end(), compaction.cleanEndOffset(), headers(), Math.max(openedMs, lastAppendMs));
+        compaction.onProducersRebuilt();
         mirror.closeDeletedTransactions();
         repair.forgetMissedProducers();
         publish();
@@ -554,6 +555,7 @@ final class SegmentedLog implements PartitionLog {
         isEndConfirmed = false;
         synced.restartAt(offset);
         producers.clear();
+        compaction.onProducersRebuilt();
         publish();
         context.damage().forgetFrom(0);
         context.damage().forgetBelow(offset);

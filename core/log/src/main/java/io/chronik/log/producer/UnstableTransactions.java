@@ -7,8 +7,8 @@ import java.util.TreeMap;
 
 /// The transactions that hold back a log's last stable offset: those that are open, and those whose marker is not
 /// below the high watermark yet. Such a marker can be lost in a leader change, and consumers would then see the
-/// last stable offset move backwards. A restart or truncation can forget some of the second kind, which has no
-/// other effect than that. Owned by the log's lane.
+/// last stable offset move backwards. A restart or truncation can forget some of the second kind, so compaction
+/// then waits for the high watermark. Owned by the log's lane.
 final class UnstableTransactions {
     /// Beyond this, the oldest two count as one, which only holds the last stable offset back for longer.
     static final int MAX_ENDED = 1 << 16;

@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What compaction leaves of transactions: readers of committed records get the newest committed value of each key,
 /// and a log that is read again knows which transactions are open.
@@ -153,6 +155,32 @@ class CompactedTransactionsTest {
         compactAgain();
         assertThat(markers()).containsExactly(3L);
         assertThat(committed()).isEqualTo(Map.of("b", "kept"));
+    }
+
+    /// The next leader may lack the marker, and abort the transaction in a promotion or a restore.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anUncommittedMarkerReplacesNoValue(boolean restarts) throws IOException {
+        producer.write(log, nowMs, record("a", "kept"));
+        producer.commit(log, nowMs);
+        producer.write(log, nowMs, record("a", "aborted later"));
+        fill();
+        long highWatermark = log.view().endOffset();
+        producer.commit(log, nowMs);
+        TestLogs.sync(log);
+        if (restarts) {
+            logs.stop(log);
+            log = logs.open(SETTINGS);
+        }
+
+        log.compaction().prepare(highWatermark, Long.MAX_VALUE, nowMs).ifPresent(compaction -> {
+            compaction.run();
+            log.compaction().complete(compaction);
+        });
+        log.truncateTo(highWatermark);
+        producer.abort(log, nowMs);
+
+        assertThat(committed()).isEqualTo(Map.of("a", "kept"));
     }
 
     /// A marker whose records are gone still says where they began.
