@@ -68,10 +68,6 @@ public final class SimulatedTransaction {
         commitAsked = true;
     }
 
-    boolean isCommitAsked() {
-        return commitAsked;
-    }
-
     /// The coordinator has told its producer.
     void onEnded(boolean commits) {
         settle(commits, "its producer is told");

@@ -17,7 +17,6 @@ public final class VirtualTime {
     private int waiting;
     private long nowUs;
     private long made;
-    private long ran;
     private @Nullable Throwable failure;
 
     public long nowUs() {
@@ -26,10 +25,6 @@ public final class VirtualTime {
 
     public long nowMs() {
         return nowUs / 1_000;
-    }
-
-    public long eventCount() {
-        return ran;
     }
 
     public void afterUs(long delayUs, Runnable action) {
@@ -58,7 +53,6 @@ public final class VirtualTime {
         while (waiting > 0 && queue[1].atUs <= endMs * 1_000) {
             Event next = removeFirst();
             nowUs = next.atUs;
-            ran++;
             next.action.run();
             if (failure instanceof Error error) throw error;
             if (failure instanceof RuntimeException exception) throw exception;

@@ -15,8 +15,11 @@ import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.SimulatedTopics;
 import io.chronik.simulator.client.Workload;
 import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.queues.SimulatedQueue;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -122,9 +125,10 @@ public final class CompactedTopics implements Activity, Workload {
 
     @Override
     public void settle() {
-        cluster.await(
-                "P3: compaction does not catch up",
-                () -> cluster.replicas().filter(this::isDirty).findFirst());
+        // A queue holds compaction back while it waits for a dead letter's write.
+        Supplier<Optional<?>> dirty =
+                () -> cluster.replicas().filter(this::isDirty).findFirst();
+        cluster.await("P3: compaction does not catch up", dirty, SimulatedQueue.MAX_STALL_MS, () -> 0);
     }
 
     /// Whether most of the sealed bytes are not compacted, which is far more than the settings allow.

@@ -77,6 +77,10 @@ public final class BadMachine implements Activity {
         return hasSkipped;
     }
 
+    public boolean hasSkipped() {
+        return hasSkipped;
+    }
+
     void add(String name, BiFunction<BadMachine, SeededRandom, MachineFault> fault) {
         if (!has(name)) return;
         cluster.trace("node %d is the bad machine: %s", node().id(), name);

@@ -37,6 +37,8 @@ final class CompactedRecords {
     private final Set<Long> aborted = new HashSet<>();
     /// Compaction may have removed these for later records, which were lost with the majority.
     private final Set<Long> obsoleteBeforeRecovery = new HashSet<>();
+    /// These have a key whose latest record was lost too, so compaction may have left an older one.
+    private final Set<Long> outlivingTheirKey = new HashSet<>();
     /// By producer id, the offsets in its open transaction.
     private final Map<Long, List<Long>> open = new HashMap<>();
     /// By replica, what it looked like at its last check.
@@ -51,6 +53,9 @@ final class CompactedRecords {
         former.byOffset.headMap(endOffset).keySet().stream()
                 .filter(former::isObsolete)
                 .forEach(obsoleteBeforeRecovery::add);
+        former.byOffset.headMap(endOffset).forEach((offset, record) -> {
+            if (former.newest.getOrDefault(record.key(), offset) >= endOffset) outlivingTheirKey.add(offset);
+        });
         former.batches.stream().filter(batch -> batch.nextOffset() <= endOffset).forEach(this::onCommitted);
     }
 
@@ -90,14 +95,6 @@ final class CompactedRecords {
                 || record.value() == null
                 || aborted.contains(offset)
                 || newest.getOrDefault(record.key(), offset) > offset;
-    }
-
-    /// Whether the key at `offset` has a record in [offset, endOffset) whose marker is not committed yet. A log that
-    /// was just opened acts on such a marker, because its outcome is decided. K2 checks the result later.
-    boolean awaitsMarker(long offset, long endOffset) {
-        return open.values().stream()
-                .flatMap(List::stream)
-                .anyMatch(later -> later >= offset && later < endOffset && Objects.equals(keyAt(later), keyAt(offset)));
     }
 
     private ByteBuffer keyAt(long offset) {
@@ -142,6 +139,7 @@ final class CompactedRecords {
         lacking.removeAll(served);
         lacking.removeAll(obsoleteBeforeRecovery);
         served.removeAll(latest.values());
+        served.removeAll(outlivingTheirKey);
         Oracle.check(
                 lacking.isEmpty() && served.isEmpty(),
                 "K2: %s lacks the latest values at %s, and has deleted or replaced ones at %s",

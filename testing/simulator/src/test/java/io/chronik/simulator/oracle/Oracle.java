@@ -153,9 +153,7 @@ public final class Oracle {
     /// Whether some replica may have compacted the record at `offset` away.
     public boolean mayBeCompacted(int partition, long offset) {
         CompactedRecords records = of(partition).compacted;
-        return records != null
-                && offset < compactedOffset(partition)
-                && (records.isObsolete(offset) || records.awaitsMarker(offset, compactedOffset(partition)));
+        return records != null && offset < compactedOffset(partition) && records.isObsolete(offset);
     }
 
     /// K1 for a batch from the object store.
@@ -326,7 +324,7 @@ public final class Oracle {
         checkServed(replica, partition, view.log(), from, view.highWatermark());
     }
 
-    private static void checkServed(Replica replica, OfPartition partition, LogView log, long from, long to) {
+    private void checkServed(Replica replica, OfPartition partition, LogView log, long from, long to) {
         for (Batch batch : read(log, from, Math.min(to, partition.compactedOffset)))
             check(partition.committed.hasOriginalOf(batch), "O3: %s has %s, which was never committed", replica, batch);
         long next = Math.max(from, partition.compactedOffset);
@@ -336,7 +334,9 @@ public final class Oracle {
                     .committed
                     .all()
                     .get(Math.min(at, partition.committed.all().size() - 1));
-            check(batch.equals(committed), "O3: %s has %s where %s is committed", replica, batch, committed);
+            // The operator may skip damaged records that an unconfirmed deletion has removed from the other replicas.
+            boolean isSkip = cluster.badMachine().hasSkipped() && partition.mayBeGone(batch) && batch.producerId() < 0;
+            check(isSkip || batch.equals(committed), "O3: %s has %s where %s is committed", replica, batch, committed);
             check(
                     partition.committed.indexFrom(afterDamage(log, next)) >= at,
                     "O9: %s goes on from %d with %s",

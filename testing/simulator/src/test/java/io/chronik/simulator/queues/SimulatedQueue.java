@@ -22,7 +22,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// is created directly, and each consumer chooses its partitions.
 public final class SimulatedQueue implements Activity {
     /// The longest timeout is that of a dead letter's write.
-    private static final int MAX_STALL_MS = 25_000;
+    public static final int MAX_STALL_MS = 25_000;
 
     static final String GROUP = "workers";
 

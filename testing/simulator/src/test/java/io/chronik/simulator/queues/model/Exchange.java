@@ -8,7 +8,6 @@ import org.jspecify.annotations.Nullable;
 public final class Exchange {
     /// The acknowledgement of one offset, with one of the protocol's type codes.
     public record Ack(int partition, long offset, byte type) {
-        public static final byte GAP = 0;
         public static final byte ACCEPT = 1;
         public static final byte RELEASE = 2;
         public static final byte REJECT = 3;
