@@ -101,7 +101,7 @@ class AbsenceMutantsTest {
                         mutant(
                                 "a state from before a rollback is believed",
                                 "OffsetCheckpoints",
-                                "state.cleanEndOffset() >= cleanEndOffset",
+                                "state.cleanEndOffset() >= cleanEndOffset.orElse(0L)",
                                 "true"),
                         ABSENT + "whateverAnOlderReleaseHasCompactedMayLackTombstones"),
                 Arguments.of(
@@ -238,7 +238,7 @@ class AbsenceMutantsTest {
                                 "SegmentedLog",
                                 "producers.rebuild().beforeTruncation(newEndOffset, headers());",
                                 ""),
-                        PRODUCERS + "aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired"),
+                        PRODUCERS + "aTransactionIsOpenAgainWhenItsMarkerIsTruncatedAfterItsProducerHasExpired false"),
                 Arguments.of(
                         mutant(
                                 "a backup overlooks a purge",

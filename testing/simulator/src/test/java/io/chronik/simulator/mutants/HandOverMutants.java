@@ -28,7 +28,7 @@ final class HandOverMutants {
                     "LeaseGate",
                     "StaleResponses.resets(response)",
                     "StaleResponses.resets(response) && !lease.use()",
-                    19L),
+                    89L),
             mutant(
                     "a response outlives the role that it was made in",
                     "KeptRoles",

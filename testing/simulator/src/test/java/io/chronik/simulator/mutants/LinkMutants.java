@@ -35,7 +35,7 @@ final class LinkMutants {
                     "PartitionMirror",
                     "BatchHeader.leaderEpoch(batches, 0) > knownEpoch",
                     "knownEpoch < -1",
-                    497L),
+                    570L),
             mutant("an empty response is a gap", "PartitionMirror", ": fetchOffset;", ": fetched.highWatermark();", 2L),
             mutant(
                     "a mirror accepts producers",

@@ -2,7 +2,6 @@ package io.chronik.simulator.mutants;
 
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
-import com.squareup.wire.schema.Location;
 import io.chronik.simulator.Simulation;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -14,6 +13,7 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,6 +30,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.platform.commons.support.AnnotationSupport;
 import org.junit.platform.commons.support.ReflectionSupport;
+import org.junit.platform.commons.support.conversion.ConversionSupport;
 
 /// The simulation with one [Mutant] applied. The changed source is compiled in memory, and all of Chronik's classes
 /// are reloaded with it, so production code needs no switch for mutants.
@@ -50,16 +51,14 @@ final class MutantCode extends ClassLoader {
         return new MutantCode(mutant);
     }
 
-    /// Whether a unit test fails, for a case that few seeds reach. `method` may end with the name of an enum constant,
-    /// after a space, which is its argument.
+    /// Whether a unit test fails, for a case that few seeds reach. Its arguments follow `method`, after spaces.
     boolean fails(String testClass, String method, Path directory) throws ReflectiveOperationException {
         Class<?> type = loadClass(testClass);
         String[] words = method.split(" ", -1);
         Method test = ReflectionSupport.findMethods(type, each -> each.getName().equals(words[0]), TOP_DOWN)
                 .getFirst();
-        Object[] arguments = words.length == 1
-                ? new Object[0]
-                : new Object[] {test.getParameterTypes()[0].getField(words[1]).get(null)};
+        Object[] arguments = new Object[words.length - 1];
+        Arrays.setAll(arguments, i -> ConversionSupport.convert(words[i + 1], test.getParameterTypes()[i], this));
         Object instance = ReflectionSupport.newInstance(type);
         for (Field field : AnnotationSupport.findAnnotatedFields(type, TempDir.class))
             ReflectionSupport.makeAccessible(field).set(instance, directory);

@@ -52,7 +52,7 @@ final class Mutants {
                         "Following",
                         "return state == State.FETCHING && fetched.fetchId() == pendingFetchId;",
                         "return fetched.fetchId() > 0;",
-                        14L),
+                        57L),
                 mutant(
                         "committed with too few in sync",
                         "ReplicaProgress",
@@ -96,7 +96,7 @@ final class Mutants {
                         "ProducerRebuild",
                         "log.run(before.offset(), (buffer, at) -> states.onAppended(buffer, at, nowMs));",
                         "",
-                        6L),
+                        49L),
                 mutant(
                         "a cut forgets what was synced of the log",
                         "SyncProgress",
@@ -157,7 +157,7 @@ final class Mutants {
                         "CoordinatorElections",
                         "if (!over && !view.servesLatest()) return;",
                         "",
-                        45L),
+                        71L),
                 mutant(
                         "a commit of offsets is acknowledged when it is appended",
                         "ReplicaCoordinatorLog",

@@ -47,7 +47,7 @@ final class QueueMutants {
                     "StoredRuns",
                     "if (range.notBeforeMs() == 0) return State.READY;",
                     "if (range.notBeforeMs() >= 0) return State.READY;",
-                    268L),
+                    55L),
             mutant(
                     "a new leader skips the records that were in flight",
                     "StoredRuns",

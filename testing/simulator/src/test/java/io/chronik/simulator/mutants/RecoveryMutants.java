@@ -24,7 +24,7 @@ final class RecoveryMutants {
                     "RecoveryPlanner",
                     "PRODUCER_ID_SKIP = 1_000_000_000",
                     "PRODUCER_ID_SKIP = 1",
-                    267L),
+                    73L),
             mutant(
                     "every survivor counts as in sync",
                     "RecoveryPlanner",

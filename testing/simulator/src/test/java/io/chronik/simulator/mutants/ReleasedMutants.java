@@ -14,19 +14,19 @@ final class ReleasedMutants {
                     "KeptHeaders",
                     "return hasOneOf(epochOffsets, batch);",
                     "return false;",
-                    196L),
+                    135L),
             mutant(
                     "released: missed tombstones go unnoticed",
                     "LogCompaction",
                     "source.purgedEndOffset() <= safeOffset",
                     "safeOffset >= 0",
-                    274L),
+                    112L),
             mutant(
                     "released: an idle log keeps its tombstones",
                     "LogCompaction",
                     " && !policy.isPurgeDue(state.firstExpiry())",
                     "",
-                    932L),
+                    122L),
             mutant(
                     "released: retention deletes delayed jobs",
                     "HoldKind",

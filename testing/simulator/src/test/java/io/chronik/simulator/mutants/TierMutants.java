@@ -76,5 +76,5 @@ final class TierMutants {
                     "Partition",
                     "RemoteContinuation.alignLog(replica);",
                     "",
-                    26L));
+                    65L));
 }
