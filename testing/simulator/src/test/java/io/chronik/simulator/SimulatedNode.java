@@ -518,12 +518,12 @@ public final class SimulatedNode {
         void forEachChanged(Consumer<Replica> action) {
             for (int index = 0; index < seen.length; index++) {
                 Partition before = watched[index];
-                // One that was taken from its node leads, and commits, until its lane hears of that.
+                // One that was taken from its node leads, or begins to, and commits until its lane hears of that.
                 Partition partition = before != null && before.view().leading()
                         ? before
                         : partition(index).orElse(null);
-                watched[index] = partition;
                 if (partition == null || partition.view() == seen[index]) continue;
+                watched[index] = partition;
                 seen[index] = partition.view();
                 action.accept(new Replica(index, SimulatedNode.this, incarnation, partition));
             }

@@ -17,22 +17,10 @@ import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
-/// One process's view of its node's log directory.
-final class SimulatedStore implements LogStore {
-    private final SimulatedLogs logs;
-    private final DiskSyncer syncer;
-    private final Uuid directoryId;
-    private final ObjLongConsumer<TopicIdPartition> onOpened;
-
-    /// `onOpened` is told with which high watermark a replica opens.
-    SimulatedStore(
-            SimulatedLogs logs, DiskSyncer syncer, Uuid directoryId, ObjLongConsumer<TopicIdPartition> onOpened) {
-        this.logs = logs;
-        this.syncer = syncer;
-        this.directoryId = directoryId;
-        this.onOpened = onOpened;
-    }
-
+/// One process's view of its node's log directory. `onOpened` is told with which high watermark a replica opens.
+record SimulatedStore(
+        SimulatedLogs logs, DiskSyncer syncer, Uuid directoryId, ObjLongConsumer<TopicIdPartition> onOpened)
+        implements LogStore {
     @Override
     public List<StoredPartition> stored() {
         return logs.stored();
@@ -105,16 +93,6 @@ final class SimulatedStore implements LogStore {
         } catch (UncheckedIOException failure) {
             if (!SystemError.isDiskFull(failure)) throw failure;
         }
-    }
-
-    @Override
-    public DiskSyncer syncer() {
-        return syncer;
-    }
-
-    @Override
-    public Uuid directoryId() {
-        return directoryId;
     }
 
     @Override

@@ -3,9 +3,11 @@ package io.chronik.simulator;
 import io.chronik.simulator.client.Producers;
 import io.chronik.simulator.features.LostMajority;
 import io.chronik.simulator.oracle.HealthOracle;
+import io.chronik.simulator.oracle.SimulationFailure;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 
 /// Runs a [Scenario] for a few virtual seconds: first with faults, and then without, when the cluster must make
@@ -20,19 +22,16 @@ public final class Simulation {
     /// Throws if an invariant is violated.
     static Result run(String preset, long seed) {
         Cluster cluster = new Cluster(Preset.named(preset).draw(seed));
+        SimulationFailure.FIRST.remove();
         try {
             run(cluster);
+            if (SimulationFailure.FIRST.get() != null) throw SimulationFailure.FIRST.get();
             return new Result(cluster.digest().hex(), cluster.reached());
         } catch (RuntimeException | Error e) {
-            throw new AssertionError(
-                    "%s at %d us: %s%nreplay: ./check --simulate-%s %s"
-                            .formatted(
-                                    cluster.scenario(),
-                                    cluster.time().nowUs(),
-                                    e,
-                                    preset.toLowerCase(Locale.ROOT),
-                                    ShrunkCaps.replayArguments(seed)),
-                    e);
+            Throwable first = Objects.<Throwable>requireNonNullElse(SimulationFailure.FIRST.get(), e);
+            String where = cluster.scenario() + " at " + cluster.time().nowUs() + " us: ";
+            String replay = "--simulate-" + preset.toLowerCase(Locale.ROOT) + " " + ShrunkCaps.replayArguments(seed);
+            throw new AssertionError(where + first + "\nreplay: ./check " + replay, first);
         }
     }
 
