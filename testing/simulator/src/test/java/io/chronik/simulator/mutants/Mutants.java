@@ -123,7 +123,7 @@ final class Mutants {
                         "AlterPartitions",
                         "return present && node.orElseThrow().mayJoinIsr();",
                         "return true;",
-                        220L),
+                        2822L),
                 mutant(
                         "anybody is elected",
                         "PartitionElections",
