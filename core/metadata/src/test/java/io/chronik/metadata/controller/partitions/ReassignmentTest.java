@@ -2,6 +2,7 @@ package io.chronik.metadata.controller.partitions;
 
 import static io.chronik.metadata.controller.Images.applied;
 import static io.chronik.metadata.controller.Images.nodes;
+import static java.util.Collections.nCopies;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -111,6 +112,21 @@ class ReassignmentTest {
                 .containsExactly(new Command.AssignPartition(
                         TOPIC, 0, new PartitionImage(List.of(3), List.of(), List.of(), List.of(3), 3, 6, 10, 5)));
         assertThat(Reassignments.completeReady(copying, 10)).isEmpty();
+    }
+
+    @Test
+    void movesBeyondTheLimitCompleteInTheNextRound() {
+        PartitionImage elected = new PartitionImage(List.of(3, 1), List.of(3), List.of(1), List.of(3), 3, 5, 9, 5);
+        ClusterImage many =
+                nodes(5).apply(new Command.CreateTopic("a", TOPIC, nCopies(1_001, elected), new TreeMap<>()));
+
+        for (int expected : List.of(1_000, 1, 0)) {
+            List<Command> commands = Reassignments.completeReady(many, 1_000);
+            assertThat(commands).hasSize(expected);
+            for (Command command : commands) many = many.apply(command);
+        }
+
+        assertThat(many.topic(TOPIC).orElseThrow().partitions()).noneMatch(PartitionImage::moving);
     }
 
     @Test
