@@ -44,7 +44,7 @@ public final class Cluster {
     private static final boolean TRACE = Boolean.getBoolean("sim.trace");
 
     /// Disks that are slow stay so after the faults, and a transaction waits for several of their syncs.
-    private static final int PATIENCE_MS = 8_000;
+    public static final int PATIENCE_MS = 8_000;
     private static final int POLL_MS = 20;
 
     private final Scenario scenario;

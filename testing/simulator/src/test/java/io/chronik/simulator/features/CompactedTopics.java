@@ -128,7 +128,8 @@ public final class CompactedTopics implements Activity, Workload {
         // A queue holds compaction back while it waits for a dead letter's write.
         Supplier<Optional<?>> dirty =
                 () -> cluster.replicas().filter(this::isDirty).findFirst();
-        cluster.await("P3: compaction does not catch up", dirty, SimulatedQueue.MAX_STALL_MS, () -> 0);
+        long limitMs = cluster.has(Feature.QUEUE) ? SimulatedQueue.MAX_STALL_MS : Cluster.PATIENCE_MS;
+        cluster.await("P3: compaction does not catch up", dirty, limitMs, () -> 0);
     }
 
     /// Whether most of the sealed bytes are not compacted, which is far more than the settings allow.
