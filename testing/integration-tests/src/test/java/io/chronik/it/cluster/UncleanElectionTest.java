@@ -31,7 +31,9 @@ class UncleanElectionTest extends ClusterTestBase {
         new Produced(topic, 1).add(cluster, 50);
         cluster.node(leader).kill();
         cluster.start(List.of(other));
-        ClusterProcess.await("node " + other).until(() -> cluster.active().contains(other));
+        // The new controller may unfence the one before it fences the other.
+        ClusterProcess.await("node " + other + " unfenced, and node " + leader + " fenced")
+                .until(cluster::active, active -> active.contains(other) && !active.contains(leader));
 
         // Then: it waits for the one that has everything
         assertThat(cluster.inSync(topic, 0)).containsExactly(leader);
