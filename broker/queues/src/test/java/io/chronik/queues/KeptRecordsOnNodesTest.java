@@ -237,7 +237,7 @@ class KeptRecordsOnNodesTest {
             eventually(() -> assertThat(replica.view().highWatermark()).isEqualTo(3));
             eventually(() -> {
                 // When
-                replicas.maintenance().compact();
+                replicas.maintenance().compactions().compact();
 
                 // Then
                 assertThat(replica.view().log().cleanEndOffset()).isOne();

@@ -108,12 +108,6 @@ public final class ClosedPartitions {
         services.background().execute(() -> deleteFiles(doomed));
     }
 
-    /// A log has deleted segments before it was closed. [#isDeleting] is true until their files are gone.
-    public void onSegmentsDeleted() {
-        deleting.incrementAndGet();
-        services.background().execute(deleting::decrementAndGet);
-    }
-
     /// Whether space is about to become free.
     public boolean isDeleting() {
         return deleting.get() > 0;

@@ -1,7 +1,6 @@
 package io.chronik.log;
 
 import io.chronik.log.checkpoint.CleanerState;
-import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.disk.Disk;
@@ -17,7 +16,6 @@ import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -163,18 +161,7 @@ public final class DamageRepair {
     public boolean complete(SegmentRepair done, long committedOffset, long nowMs) {
         running = false;
         if (!accept(done, nowMs) || log.isBroken()) return false;
-        log.makeDurable();
-        try {
-            apply(done, nowMs);
-        } catch (IOException e) {
-            throw log.broken("repair of " + log.id(), e);
-        }
-        forgetMissedProducers();
-        // A source may have skipped a batch before the high watermark passed it.
-        log.producers.rebuild().onSkipped(done.gaps(), done.skips(0, Long.MAX_VALUE) ? committedOffset : 0, nowMs);
-        log.mirror().closeDeletedTransactions();
-        log.publish();
-        log.requestCheckpoint();
+        apply(done, committedOffset, nowMs);
         return true;
     }
 
@@ -211,40 +198,49 @@ public final class DamageRepair {
         }
     }
 
-    /// The log must be durable.
-    private void apply(SegmentRepair done, long nowMs) throws IOException {
+    private void apply(SegmentRepair done, long committedOffset, long nowMs) {
         LogContext context = log.context;
-        LogCheckpoint before = log.image().checkpoint();
-        List<Segment> sources = List.of(done.source());
         Optional<DamagedRange> missed = context.damage().of(done.source()).stream()
                 .filter(context.damage()::isMissed)
                 .findFirst();
         CompactionSwap swap = done.swap(log.compaction().state());
-        log.beforeSwap();
-        // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
-        if (missed.isPresent() || !done.left().isEmpty() || !done.gaps().isEmpty())
-            context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
         // The commit journal goes on from the old file's size.
         boolean staysActive = done.source().equals(log.segments.last())
                 && done.left().isEmpty()
                 && swap.sizeBytes() == done.source().sizeBytes();
-        List<Path> old;
-        synchronized (context.files().swapLock()) {
-            old = log.segments.replace(sources, swap);
+        LogContext.Work beforehand = () -> {
+            // After a crash, recovery then replays the new segment, and so finds what is still damaged in it.
+            if (missed.isPresent() || !done.left().isEmpty() || !done.gaps().isEmpty())
+                context.disk().delete(context.directory().file(ProducerSnapshot.FILE));
+        };
+        Runnable onReplaced = () -> {
             log.compaction().onRepaired(swap.cleaner());
             if (staysActive) log.segments.unroll();
             context.damage().onRewritten(done.source().baseOffset(), done.left());
             log.extent.onRepaired(done);
             // Otherwise the producers are replayed first, which takes too long for a read to wait.
             if (missed.isEmpty()) log.publish();
+        };
+        log.swaps.replace(
+                "the repair of " + log.id().topicPartition(),
+                List.of(done.source()),
+                swap,
+                beforehand,
+                onReplaced,
+                () -> rebuildProducers(done, missed, committedOffset, nowMs));
+    }
+
+    private void rebuildProducers(SegmentRepair done, Optional<DamagedRange> missed, long committedOffset, long nowMs)
+            throws IOException {
+        if (missed.isPresent()) {
+            log.producers.rebuild().onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
+            log.compaction().onProducersRebuilt();
         }
-        swap.finish(context.files(), Optional.of(before), Optional.of(log.extent.epochs()));
-        context.directory().sync(); // A truncation may follow, after which the swap must not be repeated.
-        log.checkpoints.onSwapped(0);
-        log.segments.deleteReplaced(sources, old);
-        if (missed.isEmpty()) return;
-        log.producers.rebuild().onRepaired(missed.get().fromOffset(), log.extent.end(), log.headers(), nowMs);
-        log.compaction().onProducersRebuilt();
+        forgetMissedProducers();
+        // A source may have skipped a batch before the high watermark passed it.
+        log.producers.rebuild().onSkipped(done.gaps(), done.skips(0, Long.MAX_VALUE) ? committedOffset : 0, nowMs);
+        log.mirror().closeDeletedTransactions();
+        log.publish();
     }
 
     void forgetMissedProducers() {

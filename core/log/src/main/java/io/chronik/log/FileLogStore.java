@@ -12,7 +12,6 @@ import io.chronik.log.disk.CheckpointFile.Sync;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskPacer;
-import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
@@ -22,6 +21,7 @@ import io.chronik.log.file.TailLimits;
 import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.DiskSyncer;
@@ -32,7 +32,6 @@ import io.chronik.log.sync.RouteSetting;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -41,7 +40,6 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
@@ -73,6 +71,7 @@ public final class FileLogStore implements LogStore {
     private final Semaphore recoveries;
     private final HighWatermarks highWatermarks;
     private final ClosedPartitions closed;
+    private final Quarantine quarantine;
     private final CleanShutdown cleanShutdown;
     private final Set<PartitionLog> open = ConcurrentHashMap.newKeySet();
 
@@ -99,10 +98,17 @@ public final class FileLogStore implements LogStore {
         this.recoveries = new Semaphore(options.recoveryThreads());
         this.highWatermarks = HighWatermarks.open(disk, dataDir);
         AtomicReference<Throwable> failure = new AtomicReference<>();
-        CommitJournal journal = new CommitJournal(
-                disk, dataDir, options, threads.background("log-journal"), sessionIds, failure, listener::onSyncFailed);
-        boolean foundDurable = cleanShutdown.wasFound() || recoverFiles(journal);
         DiskSpace space = DiskSpace.of(disk, dataDir);
+        CommitJournal journal = new CommitJournal(
+                disk,
+                dataDir,
+                space,
+                options,
+                threads.background("log-journal"),
+                sessionIds,
+                failure,
+                listener::onSyncFailed);
+        boolean foundDurable = cleanShutdown.wasFound() || recoverFiles(journal);
         space.watchFailedAppends(listener::onAppendFailed);
         Tails tails = new Tails(
                 disk,
@@ -129,6 +135,7 @@ public final class FileLogStore implements LogStore {
                 failure,
                 listener::onSyncFailed);
         this.closed = new ClosedPartitions(services, highWatermarks);
+        this.quarantine = new Quarantine(services, highWatermarks);
         this.route = new RouteSetting(listener::onRouted);
         this.syncer = threads.syncer(
                 new JournaledSync(
@@ -256,20 +263,8 @@ public final class FileLogStore implements LogStore {
     }
 
     @Override
-    public void quarantine(Uuid topicId, int partition, long nowMs) {
-        String name = PartitionDirectory.name(topicId, partition);
-        Path from = services.partitions().directory().resolve(name);
-        Path to = dataDir.resolve(PartitionDirectory.QUARANTINE).resolve(nowMs + "-" + name);
-        try {
-            services.closedLogs().remove(topicId, partition);
-            highWatermarks.forget(topicId, partition);
-            if (!disk.hasEntry(from)) return;
-            disk.rename(from, to);
-            disk.syncDirectory(services.partitions().directory());
-            LOG.atWarn().addKeyValue("from", from).addKeyValue("to", to).log("partition quarantined");
-        } catch (IOException e) {
-            throw LogFailure.of("quarantine of " + from, e);
-        }
+    public Quarantine quarantine() {
+        return quarantine;
     }
 
     @Override
@@ -280,36 +275,6 @@ public final class FileLogStore implements LogStore {
     @Override
     public ClosedPartitions closed() {
         return closed;
-    }
-
-    @Override
-    public void discard(Uuid topicId, int partition, long nowMs) {
-        quarantine(topicId, partition, nowMs);
-        Path tree = dataDir.resolve(PartitionDirectory.QUARANTINE)
-                .resolve(nowMs + "-" + PartitionDirectory.name(topicId, partition));
-        background.execute(() -> deleteTree(tree));
-    }
-
-    @Override
-    public void deleteOldQuarantine(long nowMs, Collection<StoredPartition> kept) {
-        Set<String> keptNames = kept.stream()
-                .map(each -> PartitionDirectory.name(each.topicId(), each.partition()))
-                .collect(Collectors.toSet());
-        Path quarantine = dataDir.resolve(PartitionDirectory.QUARANTINE);
-        try {
-            for (String name : disk.list(quarantine)) {
-                long sinceMs = Long.parseLong(name.substring(0, name.indexOf('-')));
-                boolean isKept = keptNames.contains(name.substring(name.indexOf('-') + 1));
-                if (!isKept && nowMs - sinceMs > services.options().quarantineMs()) {
-                    background.execute(() -> deleteTree(quarantine.resolve(name)));
-                }
-            }
-        } catch (IOException e) {
-            LOG.atWarn()
-                    .addKeyValue("directory", quarantine)
-                    .setCause(e)
-                    .log("could not delete old partitions from quarantine");
-        }
     }
 
     @Override
@@ -384,12 +349,8 @@ public final class FileLogStore implements LogStore {
     }
 
     @Override
-    public Usage usage() {
-        try {
-            return new Usage(disk.usableBytes(dataDir), disk.totalBytes(dataDir));
-        } catch (IOException e) {
-            throw LogFailure.of("usage of " + dataDir, e);
-        }
+    public DiskSpace space() {
+        return services.space();
     }
 
     @Override

@@ -4,7 +4,6 @@ import io.chronik.base.Invariant;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.checkpoint.CleanerState;
 import io.chronik.log.checkpoint.CompactionLevel;
-import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.CompactionAbandoned;
@@ -12,12 +11,13 @@ import io.chronik.log.cleaner.CompactionPolicy;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SegmentCompaction;
+import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -29,13 +29,15 @@ import org.slf4j.LoggerFactory;
 ///
 /// A compaction covers only sealed segments that are fsynced and below the last stable offset, so their records and
 /// transaction outcomes are final. Retention may delete the first of them at any time, and a truncation the last.
-/// [#complete] therefore checks that the remaining sources are still the first segments of the log, and discards the
+/// [#complete] therefore checks after each step that the log still has the remaining sources, and discards the
 /// result otherwise. A damaged log is not compacted. [CompactionSwap] makes the replacement crash-safe.
 public final class LogCompaction {
     private static final Logger LOG = LoggerFactory.getLogger(LogCompaction.class);
 
     /// The same segments would most likely fail in the same way, and each attempt reads them all.
     private static final long PAUSE_AFTER_VIOLATION_MS = 3_600_000;
+
+    private static final int REPORTED_FAILURES = 3;
 
     private final SegmentedLog log;
     private @Nullable SegmentCompaction running;
@@ -55,7 +57,17 @@ public final class LogCompaction {
     /// Null unless a compaction has violated an invariant, and none has succeeded since.
     private volatile @Nullable Abandoned abandoned;
 
+    /// Null unless the last compaction has failed.
+    private volatile @Nullable Failed failed;
+
+    private volatile boolean isPressed;
+    /// Over the steps of the running compaction.
+    private long savedBytes;
+
     private record Abandoned(String violation, long atMs) {}
+
+    /// @param count how many have failed in a row
+    private record Failed(SegmentCompaction.Failure last, int count) {}
 
     LogCompaction(SegmentedLog log, CleanerState state) {
         this.log = log;
@@ -90,6 +102,30 @@ public final class LogCompaction {
         return Optional.ofNullable(abandoned).filter(_ -> isEnabled()).map(Abandoned::violation);
     }
 
+    /// Why the compactions of this log keep failing. Any thread.
+    public Optional<String> failure() {
+        return Optional.ofNullable(failed)
+                .filter(last -> last.count >= REPORTED_FAILURES && isEnabled())
+                .map(last -> last.last.cause());
+    }
+
+    /// The disk is short. Makes a compaction due whatever the dirty ratio, and lets it reach the active segment.
+    public void press() {
+        if (!isEnabled()) return;
+        isPressed = true;
+        if (!isBusy()) log.roll();
+    }
+
+    /// From [#press] until a compaction has ended, or none could begin. Any thread.
+    public boolean isPressed() {
+        return isPressed;
+    }
+
+    /// No compaction can begin at the moment.
+    public void release() {
+        if (running == null) isPressed = false;
+    }
+
     /// Whether a compaction has output files.
     boolean isBusy() {
         return running != null || discarding;
@@ -111,6 +147,7 @@ public final class LogCompaction {
         if (due.isEmpty()) return Optional.empty();
         int maxKeys = log.context.services().options().compactionKeys();
         running = new SegmentCompaction(log.context.files(), log.view(), due, policy, log.history(), maxKeys, state);
+        savedBytes = 0;
         if (wasOvertaken) running.mergeNothing();
         return Optional.of(running);
     }
@@ -119,7 +156,11 @@ public final class LogCompaction {
     /// It may end early, but by no more than half.
     public long idleMs(long maxMs, long nowMs) {
         boolean isDamaged = log.repair().isRunning() || log.view().damaged();
-        if (isBusy() || isDamaged || state.level().dedupedEndOffset() < wantedOffset() || mayBeDueBy(nowMs)) return 0;
+        if (isBusy()
+                || isPressed
+                || isDamaged
+                || state.level().dedupedEndOffset() < wantedOffset()
+                || mayBeDueBy(nowMs)) return 0;
         long idleMs = maxMs;
         while (idleMs > 0 && mayBeDueBy(nowMs + idleMs)) idleMs /= 2;
         return idleMs;
@@ -156,7 +197,11 @@ public final class LogCompaction {
 
     /// The segments to compact now, if any.
     private List<Segment> due(CompactionPolicy policy) {
-        if (!isEnabled() || isBusy() || !log.context.damage().ranges().isEmpty()) return List.of();
+        if (!isEnabled()
+                || isBusy()
+                || log.isBroken()
+                || !log.context.damage().ranges().isEmpty()
+                || lacksRoom()) return List.of();
         Abandoned last = abandoned;
         if (last != null && Math.abs(policy.nowMs() - last.atMs) < PAUSE_AFTER_VIOLATION_MS) return List.of();
         long wantedOffset = wantedOffset();
@@ -166,7 +211,7 @@ public final class LogCompaction {
         List<Segment> cleanable = policy.cleanable(log.segments.complete());
         if (cleanable.isEmpty() || cleanable.getLast().nextOffset() < policy.firstDirtyOffset()) return List.of();
         boolean hasDirty = cleanable.getLast().nextOffset() > policy.firstDirtyOffset();
-        if ((isAwaited && hasDirty) || policy.isDue(cleanable)) return cleanable;
+        if (((isAwaited || isPressed) && hasDirty) || policy.isDue(cleanable)) return cleanable;
         if (!hasExpiredLeft && !policy.isPurgeDue(state.firstExpiry())) return List.of();
         // Without the dirty segments, whose tombstones would make one such compaction follow the other.
         return cleanable.stream()
@@ -174,38 +219,80 @@ public final class LogCompaction {
                 .toList();
     }
 
-    /// Replaces the source segments with the output of `done`, which has run. Changes nothing if it or the log has
-    /// failed, or if its sources have changed. Returns the bytes saved. Blocks for a few small writes.
+    /// A compaction that has found the disk full is not tried again before it would fit.
+    private boolean lacksRoom() {
+        Failed last = failed;
+        if (last == null || last.last.neededBytes() == 0) return false;
+        try {
+            log.context.services().space().require(Writer.COMPACTION, name(), last.last.neededBytes());
+            return false;
+        } catch (DiskFull waits) {
+            return true;
+        }
+    }
+
+    private String name() {
+        return "the compaction of " + log.id().topicPartition();
+    }
+
+    /// Replaces source segments with the output of the step of `done` that has run. Changes nothing, and ends the
+    /// compaction, if the step or the log has failed, or if its sources have changed. Returns the bytes saved.
+    /// Blocks for a few small writes.
     ///
     /// @throws CompactionAbandoned if it has violated an invariant
     public long complete(Compaction done) {
         Invariant.check(done == running, "not the compaction that was prepared");
-        SegmentCompaction finished = (SegmentCompaction) done;
+        SegmentCompaction step = (SegmentCompaction) done;
         running = null;
-        Optional<CompactionSwap> swap = finished.result(state);
-        List<Segment> sources = finished.sources();
-        wasOvertaken = finished.isOvertaken();
-        boolean applies =
-                !log.isBroken() && !log.view().damaged() && !sources.isEmpty() && log.segments.beginWith(sources);
-        // A compaction that has read a changing log proves nothing.
-        if (applies) finished.violation().ifPresent(violation -> abandon(finished, violation));
-        long savedBytes = 0;
         try {
-            if (swap.isPresent() && applies) {
-                savedBytes = replace(sources, swap.get());
-                if (wasOvertaken) discardLater(finished);
-                hasExpiredLeft = finished.hasLeftExpired();
-                abandoned = null;
-                if (finished.hasPurged())
-                    log.context.services().journal().eraseOlderThan(deleteRetentionMs(), finished.preparedMs());
-            } else {
-                discardLater(finished);
-            }
-        } catch (IOException e) {
-            throw log.broken("compaction of " + log.id(), e);
+            return apply(step);
+        } finally {
+            release();
         }
-        if (!log.isBroken()) log.requestCheckpoint();
-        return savedBytes;
+    }
+
+    private long apply(SegmentCompaction step) {
+        Optional<CompactionSwap> swap = step.result(state);
+        List<Segment> reliedOn = step.reliedOn();
+        wasOvertaken = step.isOvertaken();
+        boolean applies =
+                !log.isBroken() && !log.view().damaged() && !reliedOn.isEmpty() && log.segments.hasRun(reliedOn);
+        // A compaction that has read a changing log proves nothing.
+        if (applies) {
+            step.violation().ifPresent(violation -> abandon(step, violation));
+            step.failure().ifPresent(this::onFailed);
+        }
+        if (swap.isEmpty() || !applies) {
+            discardLater(step);
+            return 0;
+        }
+        List<Segment> sources = step.sources();
+        replace(step, sources, swap.get());
+        long stepBytes = LogSegments.sizeOf(sources) - swap.get().sizeBytes();
+        savedBytes += stepBytes;
+        // It may have written outputs for the sources that retention has deleted.
+        if (wasOvertaken) log.context.attempt("could not delete a compacted segment", step::deleteOutputs);
+        if (step.hasPurged()) log.context.services().journal().eraseOlderThan(deleteRetentionMs(), step.preparedMs());
+        if (step.onApplied()) running = step;
+        else onCompacted(step);
+        return stepBytes;
+    }
+
+    private void onFailed(SegmentCompaction.Failure failure) {
+        Failed last = failed;
+        failed = new Failed(failure, last == null ? 1 : last.count + 1);
+    }
+
+    private void onCompacted(SegmentCompaction finished) {
+        hasExpiredLeft = finished.hasLeftExpired();
+        abandoned = null;
+        failed = null;
+        LOG.atInfo()
+                .addKeyValue("partition", log.id())
+                .addKeyValue("segments", finished.segmentCount())
+                .addKeyValue("savedBytes", savedBytes)
+                .addKeyValue("cleanEndOffset", state.cleanEndOffset())
+                .log("log compacted");
     }
 
     private void abandon(SegmentCompaction finished, Invariant.Violation violation) {
@@ -222,31 +309,21 @@ public final class LogCompaction {
         });
     }
 
-    private long replace(List<Segment> sources, CompactionSwap swap) throws IOException {
-        Optional<LogCheckpoint> confirmation = log.confirmation();
-        log.beforeSwap();
-        List<Path> old;
-        synchronized (log.context.files().swapLock()) {
-            old = log.segments.replace(sources, swap);
+    private void replace(SegmentCompaction step, List<Segment> sources, CompactionSwap swap) {
+        Runnable onReplaced = () -> {
             state = swap.cleaner();
             log.publish();
+        };
+        try {
+            log.swaps.replace(name(), sources, swap, () -> {}, onReplaced, () -> {});
+        } catch (LogFailure failure) {
+            onFailed(new SegmentCompaction.Failure(String.valueOf(failure.getMessage()), failure.diskFull() ? 1 : 0));
+            // Otherwise the swap is decided, and needs its outputs.
+            if (!log.isBroken()) discardLater(step);
+            throw failure;
+        } finally {
+            if (!discarding) step.releaseRoom();
         }
-        // Writes a checkpoint with the new segments before it deletes the swap file.
-        long durableEnd = confirmation.isPresent() ? log.extent.end() : swap.sourcesEndOffset();
-        swap.finish(
-                log.context.files(),
-                confirmation,
-                Optional.of(log.extent.epochs().before(durableEnd)));
-        log.checkpoints.onSwapped(swap.sourcesEndOffset());
-        log.segments.deleteReplaced(sources, old);
-        long saved = LogSegments.sizeOf(sources) - swap.sizeBytes();
-        LOG.atInfo()
-                .addKeyValue("partition", log.id())
-                .addKeyValue("segments", sources.size())
-                .addKeyValue("savedBytes", saved)
-                .addKeyValue("cleanEndOffset", state.cleanEndOffset())
-                .log("log compacted");
-        return saved;
     }
 
     /// Whether this log can go on with the batches of a replica at the level `source`. If not, it may have records
@@ -317,6 +394,7 @@ public final class LogCompaction {
     }
 
     private void store(CleanerState next) {
+        log.swaps.requireFinished();
         try {
             OffsetCheckpoints.of(log.context.files()).writeCleaner(next);
             log.context.directory().sync();

@@ -7,6 +7,7 @@ import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.SegmentIndexes;
 import java.io.IOException;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,12 @@ record LogContext(LogServices services, LogFiles files) {
 
     TopicIdPartition id() {
         return directory().id();
+    }
+
+    /// Whether the cluster itself writes the topic.
+    boolean isInternal() {
+        String topic = id().topic();
+        return topic.startsWith("__") && (Topic.isInternal(topic) || topic.startsWith("__chronik_"));
     }
 
     Disk disk() {

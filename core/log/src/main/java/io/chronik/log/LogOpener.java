@@ -50,6 +50,7 @@ final class LogOpener {
                 damage,
                 new UnconfirmedEpochs(services.disk(), directory),
                 services.pacer(),
+                services.space(),
                 services.format()::get,
                 new Object());
         ProducerStates producers = new ProducerStates(services.options().maxProducersPerPartition());

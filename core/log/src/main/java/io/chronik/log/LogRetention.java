@@ -50,6 +50,7 @@ public final class LogRetention {
     /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
     /// freed.
     public long deleteOldSegments(long highWatermark, long nowMs) {
+        log.swaps.resume();
         log.segments.rollWhenOld(log.settings(), nowMs);
         log.countIndex();
         log.requestCheckpoint();

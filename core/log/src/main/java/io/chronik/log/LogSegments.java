@@ -1,5 +1,6 @@
 package io.chronik.log;
 
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.cleaner.CompactionSwap;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
@@ -15,10 +16,13 @@ import io.chronik.log.segment.RollPolicy;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
 import io.chronik.log.segment.SegmentIndexes;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,15 +52,19 @@ final class LogSegments {
     /// Incremented whenever truncation, compaction or retention removes or replaces segments.
     private long layout;
 
-    /// `onRolled` is called whenever a segment is rolled.
-    LogSegments(LogContext context, List<Segment> found, boolean rolled, Runnable onRolled) {
+    /// `onRolled` is called whenever a segment is rolled, and `onRejecting` when appends begin or cease to fail.
+    LogSegments(LogContext context, List<Segment> found, boolean rolled, Runnable onRolled, Runnable onRejecting) {
         this.context = context;
         this.indexes = context.indexes();
-        this.failedAppends = new FailedAppends(context);
+        this.failedAppends = new FailedAppends(context, onRejecting);
         this.all = found;
         this.rolled = rolled;
         this.sealedBytes = sizeOfSealed();
         this.onRolled = onRolled;
+    }
+
+    FailedAppends failedAppends() {
+        return failedAppends;
     }
 
     List<Segment> all() {
@@ -68,8 +76,9 @@ final class LogSegments {
         return all.isEmpty() ? null : all.getLast();
     }
 
-    boolean beginWith(List<Segment> some) {
-        return all.size() >= some.size() && all.subList(0, some.size()).equals(some);
+    /// Whether the log has these segments, one after the other.
+    boolean hasRun(List<Segment> some) {
+        return Collections.indexOfSubList(all, some) >= 0;
     }
 
     /// Whether the first segment was created less than `ageMs` ago.
@@ -113,18 +122,40 @@ final class LogSegments {
     Segment write(ByteBuffer batches, long endOffset, LogSettings settings, long nowMs) {
         LogServices services = context.services();
         try {
-            services.space().take(batches.remaining());
+            services.space().take(writerOf(batches), batches.remaining());
             failedAppends.removeRest(last());
             Segment segment = segmentFor(batches, endOffset, settings, nowMs);
             unsynced.add(segment);
             if (segment.file().tail() == null) beginTail(segment, settings);
             write(batches, segment);
             failedAppends.onWritten(batches);
+            if (settings.compaction().enabled())
+                services.space().onCompactedSegment((long) segment.sizeBytes() + batches.remaining());
             return segment;
         } catch (IOException e) {
             services.reportFsyncFailure(e);
-            throw failedAppends.onFailed(endOffset, e);
+            throw failedAppends.onFailed(endOffset, batches.remaining(), e);
         }
+    }
+
+    /// A marker ends a transaction, which may be all that keeps retention or compaction from freeing the disk.
+    private Writer writerOf(ByteBuffer batches) {
+        boolean isMarker = batches.hasRemaining()
+                && BatchHeader.isControl(batches, batches.position())
+                && BatchHeader.sizeBytes(batches, batches.position()) == batches.remaining();
+        return context.isInternal() || isMarker ? Writer.INTERNAL : Writer.RECORDS;
+    }
+
+    /// Has the disk keep room for the compaction of the largest segment.
+    void reserveForCompaction() {
+        for (Segment segment : all) context.services().space().onCompactedSegment(segment.sizeBytes());
+    }
+
+    private boolean isTooLargeToCompact(Segment last, ByteBuffer batches, LogSettings settings) {
+        return settings.compaction().enabled()
+                && !last.isEmpty()
+                && (long) last.sizeBytes() + batches.remaining()
+                        > context.services().space().limits().maxCompactedSegmentBytes();
     }
 
     private Segment segmentFor(ByteBuffer batches, long endOffset, LogSettings settings, long nowMs)
@@ -132,7 +163,9 @@ final class LogSegments {
         Segment last = last();
         if (last == null || rolled) return add(endOffset, nowMs);
         if (!last.isOpen()) last.open(indexes.of(last));
-        if (!RollPolicy.rollsBefore(last, settings, batches, nowMs) && !reportIfCut(last)) return last;
+        boolean isDue =
+                RollPolicy.rollsBefore(last, settings, batches, nowMs) || isTooLargeToCompact(last, batches, settings);
+        if (!isDue && !reportIfCut(last)) return last;
         roll();
         return add(endOffset, nowMs);
     }
@@ -287,8 +320,20 @@ final class LogSegments {
     void deleteLater(List<Segment> dropped) {
         for (Segment segment : dropped) {
             onDeleted(segment);
-            context.later("could not delete a segment", () -> deleteFiles(segment));
+            freeLater(segment.sizeBytes(), "could not delete a segment", () -> deleteFiles(segment));
         }
+    }
+
+    private void freeLater(long sizeBytes, String otherwise, LogContext.Work deletion) {
+        DiskSpace space = context.services().space();
+        space.onDeleting(sizeBytes);
+        context.later(otherwise, () -> {
+            try {
+                deletion.run();
+            } finally {
+                space.onDeleting(-sizeBytes);
+            }
+        });
     }
 
     private void onDeleted(Segment segment) {
@@ -303,10 +348,9 @@ final class LogSegments {
         indexes.files().delete(segment.baseOffset());
     }
 
-    /// Replaces `sources`, which are adjacent, with the outputs of `swap`. Returns the renamed source files for
-    /// [#deleteReplaced].
-    List<Path> replace(List<Segment> sources, CompactionSwap swap) throws IOException {
-        swap.decide(context.disk(), context.directory());
+    /// Replaces `sources`, which are adjacent, with the outputs of `swap`, which is decided. It can be repeated after a
+    /// failure.
+    void replace(List<Segment> sources, CompactionSwap swap) throws IOException {
         Map<Long, Segment> outputs = new LinkedHashMap<>();
         for (Segment.Metadata metadata : swap.outputs()) {
             long baseOffset = metadata.baseOffset();
@@ -324,13 +368,12 @@ final class LogSegments {
         next.addAll(outputs.values());
         next.addAll(all.subList(first + sources.size(), all.size()));
         keep(next);
-        return old;
-    }
-
-    void deleteReplaced(List<Segment> sources, List<Path> files) {
-        context.later("could not delete a segment that compaction replaced", () -> {
+        List<Segment> rewritten = sources.stream()
+                .filter(source -> !swap.outputs().contains(source.metadata()))
+                .toList();
+        freeLater(sizeOf(rewritten), "could not delete a segment that compaction replaced", () -> {
             for (Segment source : sources) source.file().retire();
-            for (Path file : files) context.disk().delete(file);
+            for (Path file : old) context.disk().delete(file);
         });
     }
 

@@ -4,8 +4,8 @@ import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.DiskSyncer;
-import java.util.Collection;
 import java.util.List;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -26,19 +26,10 @@ public interface LogStore extends AutoCloseable {
     /// opened again until it is closed. Any thread; at most two logs recover at once.
     PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs);
 
-    /// Moves a closed partition that is damaged, or unknown to the metadata, into quarantine, and forgets its
-    /// checkpoints. It is deleted a day later and not immediately, so that lost metadata does not destroy the data
-    /// too.
-    void quarantine(Uuid topicId, int partition, long nowMs);
+    Quarantine quarantine();
 
     /// The partitions that have a directory but no open log.
     ClosedPartitions closed();
-
-    /// Like [#quarantine], but deletes the files at once, in the background.
-    void discard(Uuid topicId, int partition, long nowMs);
-
-    /// Deletes what has been in quarantine for a day, except the former files of the partitions in `kept`.
-    void deleteOldQuarantine(long nowMs, Collection<StoredPartition> kept);
 
     /// The checkpointed high watermark, clamped to the start and end offsets of `log`. After a crash it can be
     /// lower than the true value, but never higher.
@@ -70,8 +61,7 @@ public interface LogStore extends AutoCloseable {
     /// A fallback name for the file system in disk reports. It is generated when the directory is first used.
     Uuid directoryId();
 
-    /// The free and total bytes of the file system.
-    Usage usage();
+    DiskSpace space();
 
     /// The memory that the newest records of the logs take.
     Tails.Usage tailUsage();
@@ -88,6 +78,4 @@ public interface LogStore extends AutoCloseable {
     /// Call after all logs are closed. Writes the clean-shutdown marker and unlocks the directory.
     @Override
     void close();
-
-    record Usage(long usableBytes, long totalBytes) {}
 }

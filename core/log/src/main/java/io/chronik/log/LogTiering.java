@@ -138,38 +138,37 @@ public final class LogTiering {
     public boolean prepend(LogPrefix prefix, long lowestOffset) {
         log.checkWritable();
         long startOffset = Math.max(prefix.baseOffset(), lowestOffset);
+        String work = "adding restored records to " + log.id().topicPartition();
         try {
             if (startOffset >= log.extent.start()
                     || log.isRewriting()
                     || log.view().damaged()
                     || !prefix.fits(log.view())) return false;
-            log.compaction().beforePrepending(prefix);
-            log.makeDurable();
-            healStartSnapshot();
-            install(prefix, startOffset);
         } catch (IOException e) {
-            throw log.broken("adding restored records to " + log.id(), e);
+            throw LogFailure.of(work, e);
         }
-        log.compaction().onPrepended(startOffset);
-        log.producers.eviction().admitFormer();
-        log.publish();
-        log.requestCheckpoint();
+        log.compaction().beforePrepending(prefix);
+        log.makeDurable();
+        healStartSnapshot();
+        log.swaps.prepare(work, () -> prefix.install().ifPresent(log.segments::prepend));
+        log.extent.onPrepended(prefix, startOffset);
+        log.context.damage().forgetBelow(startOffset);
+        log.swaps.runToEnd(work, this::storeStart, () -> {
+            log.compaction().onPrepended(startOffset);
+            log.producers.eviction().admitFormer();
+            log.publish();
+        });
         return true;
     }
 
     /// The log must be durable. Recovery takes the higher of the two stored start offsets, so the last write decides.
-    private void install(LogPrefix prefix, long startOffset) throws IOException {
+    private void storeStart() throws IOException {
         LogContext context = log.context;
-        log.beforeSwap();
-        prefix.install().ifPresent(log.segments::prepend);
-        log.extent.onPrepended(prefix, startOffset);
-        context.damage().forgetBelow(startOffset);
         OffsetCheckpoints files = OffsetCheckpoints.of(context.files());
         files.writeEpochs(log.extent.epochs(), log.extent.end(), CheckpointFile.Sync.BEFORE_RENAME);
         context.directory().sync();
         log.image().checkpoint().write(context.disk(), context.directory(), CheckpointFile.Sync.BEFORE_RENAME);
         context.directory().sync();
         files.writeStart(log.start());
-        log.checkpoints.onSwapped(0);
     }
 }

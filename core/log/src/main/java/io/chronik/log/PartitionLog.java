@@ -9,6 +9,7 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 import io.chronik.log.sync.SyncTask;
+import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 
@@ -133,11 +134,23 @@ public interface PartitionLog extends AutoCloseable {
     /// Seals the active segment, so that it can be deleted while appends go on.
     void roll();
 
-    /// Whether a failed truncation or swap keeps the log from taking appends until it is opened again. Any thread.
+    /// Whether the log takes no appends because of a failed truncation, until it is opened again, or of an unfinished
+    /// swap, until it is resumed. Any thread.
     boolean isBroken();
 
-    /// Sets what runs when the log breaks.
-    void onBroken(Runnable listener);
+    /// Why the log rejects appends, if it does: because it is broken, or because the disk has refused the last. Any
+    /// thread.
+    Optional<String> appendFailure();
+
+    /// Sets what runs when [#isBroken] or the presence of an [#appendFailure] changes.
+    void onConditionChanged(Runnable listener);
+
+    /// Finishes a swap that a failure has interrupted, or throws `LogFailure`. Call it every few seconds while there is
+    /// an [#appendFailure], which then ends even without another append.
+    void resume();
+
+    /// Throws `LogFailure` unless the disk has room for an append that can wait, because it only catches up.
+    void requireRoomToCatchUp(int sizeBytes);
 
     /// Fsyncs what is not durable yet, records a checkpoint so that the next open needs no scan, and closes the
     /// files.

@@ -11,13 +11,15 @@ import io.chronik.log.batch.FetchedBatches;
 import io.chronik.log.batch.TimeSpan;
 import io.chronik.log.checkpoint.CheckpointSchedule;
 import io.chronik.log.checkpoint.CheckpointWriter;
-import io.chronik.log.checkpoint.LogCheckpoint;
 import io.chronik.log.checkpoint.LogHistory;
 import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.checkpoint.OffsetCheckpoints;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
+import io.chronik.log.disk.DiskFull;
+import io.chronik.log.disk.FsyncFailure;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.disk.SystemError;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.producer.ClientAppend;
@@ -34,6 +36,7 @@ import io.chronik.log.segment.HeaderReplay;
 import io.chronik.log.segment.IndexMemory;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.space.Writer;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -58,8 +61,8 @@ import org.slf4j.LoggerFactory;
 /// - A checkpoint is written only after all data in it is durable.
 /// - A truncation invalidates the commit journal's records and the checkpoints before it changes a segment.
 ///
-/// A failed append can be retried. A failed truncation or compaction swap leaves the files in an unknown state, so
-/// the log rejects appends until it is opened again.
+/// A failed append can be retried, and a failed swap is resumed ([SegmentSwaps]). A failed truncation leaves the files
+/// in an unknown state, so the log rejects appends until it is opened again.
 final class SegmentedLog implements PartitionLog {
     private static final Logger LOG = LoggerFactory.getLogger(SegmentedLog.class);
 
@@ -69,6 +72,7 @@ final class SegmentedLog implements PartitionLog {
     final ProducerStates producers;
     final SyncProgress synced;
     final CheckpointSchedule checkpoints;
+    final SegmentSwaps swaps = new SegmentSwaps(this);
 
     private final LogRetention retention;
     private final LogCompaction compaction;
@@ -87,7 +91,7 @@ final class SegmentedLog implements PartitionLog {
     private long lastAppendMs;
     private TimeOrder timeOrder = TimeOrder.UNKNOWN;
     private volatile @Nullable Throwable failed;
-    private Runnable brokenListener = () -> {};
+    private Runnable conditionListener = () -> {};
     /// Null unless [#countIndexesIn] was called.
     private @Nullable IndexMemory indexMemory;
     private volatile LogState view;
@@ -102,7 +106,9 @@ final class SegmentedLog implements PartitionLog {
         this.context = context;
         this.settings = settings;
         this.onClosed = onClosed;
-        this.segments = new LogSegments(context, recovered.segments(), recovered.rolled(), this::requestCheckpoint);
+        this.segments = new LogSegments(
+                context, recovered.segments(), recovered.rolled(), this::requestCheckpoint, this::onConditionChanged);
+        if (settings.compaction().enabled()) segments.reserveForCompaction();
         this.extent = new LogExtent(
                 OffsetCheckpoints.of(context.files()), recovered.start(), recovered.endOffset(), recovered.epochs());
         this.producers = recovered.producers();
@@ -298,6 +304,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     void checkWritable() {
+        swaps.resume();
         Throwable cause = failed == null ? context.services().failure().get() : failed;
         if (cause != null) throw new LogFailure(id() + " accepts no more appends after a failure", cause, false);
     }
@@ -339,7 +346,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void roll() {
         Segment last = segments.last();
-        if (failed != null || last == null || last.isEmpty() || !last.isOpen()) return;
+        if (isBroken() || last == null || last.isEmpty() || !last.isOpen()) return;
         segments.roll();
         publish();
     }
@@ -401,6 +408,7 @@ final class SegmentedLog implements PartitionLog {
 
     /// Replaces a checkpoint that is still waiting for its data to become durable.
     void takeCheckpoint() {
+        if (swaps.isUnderWay()) return;
         checkpoints.take(image(), writtenBytes, lastAppendMs);
         checkpoints.onDurable(synced.endOffset());
     }
@@ -419,6 +427,7 @@ final class SegmentedLog implements PartitionLog {
         boolean stricter = settings.durability() == Durability.PAGE_CACHE && changed.durability() == Durability.FSYNC;
         if (stricter) onSynced(synced.syncNow(view));
         if (changed.durability() != settings.durability()) segments.endTail();
+        if (changed.compaction().enabled()) segments.reserveForCompaction();
         settings = changed;
         context.indexes().configure(changed.segment().indexIntervalBytes());
         publish();
@@ -426,7 +435,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void confirmEnd() {
-        if (!endsAfterGap || isEndConfirmed || failed != null) return;
+        if (!endsAfterGap || isEndConfirmed || isBroken()) return;
         try {
             makeDurable();
             if (!checkpoints.writeNow(image())) return;
@@ -435,11 +444,6 @@ final class SegmentedLog implements PartitionLog {
         } catch (IOException | LogFailure e) {
             context.services().reportFsyncFailure(e);
         }
-    }
-
-    /// The checkpoint that a compaction must carry over, because it confirms the last batch.
-    Optional<LogCheckpoint> confirmation() {
-        return isEndConfirmed ? Optional.of(image().checkpoint()) : Optional.empty();
     }
 
     // ---- Truncation ----
@@ -458,6 +462,7 @@ final class SegmentedLog implements PartitionLog {
     void advanceStart(LogStart next) {
         long newStartOffset = next.offset();
         if (newStartOffset <= extent.start()) return;
+        swaps.resume();
         Invariant.check(newStartOffset <= extent.end(), "start %d above the end %d", newStartOffset, extent.end());
         tiering.keepProducersBelow(newStartOffset);
         try {
@@ -480,6 +485,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void keepAside(long fromOffset, long truncationOffset, long nowMs) {
         if (Math.max(fromOffset, extent.start()) >= extent.end()) return;
+        swaps.resume();
         segments.endTail();
         try {
             new KeptRecords(view).save(fromOffset, truncationOffset, nowMs);
@@ -490,6 +496,7 @@ final class SegmentedLog implements PartitionLog {
 
     @Override
     public void truncateTo(long newEndOffset) {
+        swaps.resume();
         if (newEndOffset >= extent.end()) return;
         LOG.atInfo()
                 .addKeyValue("partition", id())
@@ -548,6 +555,7 @@ final class SegmentedLog implements PartitionLog {
             OffsetCheckpoints.of(context.files()).writeStart(start);
             segments.clear();
         } catch (IOException e) {
+            if (!(e instanceof FsyncFailure) && SystemError.isDiskFull(e)) throw notEmptied(e);
             throw broken("emptying " + id() + " failed", e);
         }
         extent.restartAt(start);
@@ -561,6 +569,13 @@ final class SegmentedLog implements PartitionLog {
         context.damage().forgetBelow(offset);
     }
 
+    /// Only the start offset needs space, so the segments are as they were.
+    private LogFailure notEmptied(IOException cause) {
+        synced.onTruncated(extent.end());
+        publish();
+        return LogFailure.of("start offset of " + id() + " not written", cause);
+    }
+
     HeaderReplay headers() {
         return new HeaderReplay(segments.all(), context.files());
     }
@@ -570,28 +585,49 @@ final class SegmentedLog implements PartitionLog {
         return compaction.isBusy() || repair.isRunning();
     }
 
-    /// Keeps the commit journal and pending checkpoints from describing segments that are about to be replaced.
-    void beforeSwap() throws IOException {
-        synced.beforeSwap();
-        checkpoints.beforeSwap(headers().firstOffset().orElse(extent.end()));
-    }
-
     /// Marks the log as failed, because the state of its files is unknown.
     LogFailure broken(String what, Exception cause) {
         failed = cause;
-        brokenListener.run();
+        onConditionChanged();
         context.services().reportFsyncFailure(cause);
         return LogFailure.of(what, cause);
     }
 
     @Override
-    public void onBroken(Runnable listener) {
-        brokenListener = listener;
+    public void onConditionChanged(Runnable listener) {
+        conditionListener = listener;
+    }
+
+    void onConditionChanged() {
+        conditionListener.run();
     }
 
     @Override
     public boolean isBroken() {
-        return failed != null;
+        return failed != null || swaps.unfinished().isPresent();
+    }
+
+    @Override
+    public Optional<String> appendFailure() {
+        Throwable cause = failed;
+        if (cause != null) return Optional.of(cause.getMessage() + "; restart the node if this lasts");
+        return swaps.unfinished().map(LogFailure::getMessage).or(segments.failedAppends()::cause);
+    }
+
+    @Override
+    public void resume() {
+        segments.failedAppends().recheck();
+        swaps.resume();
+    }
+
+    @Override
+    public void requireRoomToCatchUp(int sizeBytes) {
+        if (context.isInternal()) return;
+        try {
+            context.services().space().take(Writer.BACKGROUND, "the copy of " + id().topicPartition(), sizeBytes);
+        } catch (DiskFull e) {
+            throw LogFailure.of("append to " + id(), e);
+        }
     }
 
     // ---- Closing ----
@@ -601,10 +637,11 @@ final class SegmentedLog implements PartitionLog {
         stopCounting();
         boolean intact = context.services().failure().get() == null;
         if (intact) makeDurable();
-        if (intact && failed == null) storeConfirmation();
+        if (intact && !isBroken()) storeConfirmation();
+        swaps.stop();
         synced.release();
         context.directory().release();
-        boolean isKnown = failed == null && synced.endOffset() == extent.end();
+        boolean isKnown = !isBroken() && synced.endOffset() == extent.end();
         if (isKnown && (view.damaged() || !checkpoints.isCurrent(extent.end()))) checkpoints.onClosed(image());
         checkpoints.stop();
         segments.retire();
@@ -614,6 +651,7 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void delete() {
         stopCounting();
+        swaps.stop();
         synced.release();
         checkpoints.stop();
         segments.onAllDeleted();
@@ -624,6 +662,11 @@ final class SegmentedLog implements PartitionLog {
             // The partition may be created again, and must then be empty.
             context.services().closedLogs().forget();
             context.directory().deleteLater(context.services().background());
+            long sizeBytes = view.sizeBytes();
+            context.services().space().onDeleting(sizeBytes);
+            context.services()
+                    .background()
+                    .execute(() -> context.services().space().onDeleting(-sizeBytes));
         } catch (IOException e) {
             throw LogFailure.of("deletion of " + id(), e);
         }

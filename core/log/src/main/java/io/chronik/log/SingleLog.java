@@ -8,13 +8,13 @@ import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskPacer;
-import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.Tails;
 import io.chronik.log.segment.DamagedRanges;
 import io.chronik.log.segment.IndexCache;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.CommitJournal;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -65,7 +65,7 @@ public final class SingleLog {
         try {
             LogServices services = new LogServices(
                     disk,
-                    DiskSpace.all(disk, directory),
+                    DiskSpace.unlimited(),
                     new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
                     indexes,
                     new DirectorySync(disk, directory.resolveSibling("")),
@@ -75,7 +75,14 @@ public final class SingleLog {
                     options,
                     false,
                     new CommitJournal(
-                            disk, directory, options.withJournalHalfBytes(0), background, () -> 0, failure, _ -> {}),
+                            disk,
+                            directory,
+                            DiskSpace.unlimited(),
+                            options.withJournalHalfBytes(0),
+                            background,
+                            () -> 0,
+                            failure,
+                            _ -> {}),
                     Tails.none(disk, directory, background),
                     pacer,
                     failure,

@@ -13,6 +13,7 @@
 /// |---|---|
 /// | `config` | topic configs, and the limits of a data directory |
 /// | `disk` | the file system port, its real implementation, and Linux system calls |
+/// | `space` | the owner of a directory's disk space |
 /// | `batch` | the record batch format: parsing, validation, rewriting |
 /// | `epoch` | the first offset of each leader epoch |
 /// | `file` | a partition's directory, open segment files, and their tails in memory |
@@ -25,8 +26,8 @@
 /// | `repair` | rewriting a damaged segment |
 /// | `recovery` | opening a log after a clean shutdown or a crash |
 ///
-/// Other modules need only this package, `config`, `read`, `disk`, the syncer's interfaces in `sync`, and the value
-/// types that these name. Other classes are public only because the log's own packages share them.
+/// Other modules need only this package, `config`, `read`, `disk`, `space`, the syncer's interfaces in `sync`, and the
+/// value types that these name. Other classes are public only because the log's own packages share them.
 ///
 /// Segments that are not on the local disk belong behind two types (`docs/design/log.md`):
 /// [ReadResult][io.chronik.log.read.ReadResult] for reads that complete later, and

@@ -70,7 +70,7 @@ class FileLogStoreTest {
                 Files.createSymbolicLink(
                         dataDir.resolve("partitions/" + topicId + "-" + partition), dataDir.resolve("unmounted"));
 
-            store.quarantine(topicId, 0, 1000);
+            store.quarantine().add(topicId, 0, false, 1000);
             store.closed().delete(topicId, 1);
             store.closed().rename(topicId, restoredId, List.of(2));
 
@@ -213,14 +213,14 @@ class FileLogStoreTest {
         assertThat(dataDir.resolve("closed-logs")).exists();
 
         try (FileLogStore store = open()) {
-            store.quarantine(TestLogs.ID.topicId(), TestLogs.ID.partition(), 1000);
+            store.quarantine().add(TestLogs.ID.topicId(), TestLogs.ID.partition(), false, 1000);
 
             assertThat(dataDir.resolve("closed-logs")).doesNotExist();
         }
     }
 
     @Test
-    void movesUnknownPartitionsAsideAndDeletesThemADayLater() {
+    void movesUnknownPartitionsAsideAndDeletesThemADayLater() throws IOException {
         // Given
         FileLogStore store = open();
         PartitionLog log = store.openOrCreate(TestLogs.ID, LogSettings.defaults(), 1000);
@@ -229,15 +229,20 @@ class FileLogStoreTest {
         Path quarantine = dataDir.resolve("quarantine");
 
         // When
-        store.quarantine(TestLogs.ID.topicId(), TestLogs.ID.partition(), 1000);
-        store.deleteOldQuarantine(5000, List.of());
+        store.quarantine().add(TestLogs.ID.topicId(), TestLogs.ID.partition(), false, 1000);
+        Files.createFile(quarantine.resolve(".keep"));
+        Files.createDirectory(quarantine.resolve("lost+found"));
 
         // Then
         assertThat(store.stored()).isEmpty();
-        assertThat(quarantine).isNotEmptyDirectory();
-        store.deleteOldQuarantine(1000 + 25L * 60 * 60 * 1000, List.of());
+        Quarantine.Entry entry = store.quarantine().entries().getFirst();
+        assertThat(store.quarantine().entries()).containsExactly(entry);
+        assertThat(store.quarantine().isExpired(entry, 5000)).isFalse();
+        assertThat(store.quarantine().isExpired(entry, 1000 + 25L * 60 * 60 * 1000))
+                .isTrue();
+        store.quarantine().delete(entry);
         store.close();
-        assertThat(quarantine).isEmptyDirectory();
+        assertThat(quarantine.toFile().list()).containsExactlyInAnyOrder(".keep", "lost+found");
     }
 
     @Test

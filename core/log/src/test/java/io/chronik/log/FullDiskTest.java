@@ -7,8 +7,10 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskSpace;
+import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -28,9 +30,9 @@ class FullDiskTest {
 
         // When
         int files = 0;
-        var full = (DiskSpace.DiskFull) null;
+        var full = (DiskFull) null;
         while (full == null) {
-            full = catchThrowableOfType(DiskSpace.DiskFull.class, () -> room.take(MIB));
+            full = catchThrowableOfType(DiskFull.class, () -> room.take(Writer.RECORDS, MIB));
             if (full == null) fill(Path.of("/data/" + files++));
         }
 
@@ -38,7 +40,7 @@ class FullDiskTest {
         assertThat(files).isEqualTo(31);
         assertThat(LogFailure.of("append", full).diskFull()).isTrue();
         disk.capacity(40 * MIB);
-        room.take(MIB);
+        room.take(Writer.RECORDS, MIB);
     }
 
     private void fill(Path path) throws IOException {
@@ -51,7 +53,7 @@ class FullDiskTest {
     void aFileSystemThatDoesNotTellItsSizeIsNotFull() throws IOException {
         disk.capacity(0);
 
-        DiskSpace.of(disk, Path.of("/data")).take(100);
+        DiskSpace.of(disk, Path.of("/data")).take(Writer.RECORDS, 100);
     }
 
     @Test

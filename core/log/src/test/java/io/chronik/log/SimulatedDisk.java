@@ -37,6 +37,10 @@ public final class SimulatedDisk implements Disk {
     private volatile @Nullable String otherThread;
     private Faults faults = Faults.NONE;
     private long capacityBytes = Long.MAX_VALUE;
+    private long foreignBytes;
+    /// At least [#usedBytes], and quicker to read.
+    private long everWrittenBytes;
+
     private long nowMs;
     private int generation;
     private long durableSegmentsVersion;
@@ -181,6 +185,11 @@ public final class SimulatedDisk implements Disk {
         capacityBytes = bytes;
     }
 
+    /// Other programs take this much of the capacity.
+    public void foreignBytes(long bytes) {
+        foreignBytes = bytes;
+    }
+
     /// Files that are written from now on are modified then.
     public void time(long timeMs) {
         nowMs = timeMs;
@@ -273,6 +282,7 @@ public final class SimulatedDisk implements Disk {
 
     public void replace(Path path, byte[] content) {
         replaced.add(path);
+        everWrittenBytes += content.length;
         Node node = node(path);
         node.bytes = content.clone();
         node.durable = content.clone();
@@ -462,7 +472,7 @@ public final class SimulatedDisk implements Disk {
 
     @Override
     public long usableBytes(Path path) {
-        return capacityBytes - usedBytes();
+        return Math.max(0, capacityBytes - foreignBytes - usedBytes());
     }
 
     @Override
@@ -550,7 +560,8 @@ public final class SimulatedDisk implements Disk {
             source.get(bytes);
             int at = Math.toIntExact(position);
             int growth = Math.max(0, at + bytes.length - node.bytes.length);
-            long room = capacityBytes == Long.MAX_VALUE ? Long.MAX_VALUE : capacityBytes - usedBytes();
+            everWrittenBytes += growth;
+            long room = everWrittenBytes <= capacityBytes - foreignBytes ? growth : usableBytes(path);
             if (growth > room) {
                 // A part fits: the rest is what the caller hears about.
                 int fits = (int) Math.max(0, bytes.length - (growth - Math.max(0, room)));

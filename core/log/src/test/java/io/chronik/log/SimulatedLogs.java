@@ -10,7 +10,6 @@ import io.chronik.log.config.StateFormat;
 import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.DiskPacer;
-import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
@@ -18,6 +17,7 @@ import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.TailLimits;
 import io.chronik.log.file.Tails;
 import io.chronik.log.segment.IndexCache;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.AdaptiveSync;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.JournalReplay;
@@ -32,7 +32,6 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
 
 /// A log directory as [FileLogStore] has it, without threads: for a process of a simulated cluster, which decides
 /// when background work runs and when a group commit takes place.
@@ -78,9 +77,11 @@ public final class SimulatedLogs {
         disk.createDirectories(partitions);
         disk.createDirectories(dataDir.resolve(QUARANTINE));
         disk.syncDirectory(dataDir);
+        DiskSpace space = DiskSpace.of(disk, dataDir);
         this.journal = new CommitJournal(
                 disk,
                 dataDir,
+                space,
                 options,
                 // Files are synced at once, as nobody could run that while a log waits for it.
                 new AtOnce(background::after),
@@ -92,7 +93,7 @@ public final class SimulatedLogs {
         journal.forgetReplayed(end);
         this.services = new LogServices(
                 disk,
-                DiskSpace.all(disk, dataDir),
+                space,
                 new OpenFiles(disk, options.maxOpenFiles(), sweep -> background.after(options.idleFileMs(), sweep)),
                 new IndexCache(options.indexCacheBytes()),
                 new DirectorySync(disk, partitions),
@@ -115,7 +116,7 @@ public final class SimulatedLogs {
         TailLimits limits =
                 new TailLimits(options.memoryBytes(), 8, options.directWrites(), block, 2 * block, 4 * block, 2, 0, 0);
         AtOnce background = new AtOnce((_, sweep) -> sweeps.add(sweep));
-        return new Tails(disk, dataDir, DiskSpace.all(disk, dataDir), limits, background, failure, this::onSyncFailed);
+        return new Tails(disk, dataDir, DiskSpace.unlimited(), limits, background, failure, this::onSyncFailed);
     }
 
     /// Takes the directory as a new process does after any end of the one before.
@@ -219,18 +220,12 @@ public final class SimulatedLogs {
         return stored;
     }
 
-    /// What a start does with a partition that the metadata does not know, or not here.
-    public void setAside(Uuid topicId, int partition, long nowMs) {
-        String name = PartitionDirectory.name(topicId, partition);
-        Path from = services.partitions().directory().resolve(name);
-        try {
-            highWatermarks.forget(topicId, partition);
-            services.closedLogs().remove(topicId, partition);
-            if (!disk.exists(from)) return;
-            disk.rename(from, dataDir.resolve(QUARANTINE).resolve(nowMs + "-" + name));
-        } catch (IOException e) {
-            throw LogFailure.of("quarantine of " + name, e);
-        }
+    public Quarantine quarantine() {
+        return new Quarantine(services, highWatermarks);
+    }
+
+    public DiskSpace space() {
+        return services.space();
     }
 
     /// A clean stop, after all logs were closed.

@@ -10,7 +10,6 @@ import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskPacer;
-import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
@@ -19,6 +18,7 @@ import io.chronik.log.file.Tails;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.log.segment.IndexCache;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.JournalReplay;
 import io.chronik.log.sync.SyncTask;
@@ -77,7 +77,7 @@ public final class TestLogs {
                 options,
                 foundDurable,
                 new CommitJournal(
-                        disk, dataDir, options, journalBackground, () -> ++sessions, failure, this::onSyncFailed),
+                        disk, dataDir, room, options, journalBackground, () -> ++sessions, failure, this::onSyncFailed),
                 new Tails(disk, dataDir, room, tailLimits, new WhenAsked(), failure, this::onSyncFailed),
                 pacer,
                 failure,
@@ -105,11 +105,7 @@ public final class TestLogs {
     }
 
     private DiskSpace room() {
-        try {
-            return DiskSpace.of(disk, dataDir);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
+        return DiskSpace.of(disk, dataDir);
     }
 
     private ClosedLogs readClosedLogs() {

@@ -18,6 +18,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// The follower role of a replica for one leader epoch. All methods run on the partition's lane.
 ///
@@ -75,6 +76,7 @@ final class Following implements ReplicaRole {
     private long settledOffset = FetchPoint.NO_REPORT;
 
     private boolean isReportSent;
+    private boolean isFailing;
     private long reportedMs = Long.MIN_VALUE / 2;
     /// Until the leader says more, only what is overdue may be purged.
     private PurgeLimit purgeLimit = new PurgeLimit(0, Long.MAX_VALUE, 0);
@@ -240,10 +242,11 @@ final class Following implements ReplicaRole {
                 case FetchResult.Failed failed -> fetchLater(RETRY_FETCH_MS);
             }
         } catch (LogFailure failure) {
-            LOG.atWarn()
+            LOG.atLevel(isFailing ? Level.DEBUG : Level.WARN)
                     .addKeyValue("partition", replica.id)
                     .setCause(failure)
                     .log("a follower could not write to its log; retrying");
+            isFailing = true;
             fetchLater(RETRY_APPEND_MS);
         }
         replica.publish();
@@ -256,6 +259,7 @@ final class Following implements ReplicaRole {
 
     private void onRecords(FetchResult.Records fetched) {
         disputedEnd = Optional.empty();
+        if (replica.log.isBroken()) replica.log.resume(); // That can change its compaction level.
         // Before the append, which fails on the full disk that retention must free.
         leaderStart.onReported(fetched.leaderStart(), fetched.leaderRetainedBytes());
         if (isReportSent) settledOffset = FetchPoint.NO_REPORT;
@@ -272,8 +276,11 @@ final class Following implements ReplicaRole {
                 own.startOffset() == own.endOffset() && replica.log.compaction().isEnabled();
         if (beginsCopy || usesLaterOffsets(own, fetched.history().level()))
             replica.log.compaction().noteCheckedAfter(replica.assignment().uncleanEpoch());
+        if (fetched.records().sizeInBytes() > 0 && !replica.assignment().isr().contains(replica.self))
+            replica.log.requireRoomToCatchUp(fetched.records().sizeInBytes());
         switch (replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs())) {
             case FollowerAppend.Appended appended -> {
+                isFailing = false;
                 hasAppended |= fetched.records().sizeInBytes() > 0;
                 leaderHighWatermark = fetched.leaderHighWatermark();
                 syncThenFetch();

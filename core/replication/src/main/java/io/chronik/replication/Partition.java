@@ -130,7 +130,7 @@ public final class Partition implements ReadOnlyReplica {
     /// Call this before the first assignment.
     public void onChange(Runnable observer) {
         replica.observeWith(observer);
-        replica.log.onBroken(observer);
+        replica.log.onConditionChanged(observer);
     }
 
     /// Calls `listener` after every append as the leader.

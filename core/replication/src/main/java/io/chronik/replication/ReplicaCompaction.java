@@ -59,10 +59,31 @@ public final class ReplicaCompaction {
     /// Prepares a compaction if one is due. It leaves the records from `keptOffset` on alone. The caller runs it on a
     /// background thread and passes it to [#complete].
     public Optional<Compaction> prepare(long keptOffset) {
-        if (!mayCompact()) return Optional.empty();
-        long nowMs = replica.wallClock.retentionNowMs();
-        updateLimit(nowMs);
-        return replica.log.compaction().prepare(replica.highWatermark(), keptOffset, nowMs);
+        try {
+            if (!mayCompact()) return Optional.empty();
+            long nowMs = replica.wallClock.retentionNowMs();
+            updateLimit(nowMs);
+            return replica.log.compaction().prepare(replica.highWatermark(), keptOffset, nowMs);
+        } finally {
+            replica.log.compaction().release();
+        }
+    }
+
+    /// See [LogCompaction#press].
+    public void press() {
+        if (!mayCompact()) return;
+        replica.log.compaction().press();
+        replica.publish();
+    }
+
+    /// Any thread.
+    public boolean isPressed() {
+        return replica.log.compaction().isPressed();
+    }
+
+    /// See [LogCompaction#failure]. Any thread.
+    public Optional<String> failure() {
+        return replica.log.compaction().failure();
     }
 
     /// See [LogCompaction#violation]. Any thread.
@@ -70,12 +91,17 @@ public final class ReplicaCompaction {
         return replica.log.compaction().violation();
     }
 
-    /// Applies a finished compaction, and returns the bytes saved. See [LogCompaction#complete].
+    /// Applies a step of a compaction, and returns the bytes saved. See [LogCompaction#complete].
     public long complete(Compaction compaction) {
-        if (replica.isClosed()) return 0;
-        long savedBytes = replica.log.compaction().complete(compaction);
-        replica.publish();
-        return savedBytes;
+        if (replica.isClosed()) {
+            compaction.abandon();
+            return 0;
+        }
+        try {
+            return replica.log.compaction().complete(compaction);
+        } finally {
+            replica.publish();
+        }
     }
 
     /// A compaction sets the time at which tombstones expire.

@@ -1,5 +1,6 @@
 package io.chronik.replication;
 
+import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.read.LogView;
 import io.chronik.log.repair.SegmentRepair;
@@ -24,6 +25,22 @@ public final class ReplicaRepair extends ReplicaPart {
     /// See [DamageRepair#enable]. Any thread.
     public void enable(Runnable listener) {
         replica.log.repair().enable(listener);
+    }
+
+    /// See [PartitionLog#appendFailure]. Any thread.
+    public Optional<String> appendFailure() {
+        return replica.log.appendFailure();
+    }
+
+    /// See [PartitionLog#resume]. A failure is the next [#appendFailure].
+    public void resume() {
+        if (replica.isClosed()) return;
+        try {
+            replica.log.resume();
+        } catch (LogFailure stillUnfinished) {
+            return;
+        }
+        replica.publish();
     }
 
     /// See [PartitionLog#isBroken]. Any thread.

@@ -4,6 +4,7 @@ import io.chronik.base.Lane;
 import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.disk.SystemError;
+import io.chronik.log.file.StoredPartition;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.replication.Partition;
 import io.chronik.replication.WallClock;
@@ -47,6 +48,9 @@ final class OfflineReplicas {
     interface Registry {
         /// The partition's state in the latest metadata image. Empty if it has no replica on this node.
         Optional<PartitionImage> assigned(TopicIdPartition id);
+
+        /// Empty if the latest metadata image has no such topic.
+        Optional<TopicIdPartition> idOf(StoredPartition stored);
 
         /// Whether every controller begins a new leader epoch when a follower is lost.
         boolean fencesLostFollowers();
@@ -236,6 +240,10 @@ final class OfflineReplicas {
         return registry.assigned(id);
     }
 
+    Optional<TopicIdPartition> idOf(StoredPartition stored) {
+        return registry.idOf(stored);
+    }
+
     /// No batch can have a later leader epoch than this.
     int leaderEpoch(TopicIdPartition id) {
         return registry.assigned(id).map(PartitionImage::leaderEpoch).orElse(Integer.MAX_VALUE);
@@ -258,22 +266,12 @@ final class OfflineReplicas {
         if (loss == null) return false;
         if (report == null || isReliedOn(id, loss)) return true;
         if (loss == ReplicaLoss.UNREADABLE) return false;
-        if (loss == ReplicaLoss.OUTDATED && isLost(id, loss)) discardOutdated(id);
-        else if ((loss == ReplicaLoss.PARTS || loss == ReplicaLoss.DIVERGED || !store.exists(id)) && isLost(id, loss))
-            store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
+        boolean isCopiedWhole =
+                loss == ReplicaLoss.OUTDATED || loss == ReplicaLoss.PARTS || loss == ReplicaLoss.DIVERGED;
+        if ((isCopiedWhole || !store.exists(id)) && isLost(id, loss))
+            store.quarantine().add(id.topicId(), id.partition(), loss != ReplicaLoss.DIVERGED, wallClock.nowMs());
         if (loss == ReplicaLoss.COMMITTED) store.forgetHighWatermark(id);
         lost.remove(id);
         return false;
-    }
-
-    /// All compacted replicas of a node can be outdated at once, and may not fit on the disk beside their new copies.
-    /// But where only one other replica is in sync, the files may have the only intact copy of a record.
-    private void discardOutdated(TopicIdPartition id) {
-        LogStore.Usage disk = store.usage();
-        boolean hasRoom = disk.usableBytes() >= disk.totalBytes() / 3 * 2;
-        boolean hasTwoOthers =
-                registry.assigned(id).filter(state -> state.isr().size() >= 2).isPresent();
-        if (hasRoom || !hasTwoOthers) store.quarantine(id.topicId(), id.partition(), wallClock.nowMs());
-        else store.discard(id.topicId(), id.partition(), wallClock.nowMs());
     }
 }

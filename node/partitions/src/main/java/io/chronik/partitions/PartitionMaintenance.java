@@ -1,11 +1,8 @@
 package io.chronik.partitions;
 
-import io.chronik.api.records.HoldSource;
 import io.chronik.base.Cap;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
-import io.chronik.log.cleaner.Compaction;
-import io.chronik.log.cleaner.CompactionAbandoned;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.metadata.tier.RemoteLog;
@@ -16,17 +13,10 @@ import io.chronik.replication.WallClock;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import java.util.Collection;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -39,7 +29,6 @@ public final class PartitionMaintenance {
 
     /// Longer than the Java client and librdkafka retry a batch by default.
     private static final long IDLE_PRODUCER_MS = 300_000;
-    private static final long HOLDS_PATIENCE_MS = 1_000;
     private static final double NEARLY_FULL = 0.75;
     private static final String RETENTION_FAILED = "retention failed; it is retried at the next check";
 
@@ -55,13 +44,10 @@ public final class PartitionMaintenance {
     private final Supplier<List<Partition>> changedSinceCheckpoint;
     private final Supplier<List<Partition>> blockedByTransactions;
     private final Supplier<List<Partition>> shareStates;
-    private final CompactionSchedule<Partition> compacted;
+    private final CompactionRounds compactions;
 
     /// The replicas whose retention waits for their holds.
     private final Set<Partition> expiring = ConcurrentHashMap.newKeySet();
-
-    /// The same for compaction.
-    private final Map<Partition, CompletableFuture<Optional<Compaction>>> preparing = new ConcurrentHashMap<>();
 
     /// `partitions` is a live view of the open replicas.
     PartitionMaintenance(
@@ -76,9 +62,7 @@ public final class PartitionMaintenance {
         this.changedSinceCheckpoint = changes.cursor();
         this.blockedByTransactions = changes.selection(each -> each.view().lso().isBlocked());
         this.shareStates = changes.selection(each -> each.id().topic().equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME));
-        this.compacted = new CompactionSchedule<>(
-                changes.cursor(), each -> each.compaction().isEnabled(), clock::retentionNowMs);
-        changes.onRemoved(compacted::remove);
+        this.compactions = new CompactionRounds(changes, holds, store.space(), clock);
         this.holds = holds;
         this.producers = producers;
         this.store = store;
@@ -186,119 +170,8 @@ public final class PartitionMaintenance {
         onLane(partition, RETENTION_FAILED, () -> partition.retention().deleteOldSegments(keptOffset));
     }
 
-    /// Whether [#compact] may have anything to do. Does not block.
-    public boolean hasCompactionWork() {
-        return !preparing.isEmpty() || !compacted.due().isEmpty();
-    }
-
-    private Set<Partition> nextCompactionRound() {
-        Set<Partition> round = new LinkedHashSet<>(compacted.due());
-        round.addAll(preparing.keySet());
-        round.removeIf(partition -> !changes.isOpen(partition));
-        preparing.keySet().retainAll(round);
-        return round;
-    }
-
-    /// Compacts the partitions that are due, one after the other.
-    public void compact() {
-        boolean hasMore = true;
-        while (hasMore) hasMore = compactOnce();
-    }
-
-    /// Returns whether a log had more keys than one compaction can map.
-    private boolean compactOnce() {
-        boolean hasMore = false;
-        for (Partition partition : nextCompactionRound()) {
-            var prepared = preparing.computeIfAbsent(partition, this::prepareCompaction);
-            try {
-                Optional<Compaction> due =
-                        prepared.get(preparing.size() == 1 ? HOLDS_PATIENCE_MS : 0, TimeUnit.MILLISECONDS);
-                if (!preparing.remove(partition, prepared) || due.isEmpty()) continue;
-                compact(partition, due.get());
-                hasMore |= due.get().isPartial();
-            } catch (TimeoutException holdsAreSlow) {
-                // The next round takes it up.
-            } catch (ExecutionException e) {
-                preparing.remove(partition);
-                throw new CompletionException(e);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
-        }
-        return hasMore;
-    }
-
-    /// Prepares the compaction that is due, as far as the replica's holds allow. It completes on the replica's lane.
-    public CompletableFuture<Optional<Compaction>> prepareCompaction(Partition partition) {
-        return beforeCompaction(partition, () -> dueEndOffset(partition), 0L)
-                .thenCompose(endOffset -> holds.clear(
-                        partition,
-                        Deletion.of(Deleter.COMPACTION, partition.view().startOffset(), endOffset)))
-                .thenCompose(keptOffset -> beforeCompaction(
-                        partition, () -> partition.compaction().prepare(keptOffset), Optional.empty()));
-    }
-
-    private long dueEndOffset(Partition partition) {
-        long endOffset = partition.compaction().dueEndOffset();
-        if (endOffset == 0)
-            compacted.onChecked(partition, partition.compaction().idleUntilMs());
-        return endOffset;
-    }
-
-    private static <T> CompletableFuture<T> beforeCompaction(Partition partition, Supplier<T> step, T afterFailure) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        onLane(partition, "could not start a compaction", () -> result.complete(step.get()));
-        partition.lane().execute(() -> result.complete(afterFailure));
-        return result;
-    }
-
-    private void compact(Partition partition, Compaction compaction) {
-        RunningCompaction running = new RunningCompaction(compaction.sourceBytes(), this::compactedBytes);
-        Runnable afterwards = () -> {};
-        try {
-            compaction.run(running::isUrgent);
-            afterwards = holds.beforeRemoval(partition, partition.view().highWatermark(), HoldSource.Cause.COMPACTION)
-                    .join();
-        } finally {
-            complete(partition, compaction, afterwards);
-        }
-    }
-
-    private static void complete(Partition partition, Compaction compaction, Runnable afterwards) {
-        onLane(partition, "compaction failed", () -> {
-            complete(partition, compaction);
-            afterwards.run();
-        });
-    }
-
-    private long compactedBytes() {
-        return compacted
-                .replicas()
-                .mapToLong(partition -> partition.view().log().sizeBytes())
-                .sum();
-    }
-
-    static void complete(Partition partition, Compaction compaction) {
-        try {
-            partition.compaction().complete(compaction);
-        } catch (CompactionAbandoned abandoned) {
-            LOG.atError()
-                    .addKeyValue("partition", partition.id())
-                    .addKeyValue("cause", abandoned.getMessage())
-                    .setCause(abandoned)
-                    .log("compaction abandoned; the log is unchanged, and it is tried again in an hour");
-        }
-    }
-
-    /// A health finding for each replica whose last compaction was abandoned.
-    public List<String> abandonedCompactions() {
-        return partitions.stream()
-                .flatMap(partition -> partition.compaction().violation().stream()
-                        .map(violation -> partition.id().topicPartition() + " is not being compacted, because "
-                                + violation + "; no record is lost, but the log grows. Report this as a bug"))
-                .sorted()
-                .toList();
+    public CompactionRounds compactions() {
+        return compactions;
     }
 
     /// Runs `event` on the partition's lane and logs a disk failure as `whenFailed`. An uncaught exception on a

@@ -7,6 +7,7 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.objectstore.ClusterStore;
@@ -45,6 +46,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
     private final PartitionMaintenance maintenance;
     private final ReplicaLifecycle lifecycle;
     private final ReplicaLosses lost;
+    private final ReplicaSpace replicaSpace;
 
     /// `lanes` creates a lane with the given name, and `workers` may block on the disk. `maxLagMs` is
     /// `replica.lag.time.max.ms`. `memory` provides the pools for the producers and indexes of all replicas.
@@ -62,11 +64,12 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
                 new ReplicaLifecycle.Host(nodeId, store, lanes, workers, wallClock, settings, peers, maxLagMs, memory);
         this.store = store;
         this.wallClock = wallClock;
-        this.holds = new Holds(wallClock, store::usage, workers);
+        this.holds = new Holds(wallClock, store.space(), workers);
         this.maintenance = new PartitionMaintenance(
                 store, open.all(), open.changes(), memory.apply(MemoryKind.PRODUCERS), holds, wallClock);
         this.lifecycle = new ReplicaLifecycle(host, open, roles, maintenance);
         this.lost = new ReplicaLosses(host, open, lifecycle.offline());
+        this.replicaSpace = new ReplicaSpace(host, open.changes(), maintenance);
     }
 
     public ReplicaLifecycle lifecycle() {
@@ -82,9 +85,13 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
         return wallClock;
     }
 
-    /// The free and total bytes of the data directory's disk. Throws `LogFailure` if the disk cannot be measured.
-    public LogStore.Usage diskUsage() {
-        return store.usage();
+    @Override
+    public DiskSpace space() {
+        return store.space();
+    }
+
+    public ReplicaSpace replicaSpace() {
+        return replicaSpace;
     }
 
     /// The directories without an open replica, such as those of the trash.
@@ -204,6 +211,7 @@ public final class PartitionRegistry implements LocalReplicas, ImageListener, Au
 
     /// Like [#close()], but asynchronous.
     public CompletableFuture<Void> closeAll() {
+        replicaSpace.close();
         return lifecycle.closeAll();
     }
 }

@@ -403,6 +403,12 @@ public final class ReplicaLifecycle implements ImageListener {
         }
 
         @Override
+        public Optional<TopicIdPartition> idOf(StoredPartition stored) {
+            return latest.topic(stored.topicId())
+                    .map(topic -> new TopicIdPartition(topic.id(), stored.partition(), topic.name()));
+        }
+
+        @Override
         public boolean fencesLostFollowers() {
             return ElrPolicy.isEnabled(latest);
         }
@@ -457,7 +463,7 @@ public final class ReplicaLifecycle implements ImageListener {
             LOG.atWarn()
                     .addKeyValue("partition", stored)
                     .log("the metadata assigns no replica of this partition to this node; quarantining its directory");
-            store.quarantine(stored.topicId(), stored.partition(), wallClock.nowMs());
+            store.quarantine().add(stored.topicId(), stored.partition(), false, wallClock.nowMs());
         }
     }
 

@@ -1,12 +1,8 @@
 package io.chronik.partitions;
 
-import io.chronik.log.file.StoredPartition;
-import io.chronik.replication.Partition;
 import io.chronik.replication.ReadOnlyReplica;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Finds and gives up the replicas whose files are lost or unusable. [OfflineReplicas] then brings them back.
@@ -16,12 +12,19 @@ public final class ReplicaLosses {
     private final OpenReplicas open;
     private final OfflineReplicas offline;
     private final LostReplicaSearch lostSearch;
+    private final QuarantinedReplicas quarantined;
 
     ReplicaLosses(ReplicaLifecycle.Host host, OpenReplicas open, OfflineReplicas offline) {
         this.host = host;
         this.open = open;
         this.offline = offline;
         this.lostSearch = new LostReplicaSearch(host.store(), offline, open.all(), open.changes());
+        this.quarantined = new QuarantinedReplicas(
+                host.nodeId(),
+                host.store().quarantine(),
+                stored -> offline.idOf(stored).flatMap(offline::assigned),
+                stored -> offline.idOf(stored).map(open::get));
+        quarantined.registerIn(host.store().space().relief());
     }
 
     /// Starts reporting lost replicas through `report`. Call it once this node's registration is in the image.
@@ -73,12 +76,6 @@ public final class ReplicaLosses {
 
     /// Deletes old quarantined files, but not those of a replica whose new copy is not in sync yet. Blocks.
     public void deleteOldQuarantine() {
-        List<StoredPartition> incomplete = Stream.concat(open.all().stream().map(Partition::id), offline.ids().stream())
-                .filter(id -> offline.assigned(id)
-                        .filter(state -> !state.isr().contains(host.nodeId()))
-                        .isPresent())
-                .map(id -> new StoredPartition(id.topicId(), id.partition()))
-                .toList();
-        host.store().deleteOldQuarantine(host.wallClock().retentionNowMs(), incomplete);
+        quarantined.deleteOld(host.wallClock().retentionNowMs());
     }
 }

@@ -102,7 +102,6 @@ record TrashedReplicas(int nodeId, LogStore store) {
                 log.close();
             }
         }
-        if (freedBytes > 0) store.closed().onSegmentsDeleted();
         return freedBytes;
     }
 

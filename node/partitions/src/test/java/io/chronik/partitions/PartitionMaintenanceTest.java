@@ -80,7 +80,7 @@ class PartitionMaintenanceTest {
 
             // When
             await().until(() -> {
-                maintenance.compact();
+                maintenance.compactions().compact();
                 return startMeanwhile.isDone();
             });
 
@@ -107,7 +107,7 @@ class PartitionMaintenanceTest {
 
             // When
             await().until(() -> {
-                node.registry.maintenance().compact();
+                node.registry.maintenance().compactions().compact();
                 return deleted.isDone();
             });
 
@@ -137,17 +137,17 @@ class PartitionMaintenanceTest {
         try (RealReplicas node = new RealReplicas(1, dataDir, LogSettings.defaults(), failures)) {
             Partition partition = withExpiredRecords(node.registry);
             PartitionMaintenance maintenance = node.registry.maintenance();
-            assertThat(maintenance.hasCompactionWork()).isFalse();
+            assertThat(maintenance.compactions().hasWork()).isFalse();
 
             configure(partition, COMPACT_AND_DELETE);
-            assertThat(maintenance.hasCompactionWork()).isTrue();
-            maintenance.compact();
+            assertThat(maintenance.compactions().hasWork()).isTrue();
+            maintenance.compactions().compact();
 
             configure(partition, LogSettings.defaults());
-            assertThat(maintenance.hasCompactionWork()).isTrue();
+            assertThat(maintenance.compactions().hasWork()).isTrue();
             await().until(() -> {
-                maintenance.compact();
-                return !maintenance.hasCompactionWork();
+                maintenance.compactions().compact();
+                return !maintenance.compactions().hasWork();
             });
         }
         assertThat(failures).isEmpty();
@@ -161,13 +161,13 @@ class PartitionMaintenanceTest {
             PartitionMaintenance maintenance = node.registry.maintenance();
 
             await().until(() -> {
-                maintenance.compact();
-                return !maintenance.hasCompactionWork();
+                maintenance.compactions().compact();
+                return !maintenance.compactions().hasWork();
             });
             assertThat(partition.view().log().cleanEndOffset()).isPositive();
 
             configure(partition, COMPACT_AND_DELETE);
-            assertThat(maintenance.hasCompactionWork()).isTrue();
+            assertThat(maintenance.compactions().hasWork()).isTrue();
         }
         assertThat(failures).isEmpty();
     }
@@ -205,15 +205,15 @@ class PartitionMaintenanceTest {
             Partition partition = withExpiredRecords(node.registry);
             PartitionMaintenance maintenance = node.registry.maintenance();
             Compaction compaction =
-                    maintenance.prepareCompaction(partition).join().orElseThrow();
+                    maintenance.compactions().prepare(partition).join().orElseThrow();
             WrongCompaction.dropEverything(compaction);
 
             // When
-            partition.lane().execute(() -> PartitionMaintenance.complete(partition, compaction));
+            partition.lane().execute(() -> CompactionRounds.complete(partition, compaction));
 
             // Then
-            await().until(() -> !maintenance.abandonedCompactions().isEmpty());
-            assertThat(maintenance.abandonedCompactions().getFirst())
+            await().until(() -> !maintenance.compactions().abandoned().isEmpty());
+            assertThat(maintenance.compactions().abandoned().getFirst())
                     .startsWith("orders-0 is not being compacted, because compaction would remove the first batch");
         }
         assertThat(failures).isEmpty();

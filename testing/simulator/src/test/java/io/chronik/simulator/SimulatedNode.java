@@ -84,12 +84,16 @@ public final class SimulatedNode {
     private static final int FAREWELL_MS = 300;
     private static final long MAX_LAG_MS = 150;
 
+    /// No seed fills it by itself.
+    public static final long DISK_BYTES = 1L << 30;
+
     private final int id;
     private final Cluster cluster;
     private final SeededRandom chance;
     private SimulatedDisk disk = new SimulatedDisk();
     private final DiskSpeed diskSpeed = new DiskSpeed();
     private long maxLagMs = MAX_LAG_MS;
+    private long diskBytes = DISK_BYTES;
     private boolean diskFull;
     private Uuid directoryId;
     private @Nullable RunningNode running;
@@ -109,6 +113,7 @@ public final class SimulatedNode {
         this.cluster = cluster;
         this.chance = chance;
         this.directoryId = newUuid();
+        disk.capacity(diskBytes);
     }
 
     private Uuid newUuid() {
@@ -130,7 +135,18 @@ public final class SimulatedNode {
     /// A full disk has room again when the process stops.
     public void fillDisk(boolean full) {
         diskFull = full;
-        disk.capacity(full ? 0 : Long.MAX_VALUE);
+        disk.foreignBytes(full ? diskBytes : 0);
+    }
+
+    /// Other programs take this share of the disk.
+    public void takePercent(int percent) {
+        if (!diskFull) disk.foreignBytes(diskBytes / 100 * percent);
+    }
+
+    /// Also of the disks that replace this one.
+    public void resizeDisk(long sizeBytes) {
+        diskBytes = sizeBytes;
+        disk.capacity(sizeBytes);
     }
 
     /// Before it starts: followers may lag for five session timeouts, as by default on a real node.
@@ -206,6 +222,7 @@ public final class SimulatedNode {
     public void loseDisk() {
         cluster.trace("node %d loses its disk", id);
         disk = new SimulatedDisk();
+        disk.capacity(diskBytes);
         directoryId = newUuid();
         storedEntries = 0;
         lostDisk = true;
@@ -287,7 +304,7 @@ public final class SimulatedNode {
     private void end() {
         RunningNode last = running;
         running = null;
-        if (diskFull) fillDisk(false);
+        fillDisk(false);
         if (last != null) last.process.end();
     }
 
@@ -541,13 +558,17 @@ public final class SimulatedNode {
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
             var _ = member.register(registry).thenRun(() -> {
+                registry.replicaSpace().start(() -> {});
                 // Pings and leases double the cost of a seed.
                 if (cluster.badMachine().exists()) fitness.start(registry);
             });
             process.every(40, registry.maintenance()::checkIsrs);
             process.every(150, registry.maintenance()::writeHighWatermarks);
             process.every(200, registry.maintenance()::deleteOldSegments);
-            process.every(200, registry.lost()::search);
+            process.every(200, () -> {
+                registry.lost().search();
+                registry.replicaSpace().resume();
+            });
             // Only there can an epoch be wrong, and comparisons add to the cost of a seed.
             if (cluster.badMachine().exists()) process.every(200, epochs::check);
         }

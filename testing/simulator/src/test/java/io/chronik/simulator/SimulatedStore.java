@@ -3,15 +3,16 @@ package io.chronik.simulator;
 import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
+import io.chronik.log.Quarantine;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.SystemError;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.DiskSyncer;
 import java.io.UncheckedIOException;
-import java.util.Collection;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
 import org.apache.kafka.common.TopicIdPartition;
@@ -32,8 +33,8 @@ record SimulatedStore(
     }
 
     @Override
-    public void quarantine(Uuid topicId, int partition, long nowMs) {
-        logs.setAside(topicId, partition, nowMs);
+    public Quarantine quarantine() {
+        return logs.quarantine();
     }
 
     @Override
@@ -45,14 +46,6 @@ record SimulatedStore(
     public ClosedPartitions closed() {
         return logs.closed();
     }
-
-    @Override
-    public void discard(Uuid topicId, int partition, long nowMs) {
-        quarantine(topicId, partition, nowMs);
-    }
-
-    @Override
-    public void deleteOldQuarantine(long nowMs, Collection<StoredPartition> kept) {}
 
     @Override
     public long highWatermark(PartitionLog log) {
@@ -106,8 +99,8 @@ record SimulatedStore(
     }
 
     @Override
-    public Usage usage() {
-        return new Usage(0, 0);
+    public DiskSpace space() {
+        return logs.space();
     }
 
     @Override

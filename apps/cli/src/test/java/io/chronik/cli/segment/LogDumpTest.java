@@ -12,6 +12,7 @@ import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.CommitJournal;
 import io.chronik.log.sync.SyncTask;
 import java.io.IOException;
@@ -153,8 +154,15 @@ class LogDumpTest {
         Disk disk = new FileDisk();
         FileLogStore store = FileLogStore.open(disk, dataDir, options, _ -> {});
         PartitionLog log = store.openOrCreate(id, LogSettings.defaults(), 1);
-        try (CommitJournal journal =
-                new CommitJournal(disk, dataDir, options, new AtOnce(), () -> 1, new AtomicReference<>(), _ -> {})) {
+        try (CommitJournal journal = new CommitJournal(
+                disk,
+                dataDir,
+                DiskSpace.unlimited(),
+                options,
+                new AtOnce(),
+                () -> 1,
+                new AtomicReference<>(),
+                _ -> {})) {
             SyncTask first = append(log, "in the file");
             first.sync();
             log.onSynced(first);

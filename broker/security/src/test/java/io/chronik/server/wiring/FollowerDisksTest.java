@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.api.records.HoldSource;
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.holds.FollowerDisks;
 import io.chronik.partitions.holds.Holds;
@@ -165,7 +165,7 @@ class FollowerDisksTest implements HoldSource {
     private Holds holdsOf(int node) {
         Holds own = new Holds(
                 () -> nowMs,
-                () -> new LogStore.Usage(fullNodes.contains(node) ? freeBytes : diskBytes, diskBytes),
+                new DiskSpace(() -> new DiskSpace.Usage(fullNodes.contains(node) ? freeBytes : diskBytes, diskBytes)),
                 Runnable::run);
         own.register(this);
         return own;

@@ -1,10 +1,10 @@
 package io.chronik.tiers.backfill;
 
 import io.chronik.base.Lane;
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
+import io.chronik.log.space.Writer;
 import io.chronik.metadata.MetadataVersions;
-import io.chronik.metadata.config.EffectiveConfig;
-import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReplicaLoading;
 import io.chronik.server.feature.ClusterContext;
@@ -99,21 +99,14 @@ public final class NodeBackfill implements TierPart {
 
     /// On a disk that is fuller than the limit for other reasons, logs of 1 % of the free space do no harm.
     private void requireRoom(long sizeBytes) throws IOException {
-        var config = new EffectiveConfig(
-                new KafkaConfigCatalog(),
-                cluster.metadata().image(),
-                cluster.nodeId(),
-                cluster.node().config().settings().set());
-        int percent =
-                Integer.parseInt(config.nodeValue(DISK_PERCENT).orElseThrow().strip());
         long logBytes = cluster.replicas().allReadOnly().stream()
                 .mapToLong(each -> each.view().log().sizeBytes())
                 .sum();
-        LogStore.Usage disk = cluster.replicas().diskUsage();
-        long reservedBytes = disk.totalBytes() / 100 * (100 - percent);
-        boolean isHarmless = logBytes + sizeBytes <= disk.usableBytes() / 100;
-        if (!isHarmless && sizeBytes > disk.usableBytes() - reservedBytes)
-            throw new IOException(
-                    sizeBytes + " bytes would fill the disk beyond " + DISK_PERCENT + " (" + percent + ")");
+        DiskSpace space = cluster.replicas().space();
+        boolean isHarmless = logBytes + sizeBytes <= space.roomBytes(Writer.BACKGROUND) / 100;
+        long roomBytes = space.usage().usableBytes() - space.relief().minFreeBytes(SpaceUse.UPLOADED, space.limits());
+        if (!isHarmless && sizeBytes > roomBytes)
+            throw new IOException(sizeBytes + " bytes would fill the disk beyond " + DISK_PERCENT + "; they need "
+                    + DiskSpace.text(sizeBytes - roomBytes) + " more free space");
     }
 }

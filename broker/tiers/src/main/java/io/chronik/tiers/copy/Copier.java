@@ -5,7 +5,8 @@ import io.chronik.api.records.HoldSource;
 import io.chronik.base.ByteRateLimiter;
 import io.chronik.base.Cap;
 import io.chronik.base.Lane;
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.partitions.RemoteParts;
@@ -60,7 +61,7 @@ public final class Copier implements AutoCloseable {
     private final Ports ports;
     private final Lane lane;
     private final CommitQueue commits;
-    private final DiskRelief relief;
+    private final UploadedSegments uploaded;
     private final CheckSchedule checks;
     private final AtomicInteger checkRequests = new AtomicInteger();
     private final LongAdder repairedObjects = new LongAdder();
@@ -84,7 +85,7 @@ public final class Copier implements AutoCloseable {
     /// @param disk runs work that reads the local logs, and is never interrupted
     /// @param ids random numbers for the keys of new objects. It is called on `disk`.
     /// @param controller submits [CopyCommit#DECISION]
-    /// @param diskUsage of the data directory. It is called on `disk`.
+    /// @param space of the data directory. It is measured on `disk`.
     public record Ports(
             Lane lane,
             Executor disk,
@@ -94,7 +95,7 @@ public final class Copier implements AutoCloseable {
             WriteAccess access,
             Manifests manifests,
             Function<CopyCommit, CompletableFuture<CopyCommit.Results>> controller,
-            Supplier<LogStore.Usage> diskUsage,
+            DiskSpace space,
             Holds holds) {}
 
     private record Planning(LedPartition partition, Situation situation) {}
@@ -113,13 +114,14 @@ public final class Copier implements AutoCloseable {
         this.ports = ports;
         this.lane = ports.lane();
         this.commits = new CommitQueue(lane, ports.controller());
-        this.relief = new DiskRelief(partitions, ports.diskUsage(), ports.holds());
         this.configured = image.get();
         this.settings = config.node(configured);
+        this.uploaded = new UploadedSegments(partitions, ports.holds(), () -> settings.diskPercent());
         this.checks = new CheckSchedule(lane.nowMs(), configured.tiers().generation());
     }
 
     public void start() {
+        ports.space().relief().register(SpaceUse.UPLOADED, uploaded);
         lane.execute(this::tick);
     }
 
@@ -307,8 +309,7 @@ public final class Copier implements AutoCloseable {
     private void checkDisk() {
         if (isCheckingDisk) return;
         isCheckingDisk = true;
-        int limitPercent = settings.diskPercent();
-        var _ = CompletableFuture.supplyAsync(() -> relief.check(limitPercent), ports.disk())
+        var _ = CompletableFuture.supplyAsync(() -> uploaded.check(ports.space().usage()), ports.disk())
                 .whenComplete((isFilling, failure) -> lane.execute(() -> {
                     isCheckingDisk = false;
                     if (failure != null) LOG.atDebug().setCause(failure).log("could not measure the disk; will retry");

@@ -51,7 +51,7 @@ public final class NodeCopier implements TierPart {
                 access,
                 manifests,
                 commit -> CopyCommit.DECISION.submit(cluster.metadata(), commit),
-                cluster.replicas()::diskUsage,
+                cluster.replicas().space(),
                 cluster.replicas().holds());
         copier = new Copier(
                 cluster.nodeId(),

@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.log.Batches;
 import io.chronik.log.FileLogStore;
-import io.chronik.log.LogStore;
 import io.chronik.log.ManualSyncer;
 import io.chronik.log.OneThread;
 import io.chronik.log.SimulatedDisk;
@@ -17,6 +16,7 @@ import io.chronik.log.config.LogSettings.RetentionSettings;
 import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.read.LogView;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
@@ -117,7 +117,8 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
             .apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.TIERS))
             .apply(claim(5));
     Manifests manifests = new Manifests(this);
-    final Holds holds = new Holds(this::nowMs, () -> new LogStore.Usage(10_000 - diskUsedBytes, 10_000), Runnable::run);
+    private final DiskSpace space = new DiskSpace(() -> new DiskSpace.Usage(10_000 - diskUsedBytes, 10_000));
+    final Holds holds = new Holds(this::nowMs, space, Runnable::run);
 
     private final Uuid topicId = new Uuid(3, 4);
     private final Random random = new Random(1);
@@ -200,6 +201,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     /// As after a restart of the node, with nothing cached.
     final void restartCopier() {
         if (copier != null) copier.close();
+        else checkSpace();
         manifests = new Manifests(this);
         var ports = new Copier.Ports(
                 time.lane(),
@@ -213,12 +215,16 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
                 this,
                 manifests,
                 this::submit,
-                () -> new LogStore.Usage(10_000 - diskUsedBytes, 10_000),
+                space,
                 holds);
         copier = new Copier(
                 SELF, () -> partitions.stream().map(Partition::tiering).iterator(), () -> image, this, ports);
         copier.start();
         time.settle();
+    }
+
+    private void checkSpace() {
+        time.lane().after(space.relief().check(nowMs()), this::checkSpace);
     }
 
     final void configure(LogSettings changed) {

@@ -106,13 +106,9 @@ public final class CheckpointSchedule {
     public void beforeSwap(long firstOffset) throws IOException {
         writer.coverProducersBelow(firstOffset);
         pending = null;
-        writer.restart(++generation);
-    }
-
-    /// The compaction swap has written a checkpoint of its own.
-    public void onSwapped(long newRecoveryPoint) {
-        recoveryPoint = newRecoveryPoint;
+        recoveryPoint = 0;
         stale = true;
+        writer.restart(++generation);
     }
 
     /// The log is fully durable and was closed in the state `image`.

@@ -6,6 +6,7 @@ import io.chronik.log.batch.EndMarker;
 import io.chronik.log.batch.RecordCursor;
 import io.chronik.log.batch.RecordCursor.Caps;
 import io.chronik.log.checkpoint.CleanerState.FirstExpiry;
+import io.chronik.log.checkpoint.CompactionLevel;
 import io.chronik.log.segment.Segment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -39,6 +40,7 @@ final class CompactionFilter {
 
     private final KeptHeaders keptHeaders;
     private final CompactionPolicy policy;
+    private final CompactionLevel before;
     /// The log is compacted below this offset when this compaction has ended.
     private final long dedupedEndOffset;
 
@@ -53,13 +55,14 @@ final class CompactionFilter {
             TransactionSweep transactions,
             KeptHeaders keptHeaders,
             CompactionPolicy policy,
-            long dedupedEndOffset) {
+            CompactionLevel before) {
+        this.before = before;
         this.newest = keys.newest;
         this.replaced = keys.replaced;
         this.transactions = transactions;
         this.keptHeaders = keptHeaders;
         this.policy = policy;
-        this.dedupedEndOffset = dedupedEndOffset;
+        this.dedupedEndOffset = Math.max(before.dedupedEndOffset(), keys.endOffset());
         long deleteRetentionMs = policy.settings().compaction().deleteRetentionMs();
         this.horizonMs = policy.nowMs() + Math.min(deleteRetentionMs, LATEST_HORIZON_MS - policy.nowMs());
     }
@@ -124,7 +127,8 @@ final class CompactionFilter {
                     new Kept(all, false, true, BatchHeader.maxTimestamp(batch, 0)));
         }
         if (keptHeaders.hasProducerState(batch)) return batch;
-        if (noted.getAsLong() > dedupedEndOffset
+        // This compaction may end after any step.
+        if (noted.getAsLong() > Math.max(before.dedupedEndOffset(), endOffset(batch))
                 || !policy.mayPurge(noted.getAsLong(), BatchHeader.baseTimestamp(batch, 0))) return batch;
         purgedEndOffset = Math.max(purgedEndOffset, noted.getAsLong());
         return withoutRecords(batch);
@@ -160,7 +164,7 @@ final class CompactionFilter {
                 records.set(i);
                 if (!cursor.hasValue()) {
                     tombstones = true;
-                    needsHorizon |= lostAValue.get(slot) || !BatchHeader.hasDeleteHorizon(batch, 0);
+                    needsHorizon |= mayHaveLostAValue(batch, slot) || !BatchHeader.hasDeleteHorizon(batch, 0);
                 }
                 if (!logAppendTime) maxTimestamp = Math.max(maxTimestamp, cursor.timestamp());
             }
@@ -168,11 +172,17 @@ final class CompactionFilter {
         return new Kept(records, tombstones, needsHorizon, maxTimestamp);
     }
 
+    /// To this compaction, or to one that has ended before it reached the tombstone in `batch`.
+    private boolean mayHaveLostAValue(ByteBuffer batch, int slot) {
+        long offset = BatchHeader.baseOffset(batch, 0);
+        return lostAValue.get(slot) || (offset >= before.dedupedEndOffset() && before.usesFrom(offset));
+    }
+
     private boolean stays(RecordCursor record, ByteBuffer batch, int slot) {
         long offset = BatchHeader.baseOffset(batch, 0) + record.offsetDelta();
         long newestOffset = newest.offsetIn(slot);
         if (newestOffset > offset || replaced.contains(offset)) return false;
-        if (record.hasValue() || newestOffset < offset || lostAValue.get(slot) || !hasExpired(batch, policy))
+        if (record.hasValue() || newestOffset < offset || mayHaveLostAValue(batch, slot) || !hasExpired(batch, policy))
             return true;
         purgedEndOffset = Math.max(purgedEndOffset, endOffset(batch));
         return false;

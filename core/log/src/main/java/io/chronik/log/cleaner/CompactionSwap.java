@@ -50,11 +50,7 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
 
     /// Deletes an output and its indexes, if they exist.
     static void deleteCleaned(LogFiles files, long baseOffset) throws IOException {
-        for (String suffix : List.of(
-                PartitionDirectory.LOG_SUFFIX,
-                PartitionDirectory.INDEX_SUFFIX,
-                PartitionDirectory.TIME_INDEX_SUFFIX,
-                PartitionDirectory.ABORTED_INDEX_SUFFIX))
+        for (String suffix : PartitionDirectory.SEGMENT_SUFFIXES)
             files.disk().delete(files.directory().file(baseOffset, suffix + IndexFiles.CLEANED_SUFFIX));
     }
 
@@ -89,17 +85,17 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         return Optional.of(new CompactionSwap(sources, outputs, Long.parseLong(ends[1]), cleaner));
     }
 
-    /// Renames the sources out of the way and the outputs into their place. Returns the files to delete.
+    /// Renames the sources out of the way and the outputs into their place. Returns the files to delete, if they exist.
     public List<Path> apply(Disk disk, PartitionDirectory directory) throws IOException {
         List<Path> replaced = new ArrayList<>();
         for (long base : sources) {
             Path log = directory.file(base, PartitionDirectory.LOG_SUFFIX);
             Path cleaned = cleaned(directory, base);
             boolean hasOutput = outputs.stream().anyMatch(metadata -> metadata.baseOffset() == base);
+            Path old = directory.file(base, REPLACED_SUFFIX);
+            replaced.add(old);
             if (!hasOutput || disk.exists(cleaned)) {
-                Path old = directory.file(base, REPLACED_SUFFIX);
                 if (disk.exists(log)) disk.rename(log, old);
-                replaced.add(old);
                 disk.delete(directory.file(base, PartitionDirectory.INDEX_SUFFIX));
                 disk.delete(directory.file(base, PartitionDirectory.TIME_INDEX_SUFFIX));
                 disk.delete(directory.file(base, PartitionDirectory.ABORTED_INDEX_SUFFIX));

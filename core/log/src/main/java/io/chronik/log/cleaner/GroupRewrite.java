@@ -18,6 +18,7 @@ final class GroupRewrite {
     private final Consumer<Segment> onEntered;
     private final SegmentCompaction.BatchFilter filter;
 
+    private long copiedBytes;
     private long unchangedBytes;
     /// The batches below this offset have passed the filter unchanged.
     private long unchangedEndOffset;
@@ -36,7 +37,7 @@ final class GroupRewrite {
     }
 
     /// The result means nothing if a source has been deleted meanwhile.
-    Metadata run(LogSettings settings) throws IOException {
+    Metadata run(LogSettings settings, SegmentOutput.Room room) throws IOException {
         Segment first = group.getFirst();
         boolean isSingle = group.size() == 1;
         // Bytes are missing if there is damage below the log start, which the output leaves out.
@@ -46,9 +47,10 @@ final class GroupRewrite {
             return first.metadata();
         }
         if (first.isDeleted()) return first.metadata();
-        try (SegmentOutput output = new SegmentOutput(reader.files(), first.baseOffset(), group, settings)) {
+        try (SegmentOutput output = new SegmentOutput(reader.files(), first.baseOffset(), group, settings, room)) {
             for (Segment source : group) {
                 reader.walk(source, isSingle ? _ -> {} : onEntered, batch -> {
+                    copiedBytes += batch.remaining();
                     output.add(filtered(batch));
                     output.yieldToCommits(reader.isUrgent());
                     return true;
@@ -56,6 +58,12 @@ final class GroupRewrite {
             }
             return first.isDeleted() ? first.metadata() : output.finish();
         }
+    }
+
+    /// What the whole output would take, if the rest shrinks like the part that has become `outputBytes`.
+    long expectedBytes(long outputBytes) {
+        long sizeBytes = group.stream().mapToLong(Segment::sizeBytes).sum();
+        return (long) (sizeBytes * Math.min(1, 1.25 * outputBytes / Math.max(1, copiedBytes)));
     }
 
     private boolean isUnchanged(ByteBuffer batch) throws IOException {

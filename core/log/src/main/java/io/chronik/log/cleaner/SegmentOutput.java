@@ -3,6 +3,7 @@ package io.chronik.log.cleaner;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.DiskFull;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
@@ -21,6 +22,7 @@ public final class SegmentOutput implements AutoCloseable {
     private static final int PACED_SYNC_BYTES = 512 << 10;
 
     private final LogFiles files;
+    private final Room room;
     private final int indexIntervalBytes;
     private final Disk.DiskFile file;
     private final Segment segment;
@@ -29,8 +31,14 @@ public final class SegmentOutput implements AutoCloseable {
     private int written;
     private int synced;
 
-    public SegmentOutput(LogFiles files, long baseOffset, List<Segment> sources, LogSettings settings)
+    /// Asked before each write.
+    public interface Room {
+        void take(int bytes) throws DiskFull;
+    }
+
+    public SegmentOutput(LogFiles files, long baseOffset, List<Segment> sources, LogSettings settings, Room room)
             throws IOException {
+        this.room = room;
         this.files = files;
         this.indexIntervalBytes = settings.segment().indexIntervalBytes();
         files.directory().create();
@@ -70,6 +78,7 @@ public final class SegmentOutput implements AutoCloseable {
 
     private void flush() throws IOException {
         int count = pending.flip().remaining();
+        room.take(count);
         file.write(pending, written);
         written += count;
         pending.clear();

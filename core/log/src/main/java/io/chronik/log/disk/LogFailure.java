@@ -18,7 +18,7 @@ public class LogFailure extends RuntimeException {
     }
 
     private static boolean isDiskFull(Exception cause) {
-        return cause instanceof DiskSpace.DiskFull || SystemError.isDiskFull(cause);
+        return cause instanceof DiskFull || SystemError.isDiskFull(cause);
     }
 
     public boolean diskFull() {

@@ -4,8 +4,8 @@
 /// `linux` for what Java has no API for: `syncfs`, batched direct I/O, writes of single sectors, native memory
 /// and page cache advice. A log works without each of these.
 ///
-/// [CheckpointFile] replaces a small file atomically, and [DiskSpace] and [Ballast] keep reserves of free space. A
-/// [LogFailure] fails one operation, whereas an [FsyncFailure] stops the process.
+/// [CheckpointFile] replaces a small file atomically. A [LogFailure] fails one operation, whereas an [FsyncFailure]
+/// stops the process.
 @NullMarked
 package io.chronik.log.disk;
 

@@ -37,6 +37,10 @@ public final class PartitionDirectory {
     public static final String TIME_INDEX_SUFFIX = ".timeindex";
     public static final String ABORTED_INDEX_SUFFIX = ".txnindex";
 
+    /// Of all files of one segment.
+    public static final List<String> SEGMENT_SUFFIXES =
+            List.of(LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX, ABORTED_INDEX_SUFFIX);
+
     private static final int OFFSET_DIGITS = 20;
 
     private final Disk disk;

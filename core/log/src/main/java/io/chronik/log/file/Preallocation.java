@@ -1,7 +1,7 @@
 package io.chronik.log.file;
 
 import io.chronik.log.disk.DirectWrites;
-import io.chronik.log.disk.DiskSpace;
+import io.chronik.log.space.DiskSpace;
 import java.io.IOException;
 import java.nio.file.Path;
 

@@ -3,8 +3,8 @@ package io.chronik.log.file;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
-import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.FsyncFailure;
+import io.chronik.log.space.DiskSpace;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -69,13 +69,7 @@ public final class Tails implements AutoCloseable {
     /// For logs that keep nothing in memory.
     public static Tails none(Disk disk, Path directory, BackgroundExecutor background) {
         return new Tails(
-                disk,
-                directory,
-                DiskSpace.all(disk, directory),
-                TailLimits.NONE,
-                background,
-                new AtomicReference<>(),
-                _ -> {});
+                disk, directory, DiskSpace.unlimited(), TailLimits.NONE, background, new AtomicReference<>(), _ -> {});
     }
 
     public TailLimits limits() {

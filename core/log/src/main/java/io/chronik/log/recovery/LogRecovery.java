@@ -128,11 +128,7 @@ public final class LogRecovery {
         int kept = 0;
         while (kept + 1 < bases.size() && bases.get(kept + 1) <= Math.min(startOffset, needed)) kept++;
         for (long base : bases.subList(0, kept)) {
-            for (String suffix : List.of(
-                    PartitionDirectory.LOG_SUFFIX,
-                    PartitionDirectory.INDEX_SUFFIX,
-                    PartitionDirectory.TIME_INDEX_SUFFIX,
-                    PartitionDirectory.ABORTED_INDEX_SUFFIX)) {
+            for (String suffix : PartitionDirectory.SEGMENT_SUFFIXES) {
                 files.disk().delete(files.directory().file(base, suffix));
             }
         }

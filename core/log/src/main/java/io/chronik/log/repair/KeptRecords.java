@@ -6,6 +6,7 @@ import io.chronik.log.read.LogState;
 import io.chronik.log.segment.BatchCursor;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -59,8 +60,9 @@ public record KeptRecords(LogState log) {
     private void copy(Segment segment, int fromPosition, Path target) throws IOException {
         Disk disk = log.files().disk();
         int end = (int) Math.min(segment.sizeBytes(), disk.size(segment.file().path()));
-        if (disk.usableBytes(target.resolveSibling("")) < end - fromPosition)
-            throw new IOException("the disk has no room for " + (end - fromPosition) + " bytes in " + target);
+        String work = "the quarantine of the records that "
+                + log.files().directory().id().topicPartition() + " gives up";
+        log.files().space().require(Writer.INTERNAL, work, end - fromPosition);
         ByteBuffer buffer = ByteBuffer.allocate(Math.min(COPY_BYTES, end));
         try (Disk.DiskFile out = disk.open(target, true)) {
             for (int at = fromPosition, count; at < end; at += count) {

@@ -11,6 +11,7 @@ import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.read.LogState;
 import io.chronik.log.segment.LogFiles;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -111,7 +112,12 @@ public final class LogPrefix implements AutoCloseable {
                     files,
                     baseOffset,
                     List.of(new Segment(baseOffset, files.segmentFile(baseOffset), appendedMs)),
-                    settings);
+                    settings,
+                    bytes -> files.space()
+                            .take(
+                                    Writer.BACKGROUND,
+                                    "the restore of " + files.directory().id().topicPartition(),
+                                    bytes));
         if (BatchHeader.maxTimestamp(batch, 0) < 0) output.segment().onUntimed(appendedMs);
         output.add(batch);
     }

@@ -13,11 +13,11 @@ import io.chronik.log.read.LogState;
 import io.chronik.log.segment.BatchCursor;
 import io.chronik.log.segment.DamagedRange;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -182,13 +182,14 @@ public final class SegmentRepair implements AutoCloseable {
         if (source.isOutdated())
             throw new NoSuchFileException(source.file().path().toString());
         if (output != null) return output;
-        Path partitions = log.files().directory().path().resolveSibling("");
-        // With room to spare, so that appends do not find the disk full.
-        if (log.files().disk().usableBytes(partitions) < 2L * source.sizeBytes()) {
-            throw new IOException(
-                    "the disk has no room for a copy of " + source.file().path());
-        }
-        output = new SegmentOutput(log.files(), Math.min(firstOffset, source.baseOffset()), List.of(source), settings);
+        String work = "the repair of " + log.files().directory().id().topicPartition();
+        log.files().space().require(Writer.BACKGROUND, work, source.sizeBytes());
+        output = new SegmentOutput(
+                log.files(),
+                Math.min(firstOffset, source.baseOffset()),
+                List.of(source),
+                settings,
+                bytes -> log.files().space().take(Writer.BACKGROUND, work, bytes));
         return output;
     }
 

@@ -7,6 +7,7 @@ import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.SegmentFile;
+import io.chronik.log.space.DiskSpace;
 import java.io.IOException;
 import java.util.function.Supplier;
 
@@ -22,6 +23,7 @@ public record LogFiles(
         DamagedRanges damage,
         UnconfirmedEpochs unconfirmedEpochs,
         DiskPacer pacer,
+        DiskSpace space,
         Supplier<StateFormat> format,
         Object swapLock) {
     /// The `.log` file of the segment that starts at `baseOffset`. It is not opened or created yet.

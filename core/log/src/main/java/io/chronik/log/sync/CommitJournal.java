@@ -4,8 +4,10 @@ import io.chronik.log.config.LogStoreOptions;
 import io.chronik.log.disk.BackgroundExecutor;
 import io.chronik.log.disk.DescriptorWait;
 import io.chronik.log.disk.Disk;
+import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.TailWriter;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.JournalState.Closed;
 import io.chronik.log.sync.JournalState.Creating;
 import io.chronik.log.sync.JournalState.NotCreated;
@@ -56,6 +58,7 @@ import org.slf4j.LoggerFactory;
 /// it during [#forget]. An overlapped write does not hold it, and nor does the background thread while it fsyncs.
 public final class CommitJournal implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(CommitJournal.class);
+    private static final long NO_ROOM_PAUSE_MS = 10_000;
     public static final String FILE = "commit-journal";
 
     /// A larger group commit bypasses the journal, because writing its bytes twice would cost more than it saves.
@@ -117,6 +120,7 @@ public final class CommitJournal implements AutoCloseable {
     public CommitJournal(
             Disk disk,
             Path dataDir,
+            DiskSpace room,
             LogStoreOptions options,
             BackgroundExecutor background,
             LongSupplier sessionIds,
@@ -124,7 +128,7 @@ public final class CommitJournal implements AutoCloseable {
             Consumer<Throwable> onSyncFailed) {
         this.disk = disk;
         this.dataDir = dataDir;
-        this.space = new JournalSpace(disk, path());
+        this.space = new JournalSpace(disk, room, path());
         this.initialHalfBytes = options.journalHalfBytes();
         this.maxSegments = Math.max(1_000, options.maxOpenFiles() / 2);
         this.background = background;
@@ -185,14 +189,25 @@ public final class CommitJournal implements AutoCloseable {
                     become(open(end).<JournalState>map(Ready::new).orElseGet(NotCreated::new));
             }
         } catch (IOException e) {
-            LOG.atWarn()
-                    .addKeyValue("directory", dataDir)
-                    .setCause(e)
-                    .log("could not create the commit journal; segment files are fsynced directly");
-            synchronized (this) {
-                if (state instanceof Creating) become(new Unavailable());
-            }
+            onNotCreated(e);
         }
+    }
+
+    private void onNotCreated(IOException cause) {
+        if (LogFailure.of(FILE, cause).diskFull()) {
+            LOG.atDebug().setCause(cause).log("the disk has no room for the commit journal");
+            background.after(NO_ROOM_PAUSE_MS, () -> endCreating(new NotCreated()));
+            return;
+        }
+        LOG.atWarn()
+                .addKeyValue("directory", dataDir)
+                .setCause(cause)
+                .log("could not create the commit journal; segment files are fsynced directly");
+        endCreating(new Unavailable());
+    }
+
+    private synchronized void endCreating(JournalState next) {
+        if (state instanceof Creating) become(next);
     }
 
     /// Opens the file and writes a reset with the next sequence number. Empty if the file has the wrong size, and has

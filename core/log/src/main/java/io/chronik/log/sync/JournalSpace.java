@@ -2,13 +2,16 @@ package io.chronik.log.sync;
 
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.disk.DiskFull;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 
 /// Allocates the blocks of the [CommitJournal]'s file by writing zeros, so that writing a record never changes the
 /// file's size or block allocation.
-record JournalSpace(Disk disk, Path path) {
+record JournalSpace(Disk disk, DiskSpace space, Path path) {
     private static final int ZEROS_BYTES = 1 << 20;
 
     /// The journal grows only if this many times its new size is free.
@@ -16,6 +19,8 @@ record JournalSpace(Disk disk, Path path) {
 
     /// Durably creates the file. It appears only when it is complete.
     void create(int sizeBytes) throws IOException {
+        // It only makes commits faster, and is never given back.
+        if (space.roomBytes(Writer.CACHE) < sizeBytes) throw new DiskFull("no room for " + path);
         Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
         try {
             writeZeros(unfinished, 0, sizeBytes);
@@ -29,7 +34,7 @@ record JournalSpace(Disk disk, Path path) {
 
     /// Durably extends the file, which may be in use. Returns false if the disk is too full for that.
     boolean extend(int fromBytes, int toBytes) throws IOException {
-        if (disk.usableBytes(path) / FREE_TIMES < toBytes) return false;
+        if (space.roomBytes(Writer.BACKGROUND) / FREE_TIMES < toBytes) return false;
         writeZeros(path, fromBytes, toBytes);
         return true;
     }

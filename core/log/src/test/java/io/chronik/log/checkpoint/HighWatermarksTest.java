@@ -108,7 +108,7 @@ class HighWatermarksTest {
         assertThat(reopened.view().endOffset()).isZero();
         assertThat(next.writtenHighWatermark(TestLogs.ID)).isEqualTo(10);
         reopened.close();
-        next.quarantine(TestLogs.ID.topicId(), TestLogs.ID.partition(), 1000);
+        next.quarantine().add(TestLogs.ID.topicId(), TestLogs.ID.partition(), false, 1000);
         assertThat(next.writtenHighWatermark(TestLogs.ID)).isZero();
         next.close();
     }
@@ -124,7 +124,7 @@ class HighWatermarksTest {
         Files.move(directory, dataDir.resolve("elsewhere"));
 
         // When
-        store.quarantine(TestLogs.ID.topicId(), TestLogs.ID.partition(), 1000);
+        store.quarantine().add(TestLogs.ID.topicId(), TestLogs.ID.partition(), false, 1000);
         PartitionLog anew = log(store);
 
         // Then

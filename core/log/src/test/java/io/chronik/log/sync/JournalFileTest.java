@@ -10,6 +10,7 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.SimulatedDisk;
 import io.chronik.log.TestLogs;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.JournalRecord.Format;
 import io.chronik.log.sync.JournalState.Closed;
 import io.chronik.log.sync.JournalState.Creating;
@@ -35,7 +36,7 @@ class JournalFileTest {
     JournalFileTest() throws IOException {
         var _ = newPartIfDurable();
         TestLogs.sync(log);
-        new JournalSpace(disk, JOURNAL).create(2 * HALF_BYTES);
+        new JournalSpace(disk, DiskSpace.unlimited(), JOURNAL).create(2 * HALF_BYTES);
         file = new JournalFile(disk, JOURNAL, HALF_BYTES, 7, 1);
         file.reset(Format.PAGES);
     }

@@ -1,5 +1,7 @@
 package io.chronik.replication.holds;
 
+import io.chronik.log.space.SpaceLimits;
+
 /// How urgently a disk needs the space that holds take.
 public enum Pressure {
     NONE,
@@ -10,8 +12,9 @@ public enum Pressure {
 
     /// A disk that is full for other reasons exerts no pressure, because giving up the holds would not help.
     public static Pressure of(long totalBytes, long usableBytes, long heldBytes) {
-        if (usableBytes < totalBytes / 10 && heldBytes >= totalBytes / 10) return FULL;
+        SpaceLimits limits = new SpaceLimits(totalBytes, 0);
+        if (usableBytes < limits.heldBytes() && heldBytes >= limits.heldBytes()) return FULL;
         boolean matters = heldBytes >= Math.max(usableBytes / 2, totalBytes / 100);
-        return usableBytes < totalBytes / 4 && matters ? FILLING : NONE;
+        return usableBytes < limits.fillingBytes() && matters ? FILLING : NONE;
     }
 }

@@ -30,10 +30,6 @@ public final class Lanes implements AutoCloseable {
     /// Long timers end on multiples of this, so that those of thousands of waiting fetches share their wake-ups.
     private static final long SLACK_NS = 4_000_000;
 
-    private static final long PAUSE_CHECK_MS = 5_000;
-    /// A pause of 0 must not keep a CPU busy.
-    private static final long MIN_PAUSE_MS = 10;
-
     private final ExecutorService workers;
 
     /// Its thread exists only while there is work.
@@ -142,27 +138,14 @@ public final class Lanes implements AutoCloseable {
 
     /// The same for a task that can take minutes. Each run has a new thread, and is left out unless it `hasWork`.
     /// A change of `pauseMs` applies within five seconds. Neither supplier may block.
-    public void everyOnOwnThread(String name, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable task) {
-        pause(new LongTask(named("chronik-" + name + "-"), pauseMs, hasWork, task), 0);
+    /// Returns what makes the next run begin at once.
+    public Runnable everyOnOwnThread(String name, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable task) {
+        LongTask repeated = new LongTask(this, named("chronik-" + name + "-"), pauseMs, hasWork, task);
+        repeated.pause(0);
+        return repeated::hurry;
     }
 
-    private record LongTask(ThreadFactory threads, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable work) {}
-
-    private void pause(LongTask task, long pausedMs) {
-        long leftMs = task.pauseMs.getAsLong() - pausedMs;
-        if (leftMs > PAUSE_CHECK_MS) schedule(PAUSE_CHECK_MS, () -> pause(task, pausedMs + PAUSE_CHECK_MS));
-        else schedule(Math.max(MIN_PAUSE_MS, leftMs), () -> start(task));
-    }
-
-    private void start(LongTask task) {
-        if (!task.hasWork.getAsBoolean()) pause(task, 0);
-        else
-            task.threads
-                    .newThread(() -> runThen(task.work, () -> pause(task, 0)))
-                    .start();
-    }
-
-    private void runThen(Runnable task, Runnable repeat) {
+    void runThen(Runnable task, Runnable repeat) {
         if (guard.isDisabled()) return;
         try {
             guard.run(task);

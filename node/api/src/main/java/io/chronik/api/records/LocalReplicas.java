@@ -1,5 +1,6 @@
 package io.chronik.api.records;
 
+import io.chronik.log.space.DiskSpace;
 import io.chronik.objectstore.ClusterStore;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.ReplicaWriter;
@@ -15,6 +16,9 @@ public interface LocalReplicas {
 
     /// `source` is asked before each deletion of records.
     void addHoldSource(HoldSource source);
+
+    /// The owner of the data directory's disk space. Whatever writes there asks it.
+    DiskSpace space();
 
     /// The node's access to the object store. Empty without the feature `tiers`.
     Optional<ClusterStore> clusterStore();

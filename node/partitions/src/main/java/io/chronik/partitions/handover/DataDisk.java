@@ -6,13 +6,14 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /// The [WatchedDisk] of a real node. Probes have a thread of their own while they are made, because a busy pool
 /// would look like a slow disk.
 public final class DataDisk implements WatchedDisk, AutoCloseable {
     private static final long IDLE = Long.MIN_VALUE;
 
-    private final ProbeFile file;
+    private final Supplier<ProbeFile> file;
     private final ThreadPoolExecutor thread = new ThreadPoolExecutor(
             0,
             1,
@@ -25,7 +26,8 @@ public final class DataDisk implements WatchedDisk, AutoCloseable {
     private final AtomicBoolean failed = new AtomicBoolean();
     private volatile long syncingSinceNs = IDLE;
 
-    public DataDisk(ProbeFile file) {
+    /// `file` is first asked for when the node serves.
+    public DataDisk(Supplier<ProbeFile> file) {
         this.file = file;
     }
 
@@ -54,7 +56,7 @@ public final class DataDisk implements WatchedDisk, AutoCloseable {
 
     @Override
     public CompletableFuture<State> probe() {
-        return CompletableFuture.supplyAsync(file::probe, thread);
+        return CompletableFuture.supplyAsync(() -> file.get().probe(), thread);
     }
 
     @Override

@@ -1,9 +1,10 @@
 package io.chronik.partitions.handover;
 
-import io.chronik.log.disk.Ballast;
 import io.chronik.log.disk.Disk;
-import io.chronik.log.disk.DiskSpace;
 import io.chronik.log.disk.SystemError;
+import io.chronik.log.space.Ballast;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.Writer;
 import io.chronik.partitions.handover.WatchedDisk.State;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -16,23 +17,21 @@ public final class ProbeFile {
     private static final Logger LOG = LoggerFactory.getLogger(ProbeFile.class);
 
     private final Disk disk;
-    private final Path directory;
+    private final DiskSpace space;
     private final Ballast ballast;
 
-    public ProbeFile(Disk disk, Path directory) {
+    public ProbeFile(Disk disk, Path directory, DiskSpace space) {
+        this.space = space;
         this.disk = disk;
-        this.directory = directory;
         this.ballast = new Ballast(disk, directory);
     }
 
     public State probe() {
         try {
             ballast.adjust();
-            long reserveBytes = DiskSpace.reserveBytes(disk, directory);
-            long usableBytes = disk.usableBytes(directory);
-            if (usableBytes < reserveBytes) return State.FULL;
+            if (space.roomBytes(Writer.RECORDS) < 0) return State.FULL;
             write();
-            return usableBytes < 2 * reserveBytes ? State.LOW_ON_SPACE : State.WRITABLE;
+            return space.roomBytes(Writer.BACKGROUND) < 0 ? State.LOW_ON_SPACE : State.WRITABLE;
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("the disk probe failed");
             ballast.release();

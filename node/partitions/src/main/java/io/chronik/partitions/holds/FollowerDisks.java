@@ -1,6 +1,7 @@
 package io.chronik.partitions.holds;
 
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
 import io.chronik.partitions.holds.HoldRanking.Held;
 import io.chronik.partitions.holds.HoldRanking.Share;
 import io.chronik.replication.Assignment;
@@ -17,7 +18,6 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
@@ -58,15 +58,15 @@ public final class FollowerDisks {
     private final HoldRanking ranking = new HoldRanking();
     private final HoldReport report;
     private final WallClock clock;
-    private final Supplier<LogStore.Usage> disk;
+    private final DiskSpace space;
 
     /// The sizes of the ranges in the last requests.
     private volatile Map<TopicIdPartition, Long> sentBytes = Map.of();
 
-    FollowerDisks(HoldReport report, WallClock clock, Supplier<LogStore.Usage> disk) {
+    FollowerDisks(HoldReport report, WallClock clock, DiskSpace space) {
         this.report = report;
         this.clock = clock;
-        this.disk = disk;
+        this.space = space;
     }
 
     /// What this node has to send now, by follower. There is nothing while nothing is held.
@@ -110,7 +110,7 @@ public final class FollowerDisks {
         for (Range range : request.held)
             replicas.apply(range.id()).ifPresent(replica -> measured.put(replica, measure(replica.view(), range)));
         byLeader.put(request.leaderId, new Followed(measured, clock.nowMs()));
-        LogStore.Usage usage = disk.get();
+        DiskSpace.Usage usage = space.expectedUsage();
         Map<TopicIdPartition, Share> shares = rank(usage, Map.of());
         List<Weight> pressed = new ArrayList<>();
         measured.forEach((replica, asked) -> {
@@ -148,7 +148,7 @@ public final class FollowerDisks {
     /// The worst among the disks that `deleter` would free, if holds keep `ownBytes` from `keptOffset` on.
     Shortage shortage(ReadOnlyReplica partition, Deleter deleter, long keptOffset, long ownBytes) {
         Held own = own(partition, deleter, ownBytes);
-        Share share = rank(disk.get(), Map.of(own.id(), own)).get(own.id());
+        Share share = rank(space.expectedUsage(), Map.of(own.id(), own)).get(own.id());
         Shortage worst = new Shortage(share == null ? Pressure.NONE : share.pressure(), HoldReport.OWN_DISK);
         if (!decidesForFollowers(partition.view(), deleter)) return worst;
         for (int follower : settledReplicas(partition.view().assignment())) {
@@ -178,6 +178,10 @@ public final class FollowerDisks {
         long fromOffset = Math.max(
                 range.fromOffset, view.remote().isServed() ? view.remote().endOffset() : 0);
         return new Measured(range, view.log().startOffset(), HeldBytes.local(view, fromOffset, range.endOffset));
+    }
+
+    long heldBytes() {
+        return heldHere().values().stream().mapToLong(Held::sizeBytes).sum();
     }
 
     /// What is held on this node's disk, whichever node leads it.
@@ -210,15 +214,19 @@ public final class FollowerDisks {
         all.merge(held.id(), held, (one, other) -> one.sizeBytes() >= other.sizeBytes() ? one : other);
     }
 
-    /// It visits all holds, but only while the disk is short. `newer` replaces what the report has.
-    private Map<TopicIdPartition, Share> rank(LogStore.Usage usage, Map<TopicIdPartition, Held> newer) {
+    /// It visits all holds, but only while the disk is short and all that yields before them has.
+    /// `newer` replaces what the report has.
+    private Map<TopicIdPartition, Share> rank(DiskSpace.Usage usage, Map<TopicIdPartition, Held> newer) {
         if (hasRoom(usage.totalBytes(), usage.usableBytes())) {
             ranking.reset();
             return Map.of();
         }
+        if (!space.relief().hasReached(SpaceUse.HELD)) return Map.of();
         Map<TopicIdPartition, Held> all = heldHere();
         all.putAll(newer);
-        return ranking.rank(all, usage.totalBytes(), usage.usableBytes(), clock.nowMs());
+        // An earlier kind may have finished yielding since `usage` was read.
+        long freeBytes = Math.max(usage.usableBytes(), space.expectedUsage().usableBytes());
+        return ranking.rank(all, usage.totalBytes(), freeBytes, clock.nowMs());
     }
 
     private static boolean hasRoom(long totalBytes, long usableBytes) {

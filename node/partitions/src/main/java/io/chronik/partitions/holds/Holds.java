@@ -1,7 +1,8 @@
 package io.chronik.partitions.holds;
 
 import io.chronik.api.records.HoldSource;
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
@@ -45,9 +46,10 @@ public final class Holds {
     private volatile Predicate<Uuid> isLive = _ -> true;
 
     /// `workers` measure the disk and the logs.
-    public Holds(WallClock clock, Supplier<LogStore.Usage> disk, Executor workers) {
+    public Holds(WallClock clock, DiskSpace space, Executor workers) {
         this.clock = clock;
-        this.disks = new FollowerDisks(report, clock, disk);
+        this.disks = new FollowerDisks(report, clock, space);
+        space.relief().register(SpaceUse.HELD, new HeldRecords(disks::heldBytes));
         this.workers = workers;
     }
 

@@ -2,9 +2,9 @@ package io.chronik.quorum.directory;
 
 import io.chronik.host.config.HostPort;
 import io.chronik.host.files.DamagedFiles;
-import io.chronik.log.disk.Ballast;
 import io.chronik.log.disk.CheckpointFile;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.space.Ballast;
 import io.chronik.quorum.NodeIdentity;
 import io.chronik.quorum.QuorumId;
 import io.chronik.quorum.RaftSettings;

@@ -2,6 +2,7 @@ package io.chronik.server.balancing;
 
 import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.metadata.Rebalance.PartitionKey;
 import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.partitions.PartitionRegistry;
@@ -58,7 +59,7 @@ final class DiskReporter {
     /// A node with many replicas measures them less often, and reports in between only if its free space changes.
     void report() {
         try {
-            LogStore.Usage usage = store.usage();
+            DiskSpace.Usage usage = store.space().usage();
             DiskReport sizes = last;
             if (pace.isDue(replicas.allReadOnly().size()) || sizes == null) sizes = measureReplicas();
             else if (Math.abs(usage.usableBytes() - sizes.usableBytes()) < usage.totalBytes() / STEPS_PER_DISK) return;

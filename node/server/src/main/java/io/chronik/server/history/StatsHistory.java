@@ -2,6 +2,7 @@ package io.chronik.server.history;
 
 import io.chronik.api.request.ApiHandler;
 import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.net.DelegatingRequest;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.protocol.ChronikTaggedField;
@@ -52,7 +53,7 @@ public final class StatsHistory implements Sampler.Probe {
 
     private StatsSample stats(TrafficTotals before, TrafficTotals now) {
         double seconds = (now.timeNs() - before.timeNs()) / 1e9;
-        LogStore.Usage disk = store.usage();
+        DiskSpace.Usage disk = store.space().usage();
         return new StatsSample(
                 Math.round((double) System.currentTimeMillis() / StatsSample.STEP_MS) * StatsSample.STEP_MS,
                 (now.recordsIn() - before.recordsIn()) / seconds,

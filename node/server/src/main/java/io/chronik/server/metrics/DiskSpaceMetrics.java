@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import io.chronik.api.metrics.MetricCollector;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -14,10 +14,10 @@ import org.jspecify.annotations.Nullable;
 final class DiskSpaceMetrics implements MetricCollector {
     private static final long TIMEOUT_MS = 1_000;
 
-    private final Supplier<LogStore.Usage> disk;
-    private @Nullable CompletableFuture<LogStore.Usage> reading;
+    private final Supplier<DiskSpace.Usage> disk;
+    private @Nullable CompletableFuture<DiskSpace.Usage> reading;
 
-    DiskSpaceMetrics(Supplier<LogStore.Usage> disk) {
+    DiskSpaceMetrics(Supplier<DiskSpace.Usage> disk) {
         this.disk = disk;
     }
 
@@ -32,7 +32,7 @@ final class DiskSpaceMetrics implements MetricCollector {
         });
     }
 
-    private synchronized Optional<LogStore.Usage> read() {
+    private synchronized Optional<DiskSpace.Usage> read() {
         if (reading == null || reading.isDone())
             reading = CompletableFuture.supplyAsync(
                     disk, Thread.ofPlatform().daemon().name("chronik-disk-space")::start);

@@ -138,7 +138,7 @@ public final class NodeMetrics implements MetricRegistry {
 
     public void watch(LogStore store, Path directory) {
         register(DeviceMetrics.of(directory)::collect);
-        register(new DiskSpaceMetrics(store::usage));
+        register(new DiskSpaceMetrics(store.space()::usage));
         register(families -> MemoryMetrics.collect(families, store.tailUsage()));
     }
 

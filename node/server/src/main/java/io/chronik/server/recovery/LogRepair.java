@@ -109,7 +109,7 @@ public final class LogRepair {
     /// The leader then starts as after a restore, and repairs an internal topic when it has loaded it.
     private void quarantine(TopicIdPartition id) {
         for (SurvivorLogs logs : survivors.values())
-            logs.store().quarantine(id.topicId(), id.partition(), logs.nowMs());
+            logs.store().quarantine().add(id.topicId(), id.partition(), false, logs.nowMs());
     }
 
     private static boolean isFromStore(RecoveredPartition partition) {

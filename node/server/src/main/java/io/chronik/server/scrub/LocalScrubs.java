@@ -113,7 +113,7 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
                 .toList();
         findings.addAll(HealthChecks.firstOf(disputes, MAX_FINDINGS, "replicas disagree with their leaders"));
         findings.addAll(HealthChecks.firstOf(
-                cluster.replicas().maintenance().abandonedCompactions(),
+                cluster.replicas().maintenance().compactions().abandoned(),
                 MAX_FINDINGS,
                 "partitions are not being compacted"));
         return findings;

@@ -54,7 +54,11 @@ public final class Scrubs {
                         families,
                         local.get().scrubber(),
                         repairs.status(),
-                        cluster.replicas().maintenance().abandonedCompactions().size()));
+                        cluster.replicas()
+                                .maintenance()
+                                .compactions()
+                                .abandoned()
+                                .size()));
         node.lanes().every(CHECK_MS, () -> {
             if (!hasOpenedReplicas(cluster)) return;
             local.get().scrubber().startIfDue();

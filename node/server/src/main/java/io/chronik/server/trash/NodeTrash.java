@@ -18,31 +18,31 @@ import java.util.List;
 /// Connects the trash to a node. Its parts are built when a topic is first deleted, or a client first asks.
 public final class NodeTrash {
     private final ClusterContext cluster;
-    private final Lazy<TrashFiles> files;
     private final Lazy<TrashSweeper> sweeper;
+    private final TrashRelief relief;
 
     private NodeTrash(ClusterContext cluster, LogStore store, WallClock clock) {
         this.cluster = cluster;
-        this.files = new Lazy<>(() -> new TrashFiles(store.closed(), cluster.metadata()));
-        this.sweeper = new Lazy<>(() -> new TrashSweeper(cluster, store, files.get(), clock));
+        this.sweeper = new Lazy<>(() -> new TrashSweeper(cluster, clock));
+        this.relief = new TrashRelief(
+                cluster.nodeId(),
+                cluster.metadata(),
+                cluster.replicas(),
+                cluster.node().config().settings().set(),
+                purged -> purged.forEach(sweeper.get()::onPurged));
+        relief.start();
         cluster.node()
                 .defaults()
-                .add(
-                        TrashSettings.MIN_FREE_BYTES,
-                        () -> TrashSweeper.defaultMinFreeBytes(cluster.node()
-                                .config()
-                                .storage()
-                                .directory()
-                                .toFile()
-                                .getTotalSpace()));
+                .add(TrashSettings.MIN_FREE_BYTES, () -> store.space().limits().lowBytes());
     }
 
     /// Call in the install phase.
     public static NodeTrash install(ClusterContext cluster, LogStore store, WallClock clock) {
         NodeTrash trash = new NodeTrash(cluster, store, clock);
-        Extensions.serve(cluster, Tags.TRASH, () -> new TrashService(cluster, trash.files.get(), clock));
+        Extensions.serve(cluster, Tags.TRASH, () -> new TrashService(cluster, trash.relief.files(), clock));
         ControllerDecision.serve(cluster, Tags.DECIDE_TRASH, () -> TrashChange.DECISION);
-        Extensions.servePeers(cluster.apis(), Tags.TRASH, request -> TrashCopies.respond(request, trash.files.get()));
+        Extensions.servePeers(
+                cluster.apis(), Tags.TRASH, request -> TrashCopies.respond(request, trash.relief.files()));
         cluster.metadata().addListener(trash::onImage);
         cluster.replicas()
                 .writeWhenLeading(RestoredTransactions.of(
@@ -64,14 +64,19 @@ public final class NodeTrash {
     /// The disk space that the trash takes on this node. Blocks on the disk.
     public long sizeBytes() {
         return cluster.metadata().image().trash().topics().values().stream()
-                .mapToLong(topic -> files.get().sizeBytes(topic))
+                .mapToLong(topic -> relief.files().sizeBytes(topic))
                 .sum();
     }
 
     private void onImage(ImageDelta delta) {
+        if (isChangedBy(delta)) sweeper.get().onTrashChanged();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A trash that is the same object has not changed.
+    static boolean isChangedBy(ImageDelta delta) {
         boolean isUsed = !delta.after().trash().topics().isEmpty()
                 || !delta.before().trash().topics().isEmpty();
-        if (isUsed) sweeper.get().onImage(delta);
+        return isUsed && delta.before().trash() != delta.after().trash();
     }
 
     private void collect(MetricFamilies families) {

@@ -1,89 +1,112 @@
 package io.chronik.server.trash;
 
-import io.chronik.log.LogStore;
+import io.chronik.base.Lazy;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.SpaceRelief;
+import io.chronik.log.space.SpaceUse;
+import io.chronik.log.space.SpaceUser;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.config.EffectiveConfig;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.controller.trash.TrashPurges;
 import io.chronik.partitions.PartitionRegistry;
-import io.chronik.partitions.holds.HoldReport;
-import io.chronik.replication.holds.Clearance;
+import io.chronik.quorum.controller.MetadataService;
 import io.chronik.replication.holds.Deleter;
-import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
-import io.chronik.replication.holds.HoldPolicy;
-import io.chronik.replication.holds.Pressure;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.ToLongFunction;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Chooses what the trash gives up for a disk that runs short: first local segments that are in the object store,
-/// then topics that have nothing there, and last those with a history there. One sweep uses it at a time.
-final class TrashRelief {
+/// What the trash gives up for a disk that runs short: first local segments that are in the object store, then topics
+/// that have nothing there, and last those with a history there. Thread-safe.
+public final class TrashRelief {
+    private static final Logger LOG = LoggerFactory.getLogger(TrashRelief.class);
+
+    private final int nodeId;
+    private final MetadataService metadata;
     private final PartitionRegistry replicas;
-    private final TrashFiles files;
+    private final Map<String, String> ownSettings;
+    private final Lazy<TrashFiles> files;
+    private final Consumer<List<TrashPurges.Purged>> onPurged;
 
     /// The topics whose uploaded segments are gone from this disk.
     private final Set<Uuid> dropped = ConcurrentHashMap.newKeySet();
 
-    record Shortage(long neededBytes, LogStore.Usage disk, long nowMs) {}
+    private final AtomicInteger running = new AtomicInteger();
+    private volatile @Nullable Configured configured;
 
-    TrashRelief(PartitionRegistry replicas, TrashFiles files) {
+    private record Configured(Object configs, Optional<Long> minFreeBytes) {}
+
+    public TrashRelief(
+            int nodeId,
+            MetadataService metadata,
+            PartitionRegistry replicas,
+            Map<String, String> ownSettings,
+            Consumer<List<TrashPurges.Purged>> onPurged) {
+        this.nodeId = nodeId;
+        this.metadata = metadata;
         this.replicas = replicas;
-        this.files = files;
+        this.ownSettings = ownSettings;
+        this.files = new Lazy<>(() -> new TrashFiles(replicas.closed(), metadata));
+        this.onPurged = onPurged;
     }
 
-    /// These topics have been deleted, restored or purged. Any thread.
-    void forget(Collection<Uuid> ids) {
-        ids.forEach(dropped::remove);
+    /// Makes the trash a part of the disk's order of yielding.
+    public void start() {
+        SpaceRelief relief = replicas.space().relief();
+        relief.register(SpaceUse.UPLOADED, new Uploaded());
+        relief.register(SpaceUse.TRASH, new Topics());
+        relief.register(SpaceUse.TRASH, new TopicsWithHistory());
+        metadata.addListener(this::onImage);
     }
 
-    /// Completes with whether space is about to become free.
-    CompletableFuture<Boolean> dropUploaded(ClusterImage image) {
-        CompletableFuture<Long> freedBytes = CompletableFuture.completedFuture(0L);
-        for (TrashedTopic topic : image.trash().oldestFirst()) {
-            if (!historyOf(topic, image).isEmpty() && dropped.add(topic.id()))
-                freedBytes = freedBytes.thenCombine(replicas.lifecycle().dropUploadedOfTrashed(topic.id()), Long::sum);
-        }
-        return freedBytes.thenApply(bytes -> bytes > 0);
+    TrashFiles files() {
+        return files.get();
     }
 
-    /// The topics to purge now. Blocks on the disk.
-    List<Uuid> toPurge(long neededBytes, ClusterImage image, LogStore.Usage disk, long nowMs) {
-        files.forget(dropped); // Their files are deleted in the background.
-        return toPurge(
-                new Shortage(neededBytes, disk, nowMs),
-                image,
-                files::sizeBytes,
-                replicas.holds().report());
+    /// A deletion may be the remedy for a full disk, so the disk is checked at once.
+    private void onImage(ImageDelta delta) {
+        if (!NodeTrash.isChangedBy(delta)) return;
+        files.get().forget(delta.topics());
+        delta.topics().forEach(dropped::remove);
+        replicas.replicaSpace().checkSoon();
     }
 
-    static List<Uuid> toPurge(
-            Shortage shortage, ClusterImage image, ToLongFunction<TrashedTopic> localBytes, HoldReport report) {
-        List<Uuid> unheld = TrashPurges.toFree(
-                shortage.neededBytes,
-                image.trash(),
-                topic -> historyOf(topic, image).isEmpty() ? localBytes.applyAsLong(topic) : 0);
-        Optional<TrashedTopic> largest = image.trash().oldestFirst().stream().max(Comparator.comparingLong(localBytes));
-        if (!unheld.isEmpty() || largest.isEmpty()) return unheld;
-        long heldBytes =
-                image.trash().topics().values().stream().mapToLong(localBytes).sum();
-        Clearance clearance = HoldPolicy.decide(
-                Deletion.of(Deleter.TRASH_PURGE, 0, Long.MAX_VALUE),
-                historyOf(largest.get(), image),
-                Pressure.of(shortage.disk.totalBytes(), shortage.disk.usableBytes(), heldBytes),
-                shortage.nowMs);
-        if (clearance.yielded().isEmpty()) return List.of();
-        report.onYielded(
-                largest.get().name(), Deleter.TRASH_PURGE, clearance.yielded().getFirst(), shortage.nowMs);
-        return List.of(largest.get().id());
+    private ClusterImage image() {
+        return metadata.image();
+    }
+
+    private long localBytes(TrashedTopic topic) {
+        return files.get().sizeBytes(topic);
+    }
+
+    private long sum(Stream<TrashedTopic> topics) {
+        return topics.mapToLong(this::localBytes).sum();
+    }
+
+    private Stream<TrashedTopic> topics(boolean withHistory) {
+        ClusterImage image = image();
+        return image.trash().topics().values().stream().filter(topic -> hasHistory(topic, image) == withHistory);
+    }
+
+    private static boolean hasHistory(TrashedTopic topic, ClusterImage image) {
+        return !historyOf(topic, image).isEmpty();
     }
 
     private static List<Hold> historyOf(TrashedTopic topic, ClusterImage image) {
@@ -92,5 +115,130 @@ final class TrashRelief {
                 .filter(remote -> remote.mode().isServed() && !remote.isEmpty())
                 .map(remote -> Hold.from(HoldKind.TIERED_HISTORY, "undelete", remote.startOffset()))
                 .toList();
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Configs that are the same object have not changed.
+    private long markBytes(SpaceLimits limits) {
+        ClusterImage image = image();
+        Configured known = configured;
+        if (known == null || known.configs != image.configs()) {
+            var config = new EffectiveConfig(new KafkaConfigCatalog(), image, nodeId, ownSettings);
+            known = new Configured(
+                    image.configs(),
+                    config.nodeValue(TrashSettings.MIN_FREE_BYTES).map(value -> Long.parseLong(value.strip())));
+            configured = known;
+        }
+        return known.minFreeBytes.orElse(limits.lowBytes());
+    }
+
+    private void purge(List<Uuid> ids) {
+        if (ids.isEmpty()) return;
+        track(TrashChange.DECISION
+                .submit(metadata, new TrashChange.FreeDisk(ids))
+                .thenAccept(result -> onPurged.accept(result.purged())));
+    }
+
+    private void track(CompletableFuture<?> work) {
+        running.incrementAndGet();
+        var _ = work.whenComplete((_, failure) -> {
+            if (failure != null) LOG.atDebug().setCause(failure).log("could not free the trash's disk space; retrying");
+            running.decrementAndGet();
+        });
+    }
+
+    private final class Uploaded implements SpaceUser {
+        /// They count as deleted topics.
+        @Override
+        public long sizeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long yieldableBytes(SpaceLimits limits) {
+            return sum(topics(true).filter(topic -> !dropped.contains(topic.id())));
+        }
+
+        @Override
+        public long minFreeBytes(SpaceLimits limits) {
+            return markBytes(limits);
+        }
+
+        @Override
+        public void free(long bytes) {
+            for (TrashedTopic topic : topics(true).toList()) {
+                if (dropped.add(topic.id())) track(replicas.lifecycle().dropUploadedOfTrashed(topic.id()));
+            }
+        }
+    }
+
+    private final class Topics implements SpaceUser {
+        @Override
+        public long sizeBytes() {
+            return sum(image().trash().topics().values().stream());
+        }
+
+        @Override
+        public long yieldableBytes(SpaceLimits limits) {
+            return sum(topics(false));
+        }
+
+        @Override
+        public long minFreeBytes(SpaceLimits limits) {
+            return markBytes(limits);
+        }
+
+        @Override
+        public void free(long bytes) {
+            ClusterImage image = image();
+            purge(TrashPurges.toFree(bytes, image.trash(), topic -> hasHistory(topic, image) ? 0 : localBytes(topic)));
+        }
+
+        /// The replicas delete a purged topic's files after it has left the image.
+        @Override
+        public boolean isFreeing() {
+            return running.get() > 0
+                    || !replicas.settled().isDone()
+                    || replicas.closed().isDeleting();
+        }
+    }
+
+    /// A purge would also delete all that they have in the object store, so they yield only as held records do.
+    private final class TopicsWithHistory implements SpaceUser {
+        /// They count as deleted topics.
+        @Override
+        public long sizeBytes() {
+            return 0;
+        }
+
+        @Override
+        public long yieldableBytes(SpaceLimits limits) {
+            if (dropped.isEmpty()) return 0;
+            files.get().forget(dropped); // Their files are deleted in the background.
+            long sizeBytes = sum(topics(true));
+            return sizeBytes >= limits.heldBytes() ? sizeBytes : 0;
+        }
+
+        @Override
+        public long minFreeBytes(SpaceLimits limits) {
+            return Math.min(markBytes(limits), limits.heldBytes());
+        }
+
+        @Override
+        public void free(long bytes) {
+            topics(true)
+                    .max(Comparator.comparingLong(TrashRelief.this::localBytes))
+                    .ifPresent(largest -> {
+                        historyOf(largest, image()).stream()
+                                .findFirst()
+                                .ifPresent(hold -> replicas.holds()
+                                        .report()
+                                        .onYielded(
+                                                largest.name(),
+                                                Deleter.TRASH_PURGE,
+                                                hold,
+                                                replicas.wallClock().nowMs()));
+                        purge(List.of(largest.id()));
+                    });
+        }
     }
 }

@@ -7,9 +7,11 @@ import io.chronik.host.config.DynamicLong;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.lane.Lanes;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.partitions.CompactionRounds;
 import io.chronik.partitions.LateTransactions;
 import io.chronik.partitions.PartitionMaintenance;
 import io.chronik.partitions.PartitionRegistry;
+import io.chronik.partitions.ReplicaSpace;
 import io.chronik.partitions.SweepPace;
 import io.chronik.partitions.repair.Repairs;
 import io.chronik.partitions.replica.ReplicaFetchSettings;
@@ -108,7 +110,12 @@ record NodeReplicas(
         });
         lanes.every(config.cluster().replication().lagTimeMaxMs() / 2, maintenance::checkIsrs);
         lanes.every(LOST_REPLICAS_MS, registry.lost()::search);
-        lanes.everyOnOwnThread("compaction", compactionPauseMs, maintenance::hasCompactionWork, maintenance::compact);
+        CompactionRounds compactions = maintenance.compactions();
+        ReplicaSpace space = registry.replicaSpace();
+        space.start(
+                lanes.everyOnOwnThread("compaction", compactionPauseMs, compactions::hasWork, compactions::compact));
+        lanes.every(LOST_REPLICAS_MS, space::resume);
+        resources.node().context().health().add(FindingKind.DISK_SPACE, space::findings);
         lanes.every(IDLE_PRODUCERS_MS, maintenance::forgetIdleProducers);
         lanes.every(LATE_TRANSACTIONS_MS, () -> maintenance.logLateTransactions(late));
         resources

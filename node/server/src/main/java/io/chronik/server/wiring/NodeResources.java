@@ -69,9 +69,10 @@ public record NodeResources(
                 .flatMap(identity -> CommitMark.read(directory.progress(), identity));
         directory.ballast().releaseIfFull();
         CallResponder calls = new CallResponder(config.nodeId(), () -> mark);
-        DataDisk disk =
-                new DataDisk(new ProbeFile(new FileDisk(), config.storage().directory()));
+        CompletableFuture<ProbeFile> probe = new CompletableFuture<>();
+        DataDisk disk = new DataDisk(probe::join);
         LogStore store = context.lifecycle().onStop(openStore(node, disk));
+        probe.complete(new ProbeFile(new FileDisk(), config.storage().directory(), store.space()));
         context.lifecycle().onStop(disk);
         if (!config.cluster().bootstrapsAlone()) directory.directoryId();
 

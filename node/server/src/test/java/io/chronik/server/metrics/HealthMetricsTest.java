@@ -3,7 +3,7 @@ package io.chronik.server.metrics;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.api.metrics.MetricFamilies;
-import io.chronik.log.LogStore;
+import io.chronik.log.space.DiskSpace;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.DescribeQuorumResponseData;
@@ -40,11 +40,11 @@ class HealthMetricsTest {
 
     @Test
     void aStalledDiskHasNoSamplesAndDoesNotBlockTheScrape() {
-        CompletableFuture<LogStore.Usage> stalled = new CompletableFuture<>();
+        CompletableFuture<DiskSpace.Usage> stalled = new CompletableFuture<>();
         MetricFamilies families = new MetricFamilies();
 
         new DiskSpaceMetrics(stalled::join).collect(families);
-        stalled.complete(new LogStore.Usage(1, 2));
+        stalled.complete(new DiskSpace.Usage(1, 2));
 
         assertThat(families.build()).isEmpty();
     }

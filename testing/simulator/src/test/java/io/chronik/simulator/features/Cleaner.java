@@ -1,5 +1,6 @@
 package io.chronik.simulator.features;
 
+import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.Partition;
@@ -19,17 +20,24 @@ record Cleaner(Cluster cluster, SeededRandom chance) {
         partition.compaction().prepare(keptOffset).ifPresent(compaction -> {
             cluster.oracle()
                     .onCompacting(index, Math.min(keptOffset, partition.view().lastStableOffset()));
-            replica.running().process().afterMs(chance.between(0, MAX_RUN_MS), () -> {
-                compaction.run();
-                onLane(replica, () -> {
-                    long savedBytes = partition.compaction().complete(compaction);
-                    cluster.trace(
-                            "%s: compaction saves %d bytes: %s",
-                            replica, savedBytes, partition.view().log().compactionLevel());
-                    cluster.oracle().onCompacting(index, partition.view().log().cleanEndOffset());
-                    if (savedBytes > 0 && !cluster.topics().isData(index))
-                        cluster.reached().add(Milestone.COORDINATOR_COMPACTED);
-                });
+            runStep(replica, compaction);
+        });
+    }
+
+    private void runStep(Replica replica, Compaction compaction) {
+        Partition partition = replica.partition();
+        int index = replica.partitionIndex();
+        replica.running().process().afterMs(chance.between(0, MAX_RUN_MS), () -> {
+            compaction.run();
+            onLane(replica, () -> {
+                long savedBytes = partition.compaction().complete(compaction);
+                cluster.trace(
+                        "%s: compaction saves %d bytes: %s",
+                        replica, savedBytes, partition.view().log().compactionLevel());
+                cluster.oracle().onCompacting(index, partition.view().log().cleanEndOffset());
+                if (savedBytes > 0 && !cluster.topics().isData(index))
+                    cluster.reached().add(Milestone.COORDINATOR_COMPACTED);
+                if (compaction.hasNextStep()) runStep(replica, compaction);
             });
         });
     }

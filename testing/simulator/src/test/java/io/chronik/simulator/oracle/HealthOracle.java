@@ -59,7 +59,7 @@ public record HealthOracle(Cluster cluster) implements Activity {
             if (running == null || running.registry().lost().offlineCount() > 0)
                 return Optional.of("node " + node.id() + " is down or has offline replicas");
             findings.addAll(running.repairs().status().ranges());
-            findings.addAll(running.registry().maintenance().abandonedCompactions());
+            findings.addAll(running.registry().maintenance().compactions().abandoned());
         }
         cluster.replicas()
                 .forEach(replica -> replica.partition().view().dispute().ifPresent(findings::add));

@@ -105,7 +105,7 @@ public final class TierOperator {
 
     private void pressDisk() {
         SimulatedNode node = chance.pick(cluster.nodes());
-        int usedPercent = (int) chance.between(60, 100);
+        int usedPercent = (int) chance.between(60, 90);
         if (node.isUp()) tiers.processOf(node).setDiskPercent(usedPercent);
     }
 

@@ -1,7 +1,6 @@
 package io.chronik.simulator.tiers;
 
 import io.chronik.base.Tags;
-import io.chronik.log.LogStore;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.config.TieringConfig;
@@ -40,7 +39,6 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// The production code for tiered storage in one simulated process, wired as in a real node.
 final class TierProcess implements RemoteStorage, Stores, CopyConfig {
-    private static final long DISK_BYTES = 100_000;
 
     private final Cluster cluster;
     private final ClientApis.Context node;
@@ -82,7 +80,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
                 ownership,
                 manifests,
                 commit -> CopyCommit.DECISION.submit(metadata, commit),
-                () -> new LogStore.Usage(DISK_BYTES / 100 * (100 - diskPercent), DISK_BYTES),
+                node.registry().space(),
                 node.registry().holds());
         this.copier = new Copier(node.nodeId(), node.registry().allTiering(), metadata::image, this, ports);
         this.reads = new RemoteReads(this, manifests, sizes.read(), process.exactLane(), threads);
@@ -106,6 +104,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
 
     void setDiskPercent(int used) {
         diskPercent = used;
+        cluster.node(node.nodeId()).takePercent(used);
     }
 
     boolean isDiskFilling() {

@@ -5,6 +5,7 @@ import io.chronik.base.Tags;
 import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.ExpiredRecords;
 import io.chronik.log.read.LogView;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.TaggedFields;
 import io.chronik.partitions.PartitionRegistry;
@@ -51,7 +52,7 @@ public final class DescribeLogDirsHandler implements ApiHandler {
 
     private void respond(ClientRequest request) {
         DescribeLogDirsRequestData requested = ((DescribeLogDirsRequest) request.body()).data();
-        LogStore.Usage usage = store.usage();
+        DiskSpace.Usage usage = store.space().usage();
         DescribeLogDirsResult result = new DescribeLogDirsResult()
                 .setLogDir(directory.toString())
                 .setTotalBytes(usage.totalBytes())

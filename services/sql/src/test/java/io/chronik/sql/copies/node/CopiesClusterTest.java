@@ -145,7 +145,12 @@ class CopiesClusterTest {
         set("prices", "cleanup.policy", "compact");
         eventually(() -> {
             for (int id = 1; id <= NODES; id++)
-                cluster.context(id).cluster().replicas().maintenance().compact();
+                cluster.context(id)
+                        .cluster()
+                        .replicas()
+                        .maintenance()
+                        .compactions()
+                        .compact();
             assertThat(consumed("prices")).hasSize(14);
         });
 

@@ -1,8 +1,10 @@
 package io.chronik.tiers.copy;
 
-import io.chronik.log.LogStore;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.segment.SegmentInfo;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.SpaceUser;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
 import io.chronik.partitions.holds.HoldReport;
@@ -21,21 +23,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Supplier;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Frees a disk that is filling up by dropping the local segments that are in the object store, oldest first, on
-/// leaders and followers. A segment that still grows cannot go, so it also rolls large ones. It may block on the
-/// disk.
-final class DiskRelief {
-    private static final Logger LOG = LoggerFactory.getLogger(DiskRelief.class);
+/// The local segments that are in the object store. They yield to a disk that fills, oldest first, on leaders and
+/// followers. A segment that still grows cannot go, so it also rolls large ones. Thread-safe; it may block on the disk.
+final class UploadedSegments implements SpaceUser {
+    private static final Logger LOG = LoggerFactory.getLogger(UploadedSegments.class);
 
-    /// It frees this much more than it must, so that it does not run all the time.
-    private static final int MARGIN_PERCENT = 2;
-
-    /// Files are deleted in the background, so the usage is out of date for a moment after a drop.
-    private static final int CHECKS_AFTER_DROP = 2;
+    /// It frees one part in this many of its mark more than it must, so that it does not run all the time.
+    private static final int MARGIN_SHARE = 12;
 
     /// Active segments may take the disk's size divided by this, or the free space of a filling one.
     private static final int ACTIVE_SHARE = 10;
@@ -43,28 +41,53 @@ final class DiskRelief {
     private static final long ANY_AGE_MS = Duration.ofDays(3_650).toMillis();
 
     private final Iterable<ReplicaTiering> partitions;
-    private final Supplier<LogStore.Usage> disk;
+    private final IntSupplier limitPercent;
     private final Holds holds;
     private final Set<ReplicaTiering> asking = ConcurrentHashMap.newKeySet();
-    private int checksToSkip;
+    private volatile long marginBytes;
 
     /// `newestMs` also covers the partition's earlier segments, which must go first.
     private record Droppable(ReplicaTiering partition, long endOffset, long sizeBytes, long newestMs) {}
 
-    DiskRelief(Iterable<ReplicaTiering> partitions, Supplier<LogStore.Usage> disk, Holds holds) {
+    UploadedSegments(Iterable<ReplicaTiering> partitions, Holds holds, IntSupplier limitPercent) {
         this.holds = holds;
         this.partitions = partitions;
-        this.disk = disk;
+        this.limitPercent = limitPercent;
     }
 
-    /// Returns whether more than `limitPercent` of the disk is used.
-    boolean check(int limitPercent) {
-        LogStore.Usage usage = disk.get();
-        long excessBytes =
-                usage.totalBytes() - usage.usableBytes() - (long) (usage.totalBytes() * (limitPercent / 100.0));
-        boolean isFilling = usage.totalBytes() > 0 && excessBytes > 0;
-        if (checksToSkip > 0) checksToSkip--;
-        else if (isFilling) drop(excessBytes + usage.totalBytes() / 100 * MARGIN_PERCENT);
+    @Override
+    public long sizeBytes() {
+        return sizeOf(uploaded());
+    }
+
+    @Override
+    public long yieldableBytes(SpaceLimits limits) {
+        return sizeOf(droppable());
+    }
+
+    @Override
+    public long minFreeBytes(SpaceLimits limits) {
+        long markBytes = Math.max(limits.lastResortBytes(), spareBytes(limits.totalBytes()));
+        marginBytes = markBytes / MARGIN_SHARE;
+        return markBytes;
+    }
+
+    @Override
+    public boolean isFreeing() {
+        return !asking.isEmpty();
+    }
+
+    private long spareBytes(long totalBytes) {
+        return totalBytes - (long) (totalBytes * (limitPercent.getAsInt() / 100.0));
+    }
+
+    private static long sizeOf(List<Droppable> segments) {
+        return segments.stream().mapToLong(Droppable::sizeBytes).sum();
+    }
+
+    /// Returns whether the disk is fuller than the limit.
+    boolean check(DiskSpace.Usage usage) {
+        boolean isFilling = usage.usableBytes() < spareBytes(usage.totalBytes());
         if (usage.totalBytes() > 0)
             rollAbove(Math.max(isFilling ? usage.usableBytes() : usage.totalBytes(), usage.totalBytes() / ACTIVE_SHARE)
                     / ACTIVE_SHARE);
@@ -88,13 +111,25 @@ final class DiskRelief {
         });
     }
 
-    private void drop(long wantedBytes) {
-        List<Droppable> droppable = new ArrayList<>();
-        for (ReplicaTiering partition : partitions) addDroppable(partition, droppable);
+    private List<Droppable> uploaded() {
+        List<Droppable> uploaded = new ArrayList<>();
+        for (ReplicaTiering partition : partitions) addDroppable(partition, uploaded);
+        return uploaded;
+    }
+
+    private List<Droppable> droppable() {
+        List<Droppable> droppable = uploaded();
         // What was held at the last attempt must not take the turn of what can go.
         for (HoldReport.Stop stop : holds.needLocalLog() ? holds.report().stops() : List.<HoldReport.Stop>of())
             droppable.removeIf(segment -> segment.partition.readOnly().equals(stop.partition())
                     && segment.endOffset > stop.clearance().endOffset());
+        return droppable;
+    }
+
+    @Override
+    public void free(long bytes) {
+        long wantedBytes = bytes + marginBytes;
+        List<Droppable> droppable = droppable();
         droppable.sort(Comparator.comparingLong(Droppable::newestMs));
         Map<ReplicaTiering, Long> endOffsets = new LinkedHashMap<>();
         long sizeBytes = 0;
@@ -104,7 +139,6 @@ final class DiskRelief {
             sizeBytes += segment.sizeBytes;
         }
         if (endOffsets.isEmpty()) return;
-        checksToSkip = CHECKS_AFTER_DROP;
         LOG.atInfo()
                 .addKeyValue("partitions", endOffsets.size())
                 .addKeyValue("bytes", sizeBytes)
@@ -140,8 +174,8 @@ final class DiskRelief {
                 ? new Deletion(Deleter.LOCAL_RETENTION, fromOffset, endOffset, fromOffset, ANY_AGE_MS)
                 : Deletion.of(Deleter.DISK_RELIEF, fromOffset, endOffset);
         var _ = holds.clear(partition.readOnly(), wanted).thenAccept(clearedOffset -> {
-            asking.remove(partition);
             onLane(partition, () -> partition.dropUploaded(clearedOffset));
+            partition.lane().execute(() -> asking.remove(partition));
         });
     }
 

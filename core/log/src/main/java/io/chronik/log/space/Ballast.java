@@ -1,5 +1,6 @@
-package io.chronik.log.disk;
+package io.chronik.log.space;
 
+import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,6 +14,9 @@ public record Ballast(Disk disk, Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger(Ballast.class);
     private static final int MAX_BYTES = 1 << 20;
 
+    /// Of the reserve. No writer of records goes below this.
+    private static final int RELEASE_SHARE = 4;
+
     public Path path() {
         return directory.resolve("disk-probe");
     }
@@ -20,9 +24,9 @@ public record Ballast(Disk disk, Path directory) {
     /// Gives the file its size while the disk has room, and deletes it when the disk is nearly full.
     public void adjust() {
         try {
-            long reserveBytes = DiskSpace.reserveBytes(disk, directory);
+            long reserveBytes = reserveBytes();
             long usableBytes = disk.usableBytes(directory);
-            if (usableBytes < reserveBytes / 2) release();
+            if (usableBytes < reserveBytes / RELEASE_SHARE) release();
             else if (usableBytes >= 2 * reserveBytes) fill(Math.min(MAX_BYTES, reserveBytes / 4));
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("could not write the ballast");
@@ -32,11 +36,14 @@ public record Ballast(Disk disk, Path directory) {
     /// The first half of [#adjust], for a directory that may not exist yet.
     public void releaseIfFull() {
         try {
-            if (disk.exists(path()) && disk.usableBytes(directory) < DiskSpace.reserveBytes(disk, directory) / 2)
-                release();
+            if (disk.exists(path()) && disk.usableBytes(directory) < reserveBytes() / RELEASE_SHARE) release();
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("could not measure the disk");
         }
+    }
+
+    private long reserveBytes() throws IOException {
+        return new SpaceLimits(disk.totalBytes(directory), 0).reserveBytes();
     }
 
     private void fill(long sizeBytes) throws IOException {

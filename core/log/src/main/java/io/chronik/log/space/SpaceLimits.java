@@ -1,0 +1,64 @@
+package io.chronik.log.space;
+
+/// The thresholds of one disk, in free bytes. A file system that reports no size has none, and is full when a write
+/// fails.
+///
+/// @param compactedSegmentBytes the largest segment of a compacted log
+public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
+    private static final int RESERVE_SHARE = 32;
+    private static final long MAX_RESERVE_BYTES = 64L << 20;
+    private static final int LOW_SHARE = 5;
+    private static final long MAX_LOW_BYTES = 2L << 30;
+    private static final int MARGIN_SHARE = 8;
+
+    /// For internal topics, the metadata and checkpoints.
+    public long reserveBytes() {
+        return Math.min(MAX_RESERVE_BYTES, totalBytes / RESERVE_SHARE);
+    }
+
+    /// A compacted log rolls its segments at this size at the latest, because compaction needs room for one.
+    public long maxCompactedSegmentBytes() {
+        return totalBytes == 0 ? Long.MAX_VALUE : totalBytes / RESERVE_SHARE;
+    }
+
+    /// What is kept free for a compaction's output, beside the reserve.
+    long compactionBytes() {
+        return totalBytes == 0 ? 0 : Math.min(compactedSegmentBytes, maxCompactedSegmentBytes());
+    }
+
+    /// What `writer` must leave free.
+    public long floorBytes(Writer writer) {
+        return switch (writer) {
+            case COMPACTION -> reserveBytes() / 4;
+            case INTERNAL -> compactionBytes() + reserveBytes() / 2;
+            case RECORDS -> compactionBytes() + reserveBytes();
+            case BACKGROUND -> compactionBytes() + 2 * reserveBytes();
+            case SEARCH_INDEX, CACHE -> withMargin(lowBytes());
+        };
+    }
+
+    /// What was given up for a mark grows again only above this, so that it is not rebuilt and deleted in turns.
+    static long withMargin(long markBytes) {
+        return markBytes + Math.min(markBytes / MARGIN_SHARE, Long.MAX_VALUE - markBytes);
+    }
+
+    /// Just before background work stops.
+    public long lastResortBytes() {
+        return floorBytes(Writer.BACKGROUND) + reserveBytes();
+    }
+
+    /// The mark of the caches, and by default of the trash.
+    public long lowBytes() {
+        return Math.max(lastResortBytes(), Math.min(MAX_LOW_BYTES, totalBytes / LOW_SHARE));
+    }
+
+    /// The mark of what goes early because nobody misses it.
+    public long fillingBytes() {
+        return totalBytes / 4;
+    }
+
+    /// The mark of held records. They must also take this much, or giving them up would not help.
+    public long heldBytes() {
+        return totalBytes / 10;
+    }
+}

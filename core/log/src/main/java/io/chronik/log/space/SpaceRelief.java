@@ -1,0 +1,219 @@
+package io.chronik.log.space;
+
+import io.chronik.log.space.YieldOrder.Standing;
+import io.chronik.log.space.YieldOrder.Step;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// The half of a [DiskSpace] that frees space: it measures the users, and carries out the [YieldOrder]. One thread at a
+/// time calls [#check]; the other methods are thread-safe. All may block on the disk.
+public final class SpaceRelief {
+    private static final Logger LOG = LoggerFactory.getLogger(SpaceRelief.class);
+
+    /// The next check comes before writers can use up the headroom at this rate.
+    private static final long FASTEST_BYTES_PER_MS = 1 << 20;
+
+    private static final long MIN_PAUSE_MS = 1_000;
+    private static final long MAX_PAUSE_MS = 5_000;
+
+    /// Some file systems report freed blocks late.
+    private static final long SETTLE_MS = 250;
+
+    private static final long RETENTION_MS = 10_000;
+    private static final long REMEMBER_MS = 3_600_000;
+    private static final long STUCK_MS = 60_000;
+    private static final long NEVER = Long.MIN_VALUE / 2;
+
+    private record Registered(SpaceUse use, SpaceUser user) {}
+
+    /// The user that is being asked to yield, and has not had less to give since `sinceMs`.
+    private record Asked(SpaceUse use, SpaceUser user, long yieldableBytes, long sinceMs) {}
+
+    private final DiskSpace space;
+    private final List<Registered> users = new CopyOnWriteArrayList<>();
+
+    /// The users that have claimed to have something to give for a minute, and have given nothing. They would keep a
+    /// full disk full. Only those are passed over whose yielding loses nothing.
+    private final Map<SpaceUser, Long> passedOver = new ConcurrentHashMap<>();
+
+    private volatile Runnable retention = () -> {};
+    /// Valid until the next check.
+    private volatile @Nullable YieldOrder measured;
+
+    private volatile Optional<SpaceUse> stuck = Optional.empty();
+    private volatile long highestMarkBytes;
+    private volatile long cacheMarkBytes;
+    private volatile long indexMarkBytes;
+
+    // Owned by the thread that checks.
+    private final Map<Registered, Long> shortAtMs = new HashMap<>();
+    private long freedMs = NEVER;
+    private long retainedMs = NEVER;
+    private @Nullable Asked asked;
+
+    SpaceRelief(DiskSpace space) {
+        this.space = space;
+    }
+
+    public synchronized void register(SpaceUse use, SpaceUser user) {
+        users.add(new Registered(use, user));
+        users.sort(Comparator.comparing(Registered::use));
+    }
+
+    /// `check` starts a retention check. While the disk is low, that runs often, and before anything is lost.
+    public void applyRetentionWith(Runnable check) {
+        retention = check;
+    }
+
+    /// Makes the next kind yield if the disk is short. Returns the longest pause before the next call.
+    public long check(long nowMs) {
+        measured = null;
+        DiskSpace.Usage usage = space.onCheck(nowMs);
+        SpaceLimits limits = space.limits(usage);
+        long markBytes = updateMarks(limits, nowMs);
+        if (usage.usableBytes() >= markBytes) {
+            onAsked(Optional.empty(), 0, nowMs);
+            return Math.clamp((usage.usableBytes() - markBytes) / FASTEST_BYTES_PER_MS, MIN_PAUSE_MS, MAX_PAUSE_MS);
+        }
+        YieldOrder order = measure();
+        if (isAnyFreeing()) freedMs = nowMs;
+        if (nowMs - freedMs < SETTLE_MS) return SETTLE_MS;
+        Optional<Step> next = order.next();
+        remember(order, nowMs);
+        var _ = updateMarks(limits, nowMs);
+        onAsked(next, order.first().map(Standing::yieldableBytes).orElse(0L), nowMs);
+        boolean isLow = order.freeBytes() < limits.lowBytes()
+                || next.filter(step -> step.use().isLoss()).isPresent();
+        if (isLow && nowMs - retainedMs >= RETENTION_MS) {
+            retainedMs = nowMs;
+            retention.run();
+        } else if (next.isPresent()) next.get().user().free(next.get().bytes());
+        else return MIN_PAUSE_MS;
+        freedMs = nowMs;
+        return SETTLE_MS;
+    }
+
+    /// Returns the free space below which a check has anything to do.
+    private long updateMarks(SpaceLimits limits, long nowMs) {
+        shortAtMs.values().removeIf(atMs -> nowMs - atMs > REMEMBER_MS);
+        long highest = Math.max(limits.lowBytes(), space.waiting().wantedBytes(limits.totalBytes()));
+        long ofCaches = 0;
+        long ofIndexes = 0;
+        for (Registered each : users) {
+            long markBytes = each.user.minFreeBytes(limits);
+            highest = Math.max(highest, markBytes);
+            if (!shortAtMs.containsKey(each)) continue;
+            if (each.use.compareTo(SpaceUse.CACHES) > 0) ofCaches = Math.max(ofCaches, markBytes);
+            if (each.use.compareTo(SpaceUse.SEARCH_INDEXES) > 0) ofIndexes = Math.max(ofIndexes, markBytes);
+        }
+        highestMarkBytes = highest;
+        cacheMarkBytes = ofCaches;
+        indexMarkBytes = ofIndexes;
+        return highest;
+    }
+
+    private void remember(YieldOrder order, long nowMs) {
+        for (Standing each : order.standings()) {
+            if (each.yieldableBytes() > 0 && each.minFreeBytes() > order.freeBytes())
+                shortAtMs.put(new Registered(each.use(), each.user()), nowMs);
+        }
+    }
+
+    private void onAsked(Optional<Step> step, long yieldableBytes, long nowMs) {
+        passedOver.values().removeIf(atMs -> nowMs - atMs > 2 * STUCK_MS);
+        Asked before = asked;
+        asked = null;
+        stuck = Optional.empty();
+        if (step.isEmpty()) return;
+        SpaceUse use = step.get().use();
+        SpaceUser user = step.get().user();
+        boolean isSame = before != null && before.user.equals(user);
+        if (!isSame && use.isLoss())
+            LOG.atWarn().addKeyValue("kind", use.label()).log("the disk is nearly full; giving up {}", use.text());
+        long sinceMs = before != null && isSame && yieldableBytes >= before.yieldableBytes ? before.sinceMs : nowMs;
+        asked = new Asked(use, user, yieldableBytes, sinceMs);
+        // A compaction can take hours, and a hold waits for its leader. Both report their own failures.
+        if (nowMs - sinceMs <= STUCK_MS || use == SpaceUse.UNCOMPACTED || use == SpaceUse.HELD) return;
+        if (use.isLoss()) stuck = Optional.of(use);
+        else passedOver.put(user, nowMs);
+    }
+
+    /// The free space is read last, so that it includes whatever the users have stopped counting.
+    private YieldOrder measure() {
+        SpaceLimits limits = space.limits();
+        List<Standing> standings = new ArrayList<>();
+        for (Registered each : users) {
+            long yieldableBytes = passedOver.containsKey(each.user) ? 0 : each.user.yieldableBytes(limits);
+            standings.add(new Standing(each.use, each.user, each.user.minFreeBytes(limits), yieldableBytes));
+        }
+        return new YieldOrder(
+                standings, space.expectedUsage().usableBytes(), space.waiting().wantedBytes(limits.totalBytes()));
+    }
+
+    private boolean isAnyFreeing() {
+        return users.stream().anyMatch(each -> each.user.isFreeing());
+    }
+
+    /// Whether all kinds before `use` have yielded. For a kind that decides by itself when it does.
+    public boolean hasReached(SpaceUse use) {
+        YieldOrder order = measured;
+        if (order == null) measured = order = measure();
+        return order.hasReached(use) && !isAnyFreeing();
+    }
+
+    /// Whether more of `use` would be kept at the moment. Ask it before an undo is promised.
+    public boolean wouldKeep(SpaceUse use) {
+        return measure().wouldKeep(use);
+    }
+
+    /// The kind that has been asked to yield for a minute, and has not.
+    public Optional<SpaceUse> stuck() {
+        return stuck;
+    }
+
+    /// The free space below which the users of `use` yield for their own sake.
+    public long minFreeBytes(SpaceUse use, SpaceLimits limits) {
+        return users.stream()
+                .filter(each -> each.use == use)
+                .mapToLong(each -> each.user.minFreeBytes(limits))
+                .max()
+                .orElse(0);
+    }
+
+    List<SpaceReport.Use> uses(SpaceLimits limits) {
+        List<SpaceReport.Use> uses = new ArrayList<>();
+        for (SpaceUse use : SpaceUse.values()) {
+            long sizeBytes = 0;
+            long yieldableBytes = 0;
+            for (Registered each : users) {
+                if (each.use != use) continue;
+                sizeBytes += each.user.sizeBytes();
+                yieldableBytes += each.user.yieldableBytes(limits);
+            }
+            uses.add(new SpaceReport.Use(use, sizeBytes, yieldableBytes, minFreeBytes(use, limits)));
+        }
+        return uses;
+    }
+
+    long highestMarkBytes() {
+        return highestMarkBytes;
+    }
+
+    /// The highest mark for which the files of `writer` would have had to go in the last hour.
+    long recentMarkBytes(Writer writer) {
+        return switch (writer) {
+            case CACHE -> cacheMarkBytes;
+            case SEARCH_INDEX -> indexMarkBytes;
+            case COMPACTION, INTERNAL, RECORDS, BACKGROUND -> 0;
+        };
+    }
+}

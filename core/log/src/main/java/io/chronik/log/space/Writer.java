@@ -1,0 +1,17 @@
+package io.chronik.log.space;
+
+/// Who writes. On a disk that fills, they stop from the last to the first. Only the metadata and small checkpoint
+/// files may take the rest.
+public enum Writer {
+    /// The output of a compaction, which frees more than it takes.
+    COMPACTION,
+    /// Internal topics and transaction markers.
+    INTERNAL,
+    /// Producers, links, and followers that are in sync.
+    RECORDS,
+    /// Work that can wait: a replica that catches up, a repair, a download, temporary files.
+    BACKGROUND,
+    SEARCH_INDEX,
+    /// Files that only make something faster.
+    CACHE
+}

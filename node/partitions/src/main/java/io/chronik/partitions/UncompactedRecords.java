@@ -1,0 +1,111 @@
+package io.chronik.partitions;
+
+import io.chronik.log.read.LogView;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.SpaceUser;
+import io.chronik.log.space.Writer;
+import io.chronik.partitions.holds.HeldBytes;
+import io.chronik.replication.Partition;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.WallClock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+
+/// Has the compacted logs of a disk that fills compacted early, whatever their dirty ratio. Thread-safe.
+final class UncompactedRecords implements SpaceUser {
+    /// One byte in this many must be dirty, which bounds what a compaction writes for each byte that it can free.
+    private static final int DIRTY_SHARE = 50;
+
+    /// Records that a compaction has had to leave, such as young or held ones, count again after this time.
+    private static final long RETRY_MS = 10_000;
+
+    private record Attempt(long endOffset, long atMs) {}
+
+    private record Dirty(Partition partition, long sizeBytes) {}
+
+    private final Supplier<List<Partition>> compacted;
+    private final DiskSpace space;
+    private final WallClock clock;
+    private final Map<Partition, Attempt> attempts = new ConcurrentHashMap<>();
+    private volatile Runnable compactNow = () -> {};
+
+    UncompactedRecords(Supplier<List<Partition>> compacted, DiskSpace space, WallClock clock) {
+        this.compacted = compacted;
+        this.space = space;
+        this.clock = clock;
+    }
+
+    /// `start` makes the compaction thread skip its pause.
+    void compactWith(Runnable start) {
+        compactNow = start;
+    }
+
+    @Override
+    public long sizeBytes() {
+        return compacted.get().stream()
+                .mapToLong(partition -> dirtyBytes(partition.view(), 0))
+                .sum();
+    }
+
+    /// Nothing while it is little beside the room that is left, so that a disk which stays this full is not compacted
+    /// all the time.
+    @Override
+    public long yieldableBytes(SpaceLimits limits) {
+        List<Dirty> dirty = dirty();
+        long sizeBytes = dirty.stream().mapToLong(Dirty::sizeBytes).sum();
+        boolean isUnderWay =
+                dirty.stream().anyMatch(each -> each.partition.compaction().isPressed());
+        long enoughBytes = Math.max(space.roomBytes(Writer.RECORDS) / 2, limits.reserveBytes() / 8);
+        return isUnderWay || sizeBytes >= enoughBytes ? sizeBytes : 0;
+    }
+
+    @Override
+    public long minFreeBytes(SpaceLimits limits) {
+        return limits.fillingBytes();
+    }
+
+    /// A compaction that is under way ends first, or the logs would roll again and again.
+    @Override
+    public void free(long bytes) {
+        List<Dirty> dirty = dirty();
+        if (dirty.stream().noneMatch(each -> each.partition.compaction().isPressed())) {
+            long sizeBytes = dirty.stream().mapToLong(Dirty::sizeBytes).sum();
+            for (Dirty each : dirty) if (each.sizeBytes >= sizeBytes / dirty.size() / 2) press(each.partition);
+        }
+        compactNow.run();
+    }
+
+    private void press(Partition partition) {
+        attempts.put(partition, new Attempt(partition.view().lastStableOffset(), clock.nowMs()));
+        PartitionMaintenance.onLane(partition, "could not start a compaction", () -> {
+            partition.compaction().press();
+            compactNow.run();
+        });
+    }
+
+    private List<Dirty> dirty() {
+        attempts.values().removeIf(attempt -> Math.abs(clock.nowMs() - attempt.atMs) > RETRY_MS);
+        List<Dirty> dirty = new ArrayList<>();
+        for (Partition partition : compacted.get()) {
+            Attempt last = attempts.get(partition);
+            boolean isPressed = partition.compaction().isPressed();
+            if (last != null && isPressed) attempts.put(partition, new Attempt(last.endOffset, clock.nowMs()));
+            PartitionView view = partition.view();
+            long sizeBytes = dirtyBytes(view, last == null || isPressed ? 0 : last.endOffset);
+            if (sizeBytes > 0 && (isPressed || sizeBytes >= view.log().sizeBytes() / DIRTY_SHARE))
+                dirty.add(new Dirty(partition, sizeBytes));
+        }
+        return dirty;
+    }
+
+    private static long dirtyBytes(PartitionView view, long fromOffset) {
+        LogView log = view.log();
+        if (view.tiered() || log.damaged()) return 0;
+        long dirtyOffset = Math.max(fromOffset, log.compactionLevel().dedupedEndOffset());
+        return HeldBytes.local(view, dirtyOffset, view.lastStableOffset());
+    }
+}
