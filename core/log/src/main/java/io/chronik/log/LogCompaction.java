@@ -9,17 +9,20 @@ import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.CompactionAbandoned;
 import io.chronik.log.cleaner.CompactionPolicy;
 import io.chronik.log.cleaner.CompactionSwap;
+import io.chronik.log.cleaner.KeyLists;
 import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SegmentCompaction;
 import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.segment.Segment;
+import io.chronik.log.space.ProducerBrake;
 import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,6 +45,8 @@ public final class LogCompaction {
     private final SegmentedLog log;
     private @Nullable SegmentCompaction running;
     private volatile boolean discarding;
+    /// Null before the first compaction, and after segments have got other records in another way.
+    private @Nullable KeyLists keyLists;
 
     private CleanerState state;
     private PurgeLimit limit = PurgeLimit.UNLIMITED;
@@ -121,6 +126,12 @@ public final class LogCompaction {
         return isPressed;
     }
 
+    /// How long the response to a producer's append of `bytes` should wait for compaction to free the disk. Any thread.
+    public long producerPauseMs(int bytes, LongSupplier clockMs) {
+        ProducerBrake brake = log.context.services().space().brake();
+        return brake.isOn() && isEnabled() ? brake.pauseMs(bytes, clockMs.getAsLong()) : 0;
+    }
+
     /// No compaction can begin at the moment.
     public void release() {
         if (running == null) isPressed = false;
@@ -146,7 +157,10 @@ public final class LogCompaction {
         List<Segment> due = due(policy);
         if (due.isEmpty()) return Optional.empty();
         int maxKeys = log.context.services().options().compactionKeys();
-        running = new SegmentCompaction(log.context.files(), log.view(), due, policy, log.history(), maxKeys, state);
+        if (keyLists == null) keyLists = new KeyLists(log.context.files());
+        keyLists.retain(log.segments.all());
+        running = new SegmentCompaction(
+                log.context.files(), keyLists, log.view(), due, policy, log.history(), maxKeys, state);
         savedBytes = 0;
         if (wasOvertaken) running.mergeNothing();
         return Optional.of(running);
@@ -356,6 +370,7 @@ public final class LogCompaction {
 
     void onProducersRebuilt() {
         rebuiltEndOffset = log.extent.end();
+        keyLists = null;
     }
 
     /// The log has got older records again, which may not be compacted.
@@ -390,6 +405,7 @@ public final class LogCompaction {
 
     /// A repair's swap has stored `next`.
     void onRepaired(CleanerState next) {
+        keyLists = null;
         state = next;
     }
 

@@ -6,6 +6,7 @@ import io.chronik.log.config.LogSettings;
 import io.chronik.log.config.LogSettings.Durability;
 import io.chronik.log.disk.Disk.DiskFile;
 import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.SegmentFile;
 import io.chronik.log.file.Tail;
 import io.chronik.log.file.Tails;
@@ -346,6 +347,7 @@ final class LogSegments {
         context.disk().delete(segment.file().path());
         segment.file().retire();
         indexes.files().delete(segment.baseOffset());
+        context.disk().delete(context.directory().file(segment.baseOffset(), PartitionDirectory.KEYS_SUFFIX));
     }
 
     /// Replaces `sources`, which are adjacent, with the outputs of `swap`, which is decided. It can be repeated after a

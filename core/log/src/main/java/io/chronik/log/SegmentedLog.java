@@ -346,7 +346,10 @@ final class SegmentedLog implements PartitionLog {
     @Override
     public void roll() {
         Segment last = segments.last();
-        if (isBroken() || last == null || last.isEmpty() || !last.isOpen()) return;
+        if (isBroken()
+                || last == null
+                || last.isEmpty()
+                || segments.complete().size() == segments.all().size()) return;
         segments.roll();
         publish();
     }

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
+import io.chronik.log.batch.EndMarker;
+import io.chronik.log.config.LogSettings;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
@@ -14,6 +16,8 @@ import io.chronik.log.space.Writer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 
 class FullDiskTest {
@@ -41,6 +45,36 @@ class FullDiskTest {
         assertThat(LogFailure.of("append", full).diskFull()).isTrue();
         disk.capacity(40 * MIB);
         room.take(Writer.RECORDS, MIB);
+    }
+
+    @Test
+    void internalTopicsAndMarkersAreWrittenWhenRecordsAreNot() throws IOException {
+        // Given
+        disk.capacity(32 * MIB);
+        PartitionLog orders = logs.open(LogSettings.defaults());
+        PartitionLog offsets =
+                logs.open(new TopicIdPartition(new Uuid(1, 1), 0, "__consumer_offsets"), LogSettings.defaults());
+        disk.foreignBytes(32 * MIB - 900_000);
+
+        // Then
+        assertThatThrownBy(() -> orders.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.CLIENT, 1_000))
+                .isInstanceOf(LogFailure.class);
+        assertThat(orders.appendFailure()).get().asString().contains("the disk is full");
+        assertThat(offsets.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.COORDINATOR, 1_000))
+                .isInstanceOf(AppendResult.Appended.class);
+        assertThat(orders.appendMarker(new EndMarker(7, (short) 0, 0, true), 0, 0, 1_000))
+                .isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @Test
+    void aCopyStopsBeforeProducersDo() {
+        disk.capacity(32 * MIB);
+        PartitionLog log = logs.open(LogSettings.defaults());
+        disk.foreignBytes(30 * MIB);
+
+        assertThatThrownBy(() -> log.requireRoomToCatchUp(1_000)).hasMessageContaining("the copy of orders-3 waits");
+        assertThat(log.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.CLIENT, 1_000))
+                .isInstanceOf(AppendResult.Appended.class);
     }
 
     private void fill(Path path) throws IOException {

@@ -190,6 +190,10 @@ public final class SimulatedDisk implements Disk {
         foreignBytes = bytes;
     }
 
+    public long foreignBytes() {
+        return foreignBytes;
+    }
+
     /// Files that are written from now on are modified then.
     public void time(long timeMs) {
         nowMs = timeMs;

@@ -183,6 +183,10 @@ public final class TestLogs {
         return services.closedLogs();
     }
 
+    public DiskSpace space() {
+        return services.space();
+    }
+
     public Tails tails() {
         return services.tails();
     }

@@ -43,6 +43,7 @@ import org.slf4j.event.Level;
 final class Following implements ReplicaRole {
     private static final Logger LOG = LoggerFactory.getLogger(Following.class);
     private static final long RETRY_FETCH_MS = 100;
+    private static final long RETRY_FULL_MS = 300;
     private static final long RETRY_APPEND_MS = 1_000;
     private static final long NO_FETCH = 0;
 
@@ -77,6 +78,7 @@ final class Following implements ReplicaRole {
 
     private boolean isReportSent;
     private boolean isFailing;
+    private boolean hasMetFullDisk;
     private long reportedMs = Long.MIN_VALUE / 2;
     /// Until the leader says more, only what is overdue may be purged.
     private PurgeLimit purgeLimit = new PurgeLimit(0, Long.MAX_VALUE, 0);
@@ -242,12 +244,14 @@ final class Following implements ReplicaRole {
                 case FetchResult.Failed failed -> fetchLater(RETRY_FETCH_MS);
             }
         } catch (LogFailure failure) {
-            LOG.atLevel(isFailing ? Level.DEBUG : Level.WARN)
+            LOG.atLevel(failure.diskFull() && hasMetFullDisk ? Level.DEBUG : Level.WARN)
                     .addKeyValue("partition", replica.id)
                     .setCause(failure)
                     .log("a follower could not write to its log; retrying");
+            // A disk that a copy has just filled often has room again at once.
+            fetchLater(failure.diskFull() && !isFailing ? RETRY_FULL_MS : RETRY_APPEND_MS);
+            hasMetFullDisk |= failure.diskFull();
             isFailing = true;
-            fetchLater(RETRY_APPEND_MS);
         }
         replica.publish();
     }

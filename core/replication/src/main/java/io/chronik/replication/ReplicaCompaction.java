@@ -6,6 +6,7 @@ import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SettledOffset;
 import io.chronik.log.read.LogView;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 
 /// The compactions of one replica, and its part in the agreement on when tombstones and transaction markers go
 /// (`docs/design/log.md`). Each follower reports how far it is compacted in a fetch, and the leader responds with the
@@ -18,12 +19,14 @@ public final class ReplicaCompaction {
     private static final long MAX_IDLE_MS = 3_600_000;
 
     private final ReplicaState replica;
+    private final LongSupplier clockMs;
     private final SettledOffset settled = new SettledOffset();
     /// A follower has fetched whatever it could purge, so it needs no agreement for what is overdue.
     private volatile PurgeLimit forFollowers = new PurgeLimit(0, Long.MAX_VALUE, 0);
 
     ReplicaCompaction(ReplicaState replica) {
         this.replica = replica;
+        this.clockMs = replica.lane::nowMs;
     }
 
     /// See [LogCompaction#isEnabled]. Any thread.
@@ -79,6 +82,11 @@ public final class ReplicaCompaction {
     /// Any thread.
     public boolean isPressed() {
         return replica.log.compaction().isPressed();
+    }
+
+    /// See [LogCompaction#producerPauseMs]. Any thread.
+    public long producerPauseMs(int bytes) {
+        return replica.log.compaction().producerPauseMs(bytes, clockMs);
     }
 
     /// See [LogCompaction#failure]. Any thread.

@@ -5,12 +5,12 @@ import io.chronik.log.Quarantine.Entry;
 import io.chronik.log.Quarantine.SegmentFile;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.read.LogView;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.space.SpaceLimits;
 import io.chronik.log.space.SpaceRelief;
 import io.chronik.log.space.SpaceUse;
 import io.chronik.log.space.SpaceUser;
 import io.chronik.metadata.PartitionImage;
-import io.chronik.replication.ReadOnlyReplica;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,12 +28,13 @@ record QuarantinedReplicas(
         int nodeId,
         Quarantine quarantine,
         Function<StoredPartition, Optional<PartitionImage>> assigned,
-        Function<StoredPartition, Optional<? extends ReadOnlyReplica>> open) {
+        Function<StoredPartition, Optional<LogView>> open) {
     private static final Logger LOG = LoggerFactory.getLogger(QuarantinedReplicas.class);
 
-    void registerIn(SpaceRelief relief) {
+    void registerIn(DiskSpace space) {
+        SpaceRelief relief = space.relief();
         relief.register(SpaceUse.OLD_COPIES, new Files(this, true, SpaceLimits::fillingBytes));
-        relief.register(SpaceUse.QUARANTINE, new Files(this, false, SpaceLimits::lastResortBytes));
+        relief.register(SpaceUse.QUARANTINE, new Files(this, false, space::standstillBytes));
     }
 
     /// But not the files of a replica whose new copy is not in sync yet.
@@ -60,8 +61,7 @@ record QuarantinedReplicas(
     /// The segments of `entry` that end at or below it are superseded.
     private long copiedEndOffset(Entry entry) {
         if (!entry.isWhole() || !quarantine.isReplaceable(entry)) return -1;
-        LogView log =
-                open.apply(entry.partition()).map(copy -> copy.view().log()).orElse(null);
+        LogView log = open.apply(entry.partition()).orElse(null);
         if (log == null || log.damaged()) return -1;
         return isIncomplete(entry) ? log.durableEndOffset() : Long.MAX_VALUE;
     }

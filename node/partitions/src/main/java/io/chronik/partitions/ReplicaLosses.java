@@ -23,8 +23,10 @@ public final class ReplicaLosses {
                 host.nodeId(),
                 host.store().quarantine(),
                 stored -> offline.idOf(stored).flatMap(offline::assigned),
-                stored -> offline.idOf(stored).map(open::get));
-        quarantined.registerIn(host.store().space().relief());
+                stored -> offline.idOf(stored)
+                        .map(open::get)
+                        .map(copy -> copy.view().log()));
+        quarantined.registerIn(host.store().space());
     }
 
     /// Starts reporting lost replicas through `report`. Call it once this node's registration is in the image.

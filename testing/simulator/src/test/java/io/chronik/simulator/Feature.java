@@ -6,6 +6,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.features.Absences;
 import io.chronik.simulator.features.Calendar;
 import io.chronik.simulator.features.CompactedTopics;
+import io.chronik.simulator.features.FullDisks;
 import io.chronik.simulator.features.Growth;
 import io.chronik.simulator.features.LostMajority;
 import io.chronik.simulator.features.NewReplicas;
@@ -35,6 +36,7 @@ public enum Feature {
     TRASH(15, TrashOperator::new),
     ABSENCES(45, Absences::new),
     UNCLEAN_ELECTIONS(12, UncleanElections::new),
+    FULL_DISKS(15, FullDisks::new),
     CALENDAR(2, Calendar::new),
     UPGRADE(30, Upgrade::new),
     BAD_MACHINE(25, Cluster::badMachine),
@@ -57,8 +59,17 @@ public enum Feature {
             case LINK -> List.of(TIERS, QUEUE);
             case UNCLEAN_ELECTIONS -> List.of(TIERS, QUEUE, LINK);
             case CALENDAR ->
-                List.of(MEMBERS, TIERS, QUEUE, LINK, COMPACTION, POLICY_CHANGES, ABSENCES, UNCLEAN_ELECTIONS);
-            case RECOVERY -> List.of(TIERS, LINK, TRASH, UNCLEAN_ELECTIONS, CALENDAR, BAD_MACHINE);
+                List.of(
+                        MEMBERS,
+                        TIERS,
+                        QUEUE,
+                        LINK,
+                        COMPACTION,
+                        POLICY_CHANGES,
+                        ABSENCES,
+                        UNCLEAN_ELECTIONS,
+                        FULL_DISKS);
+            case RECOVERY -> List.of(TIERS, LINK, TRASH, UNCLEAN_ELECTIONS, FULL_DISKS, CALENDAR, BAD_MACHINE);
             default -> List.of();
         };
     }

@@ -27,6 +27,7 @@ public enum Preset {
     BALANCING(4_500, 25),
     TRASH(3_000, 36),
     UNCLEAN(3_000, 60),
+    SPACE(4_000, 60),
     RECOVERY(1_500, 50);
 
     final int faultsMs;
@@ -90,6 +91,8 @@ public enum Preset {
                         40,
                         Feature.TRASH,
                         15);
+            case SPACE ->
+                Map.of(Feature.FULL_DISKS, 100, COMPACTION, 70, TRANSACTIONS, 25, Feature.TIERS, 15, ABSENCES, 30);
             case RECOVERY -> Map.of(Feature.RECOVERY, 100, GROUPS, 20, TRANSACTIONS, 20);
         };
         return odds.getOrDefault(feature, 0);

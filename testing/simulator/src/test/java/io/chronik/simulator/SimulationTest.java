@@ -41,6 +41,7 @@ class SimulationTest {
             case BALANCING -> List.of(Milestone.MOVED_UNDER_FAULTS);
             case TRASH -> List.of(Milestone.UNDELETED, Milestone.PURGED, Milestone.MARKER_MISSED_IN_TRASH);
             case UNCLEAN -> List.of(Milestone.UNCLEAN_ELECTION);
+            case SPACE -> List.of(Milestone.DISK_FULL, Milestone.LESSER_YIELDED, Milestone.HELD_YIELDED);
             case RECOVERY ->
                 List.of(
                         RecoveredPartition.Status.IN_SYNC,

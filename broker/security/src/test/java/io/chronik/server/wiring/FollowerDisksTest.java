@@ -5,6 +5,9 @@ import static org.awaitility.Awaitility.await;
 
 import io.chronik.api.records.HoldSource;
 import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.SpaceUse;
+import io.chronik.log.space.SpaceUser;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.holds.FollowerDisks;
 import io.chronik.partitions.holds.Holds;
@@ -15,6 +18,7 @@ import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
 import io.chronik.server.TestCluster;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -37,6 +41,7 @@ class FollowerDisksTest implements HoldSource {
     @SuppressWarnings("NullAway.Init")
     private static TestCluster cluster;
 
+    private final List<DiskSpace> spaces = new ArrayList<>();
     private final List<Holds> holds = List.of(holdsOf(1), holdsOf(2), holdsOf(3));
     private long diskBytes = 1_000_000;
     private List<Integer> fullNodes = List.of(3);
@@ -79,6 +84,28 @@ class FollowerDisksTest implements HoldSource {
                 .singleElement()
                 .asString()
                 .contains("jobs-0", "the disk of node 3 is nearly full");
+    }
+
+    @Test
+    void noHoldYieldsToTheDiskOfAFollowerThatHasSomethingLesser() {
+        spaces.get(2).relief().register(SpaceUse.TRASH, new SpaceUser() {
+            @Override
+            public long sizeBytes() {
+                return 1;
+            }
+
+            @Override
+            public long minFreeBytes(SpaceLimits limits) {
+                return 0;
+            }
+
+            @Override
+            public void free(long bytes) {}
+        });
+
+        exchange(1, 2);
+
+        assertThat(clear(1)).isZero();
     }
 
     @Test
@@ -163,10 +190,9 @@ class FollowerDisksTest implements HoldSource {
     }
 
     private Holds holdsOf(int node) {
-        Holds own = new Holds(
-                () -> nowMs,
-                new DiskSpace(() -> new DiskSpace.Usage(fullNodes.contains(node) ? freeBytes : diskBytes, diskBytes)),
-                Runnable::run);
+        spaces.add(
+                new DiskSpace(() -> new DiskSpace.Usage(fullNodes.contains(node) ? freeBytes : diskBytes, diskBytes)));
+        Holds own = new Holds(() -> nowMs, spaces.getLast(), Runnable::run);
         own.register(this);
         return own;
     }

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.BitSet;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.RecordBatch;
+import org.jspecify.annotations.Nullable;
 
 /// Decides which records of a batch survive compaction.
 ///
@@ -49,6 +50,7 @@ final class CompactionFilter {
     private long segmentLastOffset = -1;
     private FirstExpiry firstExpiry = FirstExpiry.NONE;
     private long purgedEndOffset;
+    private KeyLists.@Nullable Draft keyList;
 
     CompactionFilter(
             KeyScan keys,
@@ -72,9 +74,10 @@ final class CompactionFilter {
         transactions.enter(source);
     }
 
-    /// The batch that ends at `lastOffset` is the last one of the output segment.
-    void keepBatchEndingAt(long lastOffset) {
+    /// Call before the sources of an output segment, whose last batch ends at `lastOffset`.
+    void beginOutput(long lastOffset, KeyLists.Draft keys) {
         segmentLastOffset = lastOffset;
+        keyList = keys;
     }
 
     /// The records of a batch that survive, and what is needed to write them.
@@ -162,6 +165,7 @@ final class CompactionFilter {
                     continue;
                 }
                 records.set(i);
+                if (keyList != null) keyList.onKept(newest.foundHash(), cursor.hasValue());
                 if (!cursor.hasValue()) {
                     tombstones = true;
                     needsHorizon |= mayHaveLostAValue(batch, slot) || !BatchHeader.hasDeleteHorizon(batch, 0);

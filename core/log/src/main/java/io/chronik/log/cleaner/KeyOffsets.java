@@ -36,6 +36,7 @@ final class KeyOffsets {
     private final int[] counts = new int[TABLES];
     private int count;
     private long replacedEndOffset;
+    private long foundHash;
 
     KeyOffsets(int limit) {
         this.limit = limit;
@@ -116,9 +117,26 @@ final class KeyOffsets {
     /// The slot of the key that was just fed. It is valid until the next [#put]. Unknown keys share slots.
     int find() {
         long keyHigh = hash(HIGH, high);
+        foundHash = keyHigh;
         int index = indexOfFed(keyHigh);
         skip();
         return index * TABLES + tableOf(keyHigh);
+    }
+
+    /// One of the two hashes of the key of the last [#find]. It is the same in all maps of this process.
+    long foundHash() {
+        return foundHash;
+    }
+
+    /// False if no key has this [#foundHash].
+    boolean mayHave(long keyHigh) {
+        byte[] tagged = tags[tableOf(keyHigh)];
+        int index = (int) Math.unsignedMultiplyHigh(keyHigh, tagged.length);
+        while (tagged[index] != 0) {
+            if (tagged[index] == tagOf(keyHigh) && tables[tableOf(keyHigh)][index * SLOT_LONGS] == keyHigh) return true;
+            if (++index == tagged.length) index = 0;
+        }
+        return false;
     }
 
     /// The newest offset of the slot's key, or -1 if that key is unknown.

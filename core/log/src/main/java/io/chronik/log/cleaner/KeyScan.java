@@ -22,6 +22,7 @@ final class KeyScan {
 
     private final SourceReader reader;
     private final List<Segment> sources;
+    private final KeyLists lists;
     private final CompactionPolicy policy;
 
     private long fromOffset;
@@ -34,7 +35,8 @@ final class KeyScan {
     private boolean hasFoundExpired;
     private boolean hasLeftExpired;
 
-    KeyScan(SourceReader reader, List<Segment> sources, CompactionPolicy policy, int maxKeys) {
+    KeyScan(SourceReader reader, List<Segment> sources, KeyLists lists, CompactionPolicy policy, int maxKeys) {
+        this.lists = lists;
         this.reader = reader;
         this.sources = sources;
         this.policy = policy;
@@ -49,6 +51,11 @@ final class KeyScan {
 
     boolean hasLeftExpired() {
         return hasLeftExpired;
+    }
+
+    /// Whether the compaction is known to change nothing in `source`.
+    boolean leavesAlone(Segment source) {
+        return lists.lacksAll(source, newest) && !replaced.hasAnyIn(source.baseOffset(), source.nextOffset());
     }
 
     /// If the compacted part `mayHaveExpired` tombstones, each pass maps their keys first. The last map thus has every
@@ -66,7 +73,7 @@ final class KeyScan {
     private boolean mapKeys(boolean readsCompacted) throws IOException {
         TransactionSweep transactions = new TransactionSweep(reader.log());
         for (Segment source : sources) {
-            if (source.nextOffset() <= fromOffset && !readsCompacted) continue;
+            if (source.nextOffset() <= fromOffset && (!readsCompacted || lists.has(source))) continue;
             if (!reader.walk(source, transactions::enter, batch -> collect(batch, transactions))) return false;
         }
         endOffset = sources.getLast().nextOffset();
@@ -118,6 +125,7 @@ final class KeyScan {
         long toOffset = Math.max(fromOffset, newest.replacedEndOffset());
         for (Segment source : sources) {
             if (source.baseOffset() >= toOffset) break;
+            if (lists.lacksAll(source, newest)) continue;
             if (!reader.walk(source, _ -> {}, batch -> BatchHeader.baseOffset(batch, 0) >= toOffset || mark(batch)))
                 return false;
         }

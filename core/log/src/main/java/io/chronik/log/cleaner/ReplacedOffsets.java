@@ -40,6 +40,17 @@ final class ReplacedOffsets {
         return bits != null && bits.get((int) (offset % PAGE_OFFSETS));
     }
 
+    /// Whether it has any offset in [fromOffset, toOffset).
+    boolean hasAnyIn(long fromOffset, long toOffset) {
+        for (Map.Entry<Long, BitSet> each : pages.entrySet()) {
+            long baseOffset = each.getKey() * PAGE_OFFSETS;
+            if (baseOffset >= toOffset || baseOffset + PAGE_OFFSETS <= fromOffset) continue;
+            int next = each.getValue().nextSetBit((int) Math.max(0, fromOffset - baseOffset));
+            if (next >= 0 && baseOffset + next < toOffset) return true;
+        }
+        return false;
+    }
+
     private @Nullable BitSet pageOf(long offset) {
         if (offset / PAGE_OFFSETS != pageIndex) {
             pageIndex = offset / PAGE_OFFSETS;

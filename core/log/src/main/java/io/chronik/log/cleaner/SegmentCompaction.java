@@ -59,7 +59,9 @@ public final class SegmentCompaction implements Compaction {
     private final LogHistory history;
     private final CleanerState first;
     private final int maxKeys;
+    private final KeyLists lists;
     private final List<Metadata> outputs = new ArrayList<>();
+    private final List<KeyLists.Listed> newLists = new ArrayList<>();
 
     private long cleanEndOffset;
     private boolean merges = true;
@@ -104,6 +106,7 @@ public final class SegmentCompaction implements Compaction {
     /// `sources` are the first segments of `log`. The output keeps the headers that rebuild `history`.
     public SegmentCompaction(
             LogFiles files,
+            KeyLists lists,
             LogView log,
             List<Segment> sources,
             CompactionPolicy policy,
@@ -111,6 +114,7 @@ public final class SegmentCompaction implements Compaction {
             int maxKeys,
             CleanerState before) {
         this.files = files;
+        this.lists = lists;
         this.log = log;
         this.sources = List.copyOf(sources);
         this.policy = policy;
@@ -161,6 +165,7 @@ public final class SegmentCompaction implements Compaction {
     /// The step's result is in the log. Returns whether another step follows.
     public boolean onApplied() {
         before = Objects.requireNonNull(after);
+        newLists.forEach(lists::add);
         hasNextStep = !isStopped && !Objects.requireNonNull(pass).groups.isEmpty();
         return hasNextStep;
     }
@@ -250,6 +255,7 @@ public final class SegmentCompaction implements Compaction {
         hasNextStep = false;
         after = null;
         outputs.clear();
+        newLists.clear();
         firstIndex = endIndex;
         try {
             if (pass == null) pass = scan(aroundFilter);
@@ -288,7 +294,8 @@ public final class SegmentCompaction implements Compaction {
     private Pass scan(UnaryOperator<BatchFilter> aroundFilter) throws IOException {
         SourceReader reader = new SourceReader(files, log, isUrgent);
         long offsets = sources.getLast().nextOffset() - sources.getFirst().baseOffset();
-        KeyScan keys = new KeyScan(reader, sources, policy, KeyBudget.keys(maxKeys, offsets, KeyBudget::freeHeapBytes));
+        KeyScan keys =
+                new KeyScan(reader, sources, lists, policy, KeyBudget.keys(maxKeys, offsets, KeyBudget::freeHeapBytes));
         keys.run(policy.nowMs() >= first.firstExpiry().horizonMs());
         cleanEndOffset = keys.endOffset();
         var keptHeaders = new KeptHeaders(history);
@@ -322,13 +329,29 @@ public final class SegmentCompaction implements Compaction {
 
     private void copy(Pass current, List<Segment> group) throws IOException {
         endIndex += group.size();
+        Segment source = group.getFirst();
+        if (group.size() == 1 && current.keys.leavesAlone(source)) {
+            // The swap would put the remains of an earlier attempt in the segment's place.
+            CompactionSwap.deleteCleaned(files, source.baseOffset());
+            outputs.add(source.metadata());
+            return;
+        }
+        try (KeyLists.Draft keys = lists.draft(group)) {
+            if (group.getLast().nextOffset() > cleanEndOffset) keys.giveUp();
+            outputs.add(rewrite(current, group, keys));
+            keys.finish(outputs.getLast()).ifPresent(newLists::add);
+        }
+    }
+
+    private Metadata rewrite(Pass current, List<Segment> group, KeyLists.Draft keys) throws IOException {
         long endOffset = group.getLast().nextOffset();
-        current.filter.keepBatchEndingAt(endOffset - 1);
+        current.filter.beginOutput(endOffset - 1, keys);
         Consumer<Segment> onEntered = source -> {
             current.filter.enter(source);
             current.check.enter(source, endOffset);
         };
         BatchFilter checked = batch -> {
+            keys.onBatch(batch);
             ByteBuffer left = current.batches.apply(batch);
             current.check.check(batch, left);
             return left;
@@ -336,7 +359,7 @@ public final class SegmentCompaction implements Compaction {
         GroupRewrite rewrite = new GroupRewrite(current.reader, group, onEntered, checked);
         long earlierBytes = writtenBytes;
         try {
-            outputs.add(rewrite.run(policy.settings(), this::takeRoom));
+            return rewrite.run(policy.settings(), this::takeRoom);
         } catch (IOException e) {
             if (LogFailure.of("compaction", e).diskFull())
                 failure = new Failure(SystemError.describe(e), 1 + rewrite.expectedBytes(writtenBytes - earlierBytes));

@@ -37,7 +37,10 @@ public final class PartitionDirectory {
     public static final String TIME_INDEX_SUFFIX = ".timeindex";
     public static final String ABORTED_INDEX_SUFFIX = ".txnindex";
 
-    /// Of all files of one segment.
+    /// Like all names with this ending, it is deleted when the log is opened.
+    public static final String KEYS_SUFFIX = ".keys.tmp";
+
+    /// Of the lasting files of one segment.
     public static final List<String> SEGMENT_SUFFIXES =
             List.of(LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX, ABORTED_INDEX_SUFFIX);
 

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class DiskSpace {
     private static final long ASK_AFTER_BYTES = 16L << 20;
     private static final long AMPLE_BYTES = 1L << 30;
+    private static final long STANDSTILL_MS = 3_000;
 
     /// The free and total bytes of a file system.
     public record Usage(long usableBytes, long totalBytes) {
@@ -33,6 +34,7 @@ public final class DiskSpace {
     private final Volume volume;
     private final SpaceRelief relief = new SpaceRelief(this);
     private final WaitingWork waiting = new WaitingWork();
+    private final ProducerBrake brake = new ProducerBrake();
 
     /// How many bytes may be written before the free space is queried again.
     private final AtomicLong grantedBytes = new AtomicLong();
@@ -64,6 +66,10 @@ public final class DiskSpace {
 
     public SpaceRelief relief() {
         return relief;
+    }
+
+    public ProducerBrake brake() {
+        return brake;
     }
 
     // ---- Measuring ----
@@ -195,6 +201,13 @@ public final class DiskSpace {
         return waiting.all();
     }
 
+    /// The floor of background work, or a little more if work has waited there for some seconds. A mark for what should
+    /// go only when nothing else lets that work continue.
+    public long standstillBytes(SpaceLimits limits) {
+        long floorBytes = limits.floorBytes(Writer.BACKGROUND);
+        return Math.clamp(waiting.lastingBytes(nowMs - STANDSTILL_MS), floorBytes, floorBytes + ASK_AFTER_BYTES);
+    }
+
     /// Rounded up.
     public static String text(long bytes) {
         if (bytes >= 10L << 30) return Math.ceilDiv(bytes, 1L << 30) + " GiB";
@@ -251,6 +264,7 @@ public final class DiskSpace {
         // Another program may have taken what was granted.
         if (roomBytes(Writer.BACKGROUND, usage) < 2 * ASK_AFTER_BYTES) grantedBytes.set(0);
         lastRoomBytes = roomBytes(Writer.RECORDS, usage);
+        brake.onCheck(lastRoomBytes, checkMs);
         waiting.retain(usage.usableBytes, checkMs);
         return usage;
     }

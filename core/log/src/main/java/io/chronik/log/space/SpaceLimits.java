@@ -9,6 +9,7 @@ public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
     private static final long MAX_RESERVE_BYTES = 64L << 20;
     private static final int LOW_SHARE = 5;
     private static final long MAX_LOW_BYTES = 2L << 30;
+    private static final int JOURNAL_SHARE = 6;
     private static final int MARGIN_SHARE = 8;
 
     /// For internal topics, the metadata and checkpoints.
@@ -19,6 +20,11 @@ public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
     /// A compacted log rolls its segments at this size at the latest, because compaction needs room for one.
     public long maxCompactedSegmentBytes() {
         return totalBytes == 0 ? Long.MAX_VALUE : totalBytes / RESERVE_SHARE;
+    }
+
+    /// The commit journal is never given back, so it is not for a small disk.
+    public long maxJournalBytes() {
+        return totalBytes == 0 ? Long.MAX_VALUE : totalBytes / JOURNAL_SHARE;
     }
 
     /// What is kept free for a compaction's output, beside the reserve.

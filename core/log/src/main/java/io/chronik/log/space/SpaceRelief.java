@@ -85,9 +85,11 @@ public final class SpaceRelief {
             return Math.clamp((usage.usableBytes() - markBytes) / FASTEST_BYTES_PER_MS, MIN_PAUSE_MS, MAX_PAUSE_MS);
         }
         YieldOrder order = measure();
+        Optional<Step> next = order.next();
+        if (next.filter(step -> step.use() == SpaceUse.UNCOMPACTED).isPresent())
+            space.brake().onPressed(nowMs);
         if (isAnyFreeing()) freedMs = nowMs;
         if (nowMs - freedMs < SETTLE_MS) return SETTLE_MS;
-        Optional<Step> next = order.next();
         remember(order, nowMs);
         var _ = updateMarks(limits, nowMs);
         onAsked(next, order.first().map(Standing::yieldableBytes).orElse(0L), nowMs);

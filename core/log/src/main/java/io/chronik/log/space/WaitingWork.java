@@ -36,6 +36,15 @@ public final class WaitingWork {
         return List.copyOf(waits.values());
     }
 
+    /// The most free space that any has needed since `sinceMs`.
+    long lastingBytes(long sinceMs) {
+        return waits.values().stream()
+                .filter(wait -> wait.sinceMs <= sinceMs)
+                .mapToLong(Wait::freeBytes)
+                .max()
+                .orElse(0);
+    }
+
     /// The most that any of them needs free, among those that a disk of `totalBytes` could satisfy.
     long wantedBytes(long totalBytes) {
         return waits.values().stream()

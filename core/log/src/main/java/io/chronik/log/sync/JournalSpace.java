@@ -19,8 +19,8 @@ record JournalSpace(Disk disk, DiskSpace space, Path path) {
 
     /// Durably creates the file. It appears only when it is complete.
     void create(int sizeBytes) throws IOException {
-        // It only makes commits faster, and is never given back.
-        if (space.roomBytes(Writer.CACHE) < sizeBytes) throw new DiskFull("no room for " + path);
+        if (space.roomBytes(Writer.CACHE) < sizeBytes
+                || sizeBytes > space.limits().maxJournalBytes()) throw new DiskFull("no room for " + path);
         Path unfinished = path.resolveSibling(path.getFileName() + ".tmp");
         try {
             writeZeros(unfinished, 0, sizeBytes);

@@ -211,7 +211,12 @@ class CompactionCheckTest {
         appendTransaction("a", true);
         seal();
         LogState view = (LogState) log.view();
-        KeyScan keys = new KeyScan(new SourceReader(view.files(), view, () -> false), view.segments(), policy(2), 10);
+        KeyScan keys = new KeyScan(
+                new SourceReader(view.files(), view, () -> false),
+                view.segments(),
+                new KeyLists(view.files()),
+                policy(2),
+                10);
         keys.newest.add(ByteBuffer.wrap(new byte[] {'a'}));
         keys.newest.put(0);
         var check =
@@ -244,7 +249,14 @@ class CompactionCheckTest {
         seal();
         LogState view = (LogState) log.view();
         var compaction = new SegmentCompaction(
-                view.files(), view, view.segments(), policy(1), LogHistory.NONE, 10, CleanerState.NONE);
+                view.files(),
+                new KeyLists(view.files()),
+                view,
+                view.segments(),
+                policy(1),
+                LogHistory.NONE,
+                10,
+                CleanerState.NONE);
 
         // When
         compaction.run();

@@ -35,7 +35,7 @@ import org.slf4j.LoggerFactory;
 
 /// What the trash gives up for a disk that runs short: first local segments that are in the object store, then topics
 /// that have nothing there, and last those with a history there. Thread-safe.
-public final class TrashRelief {
+final class TrashRelief {
     private static final Logger LOG = LoggerFactory.getLogger(TrashRelief.class);
 
     private final int nodeId;
@@ -53,7 +53,7 @@ public final class TrashRelief {
 
     private record Configured(Object configs, Optional<Long> minFreeBytes) {}
 
-    public TrashRelief(
+    TrashRelief(
             int nodeId,
             MetadataService metadata,
             PartitionRegistry replicas,
@@ -68,7 +68,7 @@ public final class TrashRelief {
     }
 
     /// Makes the trash a part of the disk's order of yielding.
-    public void start() {
+    void start() {
         SpaceRelief relief = replicas.space().relief();
         relief.register(SpaceUse.UPLOADED, new Uploaded());
         relief.register(SpaceUse.TRASH, new Topics());

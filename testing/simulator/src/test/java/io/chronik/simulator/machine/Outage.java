@@ -29,9 +29,7 @@ public enum Outage {
                 yield node.diskSpeed()::recover;
             }
             case FULL_DISK -> {
-                // With late writes it is the reserve that protects the group commit, and these disks have none.
-                if (node.running().filter(SimulatedNode.RunningNode::isServing).isPresent()
-                        && !cluster.faults().journal()) node.fillDisk(true);
+                if (node.running().filter(SimulatedNode.RunningNode::isServing).isPresent()) node.fillDisk(true);
                 yield () -> node.fillDisk(false);
             }
             case ONE_WAY -> {

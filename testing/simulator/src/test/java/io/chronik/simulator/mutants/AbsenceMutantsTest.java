@@ -44,8 +44,8 @@ class AbsenceMutantsTest {
                 mutant(
                         "an outdated replica keeps its files",
                         "OfflineReplicas",
-                        "isLost(id, loss)) discardOutdated(id);",
-                        "isLost(id, loss)) lost.remove(id);",
+                        "loss == ReplicaLoss.OUTDATED || loss == ReplicaLoss.PARTS",
+                        "loss == ReplicaLoss.PARTS",
                         6L),
                 mutant(
                         "an idle log keeps its tombstones",
@@ -142,7 +142,11 @@ class AbsenceMutantsTest {
                         mutant("a leader's compaction is ignored", "Following", " || isLevelInDoubt(log) ?", " ?"),
                         COPIES + "aReplicaIsCopiedAfreshIfItsUncleanLeaderIsHalfACopyOfACompactedLog"),
                 Arguments.of(
-                        mutant("a used marker is not noted", "SegmentCompaction", "transactions.hasUnended()", "false"),
+                        mutant(
+                                "a used marker is not noted",
+                                "SegmentCompaction",
+                                "current.transactions.hasUnended()",
+                                "false"),
                         COPIES + "aReplicaThatWasCompactedWithALostMarkerIsCopiedAfresh COMMIT"),
                 Arguments.of(
                         mutant("a majority outvotes an unclean leader", "KeyComparison", " && !hadUncleanElection", ""),
@@ -249,7 +253,7 @@ class AbsenceMutantsTest {
     }
 
     @ParameterizedTest
-    @MethodSource("aimed")
+    @MethodSource({"aimed", "io.chronik.simulator.mutants.SpaceMutants#aimed"})
     void isFoundByItsTest(Mutant mutant, String test, @TempDir Path directory) throws ReflectiveOperationException {
         String[] names = test.split("#", -1);
 

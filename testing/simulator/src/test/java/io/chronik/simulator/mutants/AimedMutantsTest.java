@@ -117,8 +117,8 @@ class AimedMutantsTest {
                         mutant(
                                 "a repair keeps the producer state",
                                 "DamageRepair",
-                                "if (missed.isEmpty()) return;",
-                                "if (true) return;"),
+                                "if (missed.isPresent()) {",
+                                "if (false) {"),
                         REPAIR,
                         "aRepairRestoresTheFirstBatchOfAnEpochAndTheLastOfAProducer"),
                 aimed(

@@ -13,7 +13,8 @@ class MutantSourcesTest {
         assertAll(Stream.of(
                         MutantsTest.searches().map(MutantsTest.Search::mutant),
                         AimedMutantsTest.mutants().stream(),
-                        AbsenceMutantsTest.aimed().stream().map(aimed -> (Mutant) aimed.get()[0]))
+                        Stream.concat(AbsenceMutantsTest.aimed().stream(), SpaceMutants.aimed().stream())
+                                .map(aimed -> (Mutant) aimed.get()[0]))
                 .flatMap(mutants -> mutants)
                 .map(mutant -> () -> {
                     var _ = MutantSources.patched(mutant);

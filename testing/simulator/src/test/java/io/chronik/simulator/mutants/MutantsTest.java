@@ -42,6 +42,7 @@ class MutantsTest {
                         in("link", 0, "", LinkMutants.ALL),
                         in("balancing", 0, "", BalancingMutants.ALL),
                         in("trash", 0, "", TrashMutants.ALL),
+                        in("space", 0, "", SpaceMutants.ALL),
                         in("recovery", 0, "", RecoveryMutants.ALL),
                         in(HandOverSimulation.class.getName(), 0, "", HandOverMutants.ALL),
                         in(CRASHES, 0, "", TailMutants.ALL),

@@ -60,6 +60,7 @@ public record HealthOracle(Cluster cluster) implements Activity {
                 return Optional.of("node " + node.id() + " is down or has offline replicas");
             findings.addAll(running.repairs().status().ranges());
             findings.addAll(running.registry().maintenance().compactions().abandoned());
+            findings.addAll(running.registry().replicaSpace().findings());
         }
         cluster.replicas()
                 .forEach(replica -> replica.partition().view().dispute().ifPresent(findings::add));

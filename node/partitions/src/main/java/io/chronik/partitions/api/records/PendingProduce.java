@@ -1,5 +1,6 @@
 package io.chronik.partitions.api.records;
 
+import io.chronik.base.Lane;
 import io.chronik.net.ClientConnection;
 import io.chronik.net.ClientRequest;
 import io.chronik.replication.append.Acks;
@@ -80,6 +81,13 @@ final class PendingProduce {
 
     short version() {
         return request.header().apiVersion();
+    }
+
+    /// Responds no sooner than `pauseMs` from now, and within half of the request's timeout. Call it while routing.
+    void delay(long pauseMs, Lane timer) {
+        if (pauseMs <= 0) return;
+        missing.incrementAndGet();
+        timer.after(Math.clamp(timeoutMs / 2, 0, pauseMs), this::onPartDone);
     }
 
     /// A batch has its result, or the handler has finished. Any thread.

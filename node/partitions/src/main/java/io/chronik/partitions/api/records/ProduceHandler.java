@@ -162,6 +162,7 @@ public final class ProduceHandler implements ApiHandler {
                 return;
             }
             batch.routeTo(partition);
+            pending.delay(partition.compaction().producerPauseMs(batch.records().sizeInBytes()), partition.lane());
             BatchCheck check = checks.find(ofTopic, request.connection().id(), partition);
             if (check != null) checked.add(new CheckedAppend(check, batch));
             else if (!batch.isTransactional()) direct.add(batch);
