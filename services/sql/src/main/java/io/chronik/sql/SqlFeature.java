@@ -34,8 +34,8 @@ public final class SqlFeature implements Service {
     private static final String NO_POSTGRES = "The PostgreSQL port of " + QueryPort.LISTENER
             + " is closed, because the jar chronik-postgres is missing or corrupt. Reinstall Chronik.";
 
-    private final Lazy<EngineProcesses> processes = new Lazy<>(() ->
-            guard().build(() -> new EngineProcesses(name(), cluster().node().config(), guard())));
+    private final Lazy<EngineProcesses> processes = new Lazy<>(() -> guard().build(() -> new EngineProcesses(
+            name(), cluster().node().config(), guard(), cluster().replicas().space())));
     private final Lazy<NodeQueries> queries =
             new Lazy<>(() -> guard().build(() -> new NodeQueries(cluster(), processes.get())));
     private final ParquetCopies copies = new ParquetCopies(processes);

@@ -106,6 +106,10 @@ final class EngineErrors {
     }
 
     private String outOfMemory(QueryLimits limits) {
+        if (limits.isDiskShort() && (limits.spillBytes() == 0 || message.contains("max_temp_directory_size")))
+            return "the query needs more than " + (limits.memoryBytes() >> 20) + " MiB of memory, and the node's disk"
+                    + " has room for only " + (limits.spillBytes() >> 20) + " MiB of its temporary files; make it"
+                    + " smaller, free disk space, or raise chronik.sql.memory.bytes";
         if (message.contains("max_temp_directory_size"))
             return "the query needs more than " + (limits.memoryBytes() >> 20) + " MiB of memory and "
                     + (limits.spillBytes() >> 20) + " MiB of temporary files; make it smaller, or raise"

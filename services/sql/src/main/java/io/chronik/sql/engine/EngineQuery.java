@@ -36,6 +36,7 @@ public final class EngineQuery implements RunningQuery {
     private final BlockingQueue<SqlPage> pages = new ArrayBlockingQueue<>(1);
     private final QueryExecution execution;
     private final long maxOutputBytes;
+    private final boolean isDiskShort;
     private final Thread thread;
     private final AtomicReference<@Nullable SqlError> stopped = new AtomicReference<>();
     private volatile boolean isFinished;
@@ -47,7 +48,8 @@ public final class EngineQuery implements RunningQuery {
     public EngineQuery(QueryDatabase database, QueryInputs inputs, SqlQuery query, QueryLimits limits, Path temporary) {
         Path directory = temporary.toAbsolutePath().resolve("query-" + UUID.randomUUID());
         execution = new QueryExecution(database, inputs, query, limits, directory, this::accept);
-        maxOutputBytes = Math.max(limits.spillBytes(), MIN_OUTPUT_BYTES);
+        isDiskShort = limits.isDiskShort();
+        maxOutputBytes = isDiskShort ? limits.spillBytes() : Math.max(limits.spillBytes(), MIN_OUTPUT_BYTES);
         thread = Thread.ofPlatform()
                 .daemon()
                 .name("query")
@@ -121,7 +123,8 @@ public final class EngineQuery implements RunningQuery {
             stop(new SqlError(
                     SqlError.Kind.OUT_OF_MEMORY,
                     "the Parquet file is larger than " + (maxOutputBytes >> 20)
-                            + " MiB; select less, or raise chronik.sql.spill.bytes"));
+                            + " MiB; select less, or "
+                            + (isDiskShort ? "free space on the node's disk" : "raise chronik.sql.spill.bytes")));
         SqlError error = stopped.get();
         if (error != null) return SqlPage.failed(error, stats());
         return page != null

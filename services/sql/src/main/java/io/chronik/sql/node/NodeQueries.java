@@ -17,6 +17,7 @@ import io.chronik.sql.message.SqlError;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.process.EngineProcesses;
+import io.chronik.sql.process.TemporaryRoom;
 import io.chronik.sql.protocol.QueryCall;
 import io.chronik.sql.protocol.RunningQuery;
 import io.chronik.sql.protocol.SqlQueries;
@@ -65,6 +66,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
     private final NodeSettings settings;
     private final int concurrency;
     private final ChildPool pool;
+    private final TemporaryRoom room;
     private final QueryMetrics metrics;
     private final QueueMemory queueMemory = new QueueMemory(Runtime.getRuntime().maxMemory());
     private final AtomicLong lastId = new AtomicLong();
@@ -85,6 +87,7 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
         concurrency = memory.budget().concurrency();
         long idleMs = settings.longNumber("chronik.sql.idle.ms");
         pool = new ChildPool(processes, memory, cluster.node().lanes().lane("sql"), concurrency, idleMs);
+        room = processes.room();
         metrics = new QueryMetrics(pool);
     }
 
@@ -167,7 +170,10 @@ public final class NodeQueries implements SqlQueries, AutoCloseable {
             List<String> topics = namedTopics(caller, text);
             reading.put(slot, topics);
             return new QueryCall.Start(
-                    ClusterAccess.of(cluster.client(), caller, clientId), submitted, limits, icebergTopics(topics));
+                    ClusterAccess.of(cluster.client(), caller, clientId),
+                    submitted,
+                    room.limit(limits, concurrency),
+                    icebergTopics(topics));
         });
         reading.remove(slot);
         SqlStats stats = slot.stats();

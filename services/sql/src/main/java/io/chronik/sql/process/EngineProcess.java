@@ -18,12 +18,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// A child that runs DuckDB. It is killed if its resident memory exceeds the limit, because DuckDB's own limit does
-/// not cover functions such as `repeat`. Thread-safe.
+/// not cover functions such as `repeat`. It is also killed if it has temporary files when the disk runs out of room
+/// for them, because the logs may have grown since its work was sized. Thread-safe.
 public final class EngineProcess<Q, A> implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(EngineProcess.class);
 
     /// A process can fill about 50 MB of fresh memory per thread in this time.
     private static final long WATCH_INTERVAL_MS = 25;
+
+    /// Ending a child for less would not help the disk.
+    private static final long NOTABLE_FILE_BYTES = 1 << 20;
 
     private final ChildProcess<Q, A> child;
     private final Reservation memory;
@@ -54,7 +58,7 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
         ended = child.ended();
     }
 
-    void watch(Runnable onEnded) {
+    void watch(TemporaryRoom room, Runnable onEnded) {
         memory.onStarted(child.pid(), reason -> {
             exceededMemory = true;
             kill(reason);
@@ -65,6 +69,8 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
                     exceededMemory = true;
                     kill("it used more than " + (limitBytes >> 20) + " MiB of memory (" + EngineProcesses.MEMORY + ")");
                 }
+                if (!isKilled && room.isExhausted() && temporaryBytes() > NOTABLE_FILE_BYTES)
+                    kill("the node's disk has no more room for its temporary files; free disk space");
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
             }
             memory.close();
@@ -72,6 +78,10 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
             onEnded.run();
             cleanedUp.complete(true);
         });
+    }
+
+    private long temporaryBytes() {
+        return OwnFiles.sizeBytes(OwnFiles.below(home).filter(OwnFiles::isUnshared));
     }
 
     private void deleteFiles() {

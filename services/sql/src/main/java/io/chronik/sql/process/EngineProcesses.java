@@ -9,6 +9,8 @@ import io.chronik.api.memory.ProcessBudget;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.isolation.FeatureGuard;
+import io.chronik.log.disk.DiskFull;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
@@ -38,6 +40,7 @@ public final class EngineProcesses implements AutoCloseable {
     private final ChildGroup children;
     private final FeatureGuard guard;
     private final NodeSettings settings;
+    private final TemporaryRoom room;
     private final int nice;
     private final Set<EngineProcess<?, ?>> running = ConcurrentHashMap.newKeySet();
     private final AtomicLong started = new AtomicLong();
@@ -47,7 +50,8 @@ public final class EngineProcesses implements AutoCloseable {
     private boolean isClosed;
 
     /// @param name of the feature, and of its directory
-    public EngineProcesses(String name, NodeConfig config, FeatureGuard guard) {
+    public EngineProcesses(String name, NodeConfig config, FeatureGuard guard, DiskSpace space) {
+        room = new TemporaryRoom(space);
         this.name = name;
         this.guard = guard;
         settings = config.settings();
@@ -65,6 +69,10 @@ public final class EngineProcesses implements AutoCloseable {
     /// The feature's directory, such as `sql/`.
     public Path directory() {
         return directory;
+    }
+
+    public TemporaryRoom room() {
+        return room;
     }
 
     /// Ends the children of earlier runs. Call it before changing a file in [#directory].
@@ -117,8 +125,10 @@ public final class EngineProcesses implements AutoCloseable {
             var process = new EngineProcess<>(
                     children.start(launch, protocol), reservation, limits(memory), home, codecs, isLibraryUnchanged);
             running.add(process);
-            process.watch(() -> running.remove(process));
+            process.watch(room, () -> running.remove(process));
             return process;
+        } catch (DiskFull e) {
+            throw new Failure(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw unavailable(new Failure("cannot unpack DuckDB to " + libraryDirectory + ": " + e, e));
         } catch (ChildEnded e) {
@@ -134,7 +144,7 @@ public final class EngineProcesses implements AutoCloseable {
 
     private QueryLimits limits(EngineMemory memory) {
         int threads = settings.text(THREADS).map(Integer::parseInt).orElse(defaultThreads(memory.residentBytes()));
-        return new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"));
+        return new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"), false);
     }
 
     private String prepare() throws IOException {
@@ -147,7 +157,10 @@ public final class EngineProcesses implements AutoCloseable {
                 Utils.delete(libraryDirectory.resolve(CODECS).toFile());
                 hasCleanedUp = true;
             }
-            NativeLibrary.unpack(packed, libraryDirectory);
+            NativeLibrary.unpack(
+                    packed,
+                    libraryDirectory,
+                    libraryDirectory.startsWith(directory) ? room.space() : DiskSpace.unlimited());
             return packed.getJarFileURL().toString();
         } catch (Failure e) {
             throw unavailable(e);

@@ -1,5 +1,6 @@
 package io.chronik.sql.process;
 
+import io.chronik.log.space.DiskSpace;
 import io.chronik.protocol.Failure;
 import java.io.File;
 import java.io.IOException;
@@ -43,13 +44,15 @@ final class NativeLibrary {
 
     /// Unpacks the library, unless `directory` has an intact copy of this version.
     ///
+    /// @param space of the disk that has `directory`
     /// @throws Failure if the directory does not allow execution
-    static void unpack(JarURLConnection packed, Path directory) throws IOException {
+    static void unpack(JarURLConnection packed, Path directory, DiskSpace space) throws IOException {
         Path library = Files.createDirectories(directory).resolve(FILE_NAME);
         JarEntry entry = packed.getJarEntry();
         if (!Files.isRegularFile(library) || checksum(library) != entry.getCrc()) {
             Path partial = directory.resolve("partial");
-            try (InputStream in = packed.getInputStream()) {
+            try (var _ = space.claim("unpacking DuckDB", entry.getSize());
+                    InputStream in = packed.getInputStream()) {
                 Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
                 Files.move(partial, library, StandardCopyOption.ATOMIC_MOVE);
             } finally {

@@ -99,7 +99,7 @@ class ConfinementTest {
     void lockedDatabaseRejectsThemWithoutTheCheck() throws SQLException {
         try (var database = new QueryDatabase()) {
             database.confine(
-                    new QueryLimits(1, 64 << 20, 0), Optional.empty(), temporary, List.of(files.resolve("own")));
+                    new QueryLimits(1, 64 << 20, 0, false), Optional.empty(), temporary, List.of(files.resolve("own")));
 
             for (String statement : OUTSIDE) {
                 assertThatThrownBy(() -> database.execute(aimed(statement)), statement)

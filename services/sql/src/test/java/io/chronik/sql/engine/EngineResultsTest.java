@@ -177,7 +177,7 @@ class EngineResultsTest {
         String sort =
                 "SELECT max(s) < 'z' FROM (SELECT repeat('x', 200) || range AS s FROM range(300000) ORDER BY hash(range), s OFFSET 1)";
         LongFunction<TestEngine> spilling =
-                bytes -> new TestEngine(new MemoryTopics(), temporary, new QueryLimits(1, 40 << 20, bytes));
+                bytes -> new TestEngine(new MemoryTopics(), temporary, new QueryLimits(1, 40 << 20, bytes, false));
 
         assertThat(spilling.apply(1 << 30).lines(sort)).containsExactly("true");
         assertThat(spilling.apply(0).run(sort).error().kind()).isEqualTo(Kind.OUT_OF_MEMORY);

@@ -55,7 +55,7 @@ public record TestEngine(TopicSource source, Path temporary, QueryLimits limits)
     }
 
     public TestEngine(TopicSource source, Path temporary) {
-        this(source, temporary, new QueryLimits(2, 256 << 20, 256 << 20));
+        this(source, temporary, new QueryLimits(2, 256 << 20, 256 << 20, false));
     }
 
     public RunningQuery start(SqlQuery query) {

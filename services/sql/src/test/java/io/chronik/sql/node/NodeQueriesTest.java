@@ -32,7 +32,10 @@ class NodeQueriesTest {
             cluster.createTopic("orders", 1, Map.of());
             var node = cluster.context(1);
             try (var processes = new EngineProcesses(
-                            "sql", node.config(), node.node().guard());
+                            "sql",
+                            node.config(),
+                            node.node().guard(),
+                            node.cluster().replicas().space());
                     var queries = new NodeQueries(node.cluster(), processes)) {
                 aTopicWithASchemaIsHeldBeforeTheChildReportsIt(queries);
                 aLargeUnreadRowKeepsItsTurnAndAnotherUserFindsRoom(queries);

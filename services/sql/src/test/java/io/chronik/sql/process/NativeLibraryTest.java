@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.log.space.DiskSpace;
 import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.net.JarURLConnection;
@@ -34,7 +35,7 @@ class NativeLibraryTest {
         URI entry = URI.create("jar:" + jar.toUri() + "!/library");
         Path library = Files.writeString(directory.resolve(System.mapLibraryName("duckdb_java")), "broken");
 
-        NativeLibrary.unpack((JarURLConnection) entry.toURL().openConnection(), directory);
+        NativeLibrary.unpack((JarURLConnection) entry.toURL().openConnection(), directory, DiskSpace.unlimited());
 
         assertThat(library).hasContent("intact").isExecutable();
     }

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// For each partition of a topic, the offset below which missing local files are not written. Thread-safe; one thread
-/// writes.
+/// For each partition of a topic, the offset below which missing local files are not written. Thread-safe.
 ///
 /// They are saved so that a restart does not copy evicted records again: a line with the cache's limit, and then
-/// `PARTITION OFFSET` lines. Any offset is safe, so the file has neither a checksum nor an fsync.
+/// `PARTITION OFFSET` lines. Any offset is safe, so the file has neither a checksum nor an fsync. Offsets that were
+/// raised for lack of disk space are saved with the limit 0, so a restart forgets them.
 public final class CacheStarts {
     static final String FILE = "cache-starts";
 
@@ -19,6 +19,7 @@ public final class CacheStarts {
     private final long limitBytes;
     private final Map<Integer, Long> starts = new ConcurrentHashMap<>();
     private boolean hasChanged;
+    private boolean lackedRoom;
 
     /// Ignores the offsets that were saved under a lower limit.
     public CacheStarts(Path topicDirectory, long limitBytes) {
@@ -41,23 +42,35 @@ public final class CacheStarts {
         return starts.getOrDefault(partition, 0L);
     }
 
-    public void raise(int partition, long offset) {
+    public synchronized void raise(int partition, long offset) {
         if (offset <= of(partition)) return;
         starts.put(partition, offset);
         hasChanged = true;
     }
 
-    public void forget(int partition) {
+    /// Like [#raise], until [#onRoom].
+    public synchronized void raiseForRoom(int partition, long offset) {
+        lackedRoom |= offset > of(partition);
+        raise(partition, offset);
+    }
+
+    /// The disk has room for the cache again.
+    public synchronized void onRoom() {
+        if (lackedRoom) forgetAll();
+    }
+
+    public synchronized void forget(int partition) {
         hasChanged |= starts.remove(partition) != null;
     }
 
-    public void forgetAll() {
+    public synchronized void forgetAll() {
+        lackedRoom = false;
         starts.keySet().forEach(this::forget);
     }
 
-    public void saveIfChanged() throws IOException {
+    public synchronized void saveIfChanged() throws IOException {
         if (!hasChanged) return;
-        StringBuilder text = new StringBuilder(limitBytes + "\n");
+        StringBuilder text = new StringBuilder((lackedRoom ? 0 : limitBytes) + "\n");
         starts.forEach((partition, offset) -> text.append(partition + " " + offset + "\n"));
         Files.writeString(path, text);
         hasChanged = false;

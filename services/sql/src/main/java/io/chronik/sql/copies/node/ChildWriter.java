@@ -14,7 +14,6 @@ import io.chronik.sql.copies.child.CopyCall;
 import io.chronik.sql.copies.child.WrittenFile;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
-import java.io.File;
 import java.nio.file.Path;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -23,8 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// Has a child process write the files. It starts with the first file, and ends when it is idle. Not thread-safe.
 final class ChildWriter implements CopyWriter, AutoCloseable {
     private static final String MAIN_CLASS = "io.chronik.sql.copies.child.CopyChild";
-    /// Copies leave this much to the logs, or a fifth of a smaller disk.
-    private static final long RESERVED_BYTES = 2L << 30;
 
     /// A file may take this long, plus the time that the throttle allows for a gibibyte.
     private static final long TIMEOUT_SECONDS = 900;
@@ -51,7 +48,6 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
 
     @Override
     public WrittenFile write(SourceTopic topic, OffsetRange range, long maxBytes, Path path) {
-        requireRoom();
         if (!cluster.node().config().settings().flag("chronik.sql.enable"))
             throw new Failure("SQL is disabled on this node (chronik.sql.enable)");
         if (lastDeath != null && System.nanoTime() - lastUsedNs < RESTART_PAUSE_NS) throw new Failure(lastDeath);
@@ -95,13 +91,5 @@ final class ChildWriter implements CopyWriter, AutoCloseable {
     public void close() {
         if (child != null) child.close();
         child = null;
-    }
-
-    private void requireRoom() {
-        File disk = cluster.node().config().storage().directory().toFile();
-        long reservedBytes = Math.min(RESERVED_BYTES, disk.getTotalSpace() / 5);
-        if (disk.getUsableSpace() < reservedBytes)
-            throw new Failure(
-                    "the disk has less than " + (reservedBytes >> 20) + " MiB free, which is left to the logs");
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.objectstore.ClaimedStore;
+import io.chronik.sql.process.TemporaryRoom;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
@@ -18,6 +19,7 @@ record CopyContext(
         long settleMs,
         long maxFileBytes,
         CopyCache cache,
+        TemporaryRoom room,
         Counters counters) {
     record Counters(LongAdder writtenBytes, LongAdder failures, LongAdder damagedFiles) {
         Counters() {

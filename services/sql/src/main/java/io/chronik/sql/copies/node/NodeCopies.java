@@ -5,6 +5,8 @@ import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServingNode;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.Interruptible;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.sql.copies.bucket.BucketLayout;
@@ -65,14 +67,18 @@ final class NodeCopies implements AutoCloseable {
         NodeSettings settings = serving.config().settings();
         boolean hasStore =
                 !settings.set().getOrDefault("chronik.storage.url", "").isBlank();
+        DiskSpace space = cluster.replicas().space();
+        CopyCache cache = new CopyCache(cacheBytes(settings, space), space);
         context = new CopyContext(
                 new ClusterLeadership(cluster, () -> serving.obstacle().get().isEmpty()),
                 writer,
                 hasStore ? cluster.replicas().clusterStore().map(store -> store) : Optional.empty(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 settings.longNumber("chronik.sql.parquet.settle.ms"),
-                MAX_FILE_BYTES,
-                new CopyCache(cacheBytes(settings, serving.config().storage().directory())),
+                processes.room().maxPieceBytes(CopyCache.FILE_BYTES_PER_LOG_BYTE * MAX_FILE_BYTES)
+                        / CopyCache.FILE_BYTES_PER_LOG_BYTE,
+                cache,
+                processes.room(),
                 new CopyContext.Counters());
         Runnable count = context.counters().failures()::increment;
         rounds = new Failures<>(topic -> "keep the Parquet copies of " + topic, context.clockMs(), count);
@@ -81,6 +87,7 @@ final class NodeCopies implements AutoCloseable {
                         + TopicFiles.topicOf(path).orElse(path.toString()),
                 context.clockMs(),
                 count);
+        space.relief().register(SpaceUse.CACHES, new CopySpace(sqlDirectory, cache));
     }
 
     /// The set of topics may have changed.
@@ -231,14 +238,12 @@ final class NodeCopies implements AutoCloseable {
         return true;
     }
 
-    static long cacheBytes(NodeSettings settings, Path dataDirectory) {
-        return settings.text(CACHE_BYTES).isPresent()
-                ? settings.longNumber(CACHE_BYTES)
-                : defaultCacheBytes(dataDirectory);
+    static long cacheBytes(NodeSettings settings, DiskSpace space) {
+        return settings.text(CACHE_BYTES).isPresent() ? settings.longNumber(CACHE_BYTES) : defaultCacheBytes(space);
     }
 
-    static long defaultCacheBytes(Path dataDirectory) {
-        return dataDirectory.toFile().getTotalSpace() / 100 * DEFAULT_CACHE_PERCENT;
+    static long defaultCacheBytes(DiskSpace space) {
+        return space.limits().totalBytes() / 100 * DEFAULT_CACHE_PERCENT;
     }
 
     private static SourceTopic source(TopicImage topic) {

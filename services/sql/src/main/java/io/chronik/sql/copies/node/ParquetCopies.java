@@ -13,18 +13,18 @@ import io.chronik.base.Lazy;
 import io.chronik.base.Tags;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.http.Route;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.TopicImage;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.process.EngineProcesses;
-import java.io.File;
+import io.chronik.sql.process.OwnFiles;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
@@ -44,11 +44,6 @@ public final class ParquetCopies {
     }
 
     public void configure(ServiceNode node) {
-        node.defaults()
-                .add(
-                        NodeCopies.CACHE_BYTES,
-                        () -> NodeCopies.defaultCacheBytes(
-                                node.config().storage().directory()));
         node.metrics().register(families -> CopyReports.collect(families, copies.ifBuilt()));
         node.health()
                 .add(
@@ -63,6 +58,11 @@ public final class ParquetCopies {
     }
 
     public void install(ServiceCluster cluster) {
+        cluster.node()
+                .defaults()
+                .add(
+                        NodeCopies.CACHE_BYTES,
+                        () -> NodeCopies.defaultCacheBytes(cluster.replicas().space()));
         Extensions.serve(cluster, Tags.PARQUET_COPIES, () -> new CopiesService(cluster, copies::ifBuilt));
         Extensions.servePeers(
                 cluster.apis().stateless(),
@@ -112,17 +112,9 @@ public final class ParquetCopies {
     }
 
     /// The part of the cache's limit that the copies do not use. Blocks.
-    public static long unusedCacheBytes(NodeConfig config) {
-        Path data = config.storage().directory();
-        return NodeCopies.cacheBytes(config.settings(), data)
-                - sizeBytes(TopicFiles.root(data.resolve("sql")).toFile());
-    }
-
-    private static long sizeBytes(File file) {
-        File[] children = file.listFiles();
-        return children == null
-                ? file.length()
-                : Stream.of(children).mapToLong(ParquetCopies::sizeBytes).sum();
+    public static long unusedCacheBytes(NodeConfig config, DiskSpace space) {
+        Path root = TopicFiles.root(config.storage().directory().resolve("sql"));
+        return NodeCopies.cacheBytes(config.settings(), space) - OwnFiles.sizeBytes(OwnFiles.below(root));
     }
 
     /// Throws unless the client may read the topic, and so its files.

@@ -38,6 +38,8 @@ final class TopicCopier {
 
     private static final long MIN_FILE_BYTES = 1 << 20;
 
+    private static final String WORK = "writing Parquet copies";
+
     private final CopyContext context;
     private final TopicFiles files;
     private final CacheStarts starts;
@@ -85,6 +87,8 @@ final class TopicCopier {
             boolean wasTruncated = starts.of(log.partition()) > log.highWatermark();
             if (wasTruncated) starts.forget(log.partition());
         }
+        // Twice what a write needs, so that the cache does not start and stop with each file.
+        if (context.cache().hasRoomFor(2 * localFileBytes())) starts.onRoom();
         checks.scrub(current.partitions());
         refresh.update(files.all(), context.nowMs());
         objects.ifPresent(bucket -> evictedRefresh.update(evictedObjects(bucket), context.nowMs()));
@@ -176,17 +180,18 @@ final class TopicCopier {
                 .computeIfAbsent(partition, _ -> new TailSchedule(context.settleMs()))
                 .dueOffset(log, nowMs);
         if (context.cache().limitBytes() == 0) starts.raise(partition, dueOffset);
+        else if (!context.cache().hasRoomFor(localFileBytes())) starts.raiseForRoom(partition, dueOffset);
         Optional<CopyPlanner.Write> next = CopyPlanner.next(
                 files.of(partition), log, cachedUpTo(partition, dueOffset), localFileBytes() / 2, refresh::isOutdated);
         if (next.isEmpty()) {
             if (!doubtsColumns.get() || nowMs < nextColumnCheckMs) return false;
             nextColumnCheckMs = nowMs + CHECK_INTERVAL * context.settleMs();
-            write(new OffsetRange(partition, log.stableOffset(), log.stableOffset()), 0, files.unfinished());
+            write(log, new OffsetRange(partition, log.stableOffset(), log.stableOffset()), 0, files.unfinished());
             return true;
         }
         OffsetRange range = next.get().range();
         WrittenFile written =
-                write(range, next.get().mayEndEarly() ? localFileBytes() : Long.MAX_VALUE, files.unfinished());
+                write(log, range, next.get().mayEndEarly() ? localFileBytes() : Long.MAX_VALUE, files.unfinished());
         CopyFile file = written.describe(range.start(), log.originAt(range.start()));
         if (isStillValid(file, log)) files.publish(partition, file, written.contents(), context.nowMs());
         context.cache().trim();
@@ -220,7 +225,7 @@ final class TopicCopier {
     private void copy(TopicObjects bucket, LeaderLog log, CopyPlanner.Write write) throws IOException {
         long start = write.range().start();
         Path path = files.unfinished();
-        CopyFile file = write(write.range(), write.mayEndEarly() ? fileBytes : Long.MAX_VALUE, path)
+        CopyFile file = write(log, write.range(), write.mayEndEarly() ? fileBytes : Long.MAX_VALUE, path)
                 .describe(start, log.originAt(start));
         if (isStillValid(file, log)) replace(bucket, log, file, path);
     }
@@ -234,10 +239,17 @@ final class TopicCopier {
         if (!isLeader(log)) bucket.delete(partition, List.of(file));
     }
 
-    private WrittenFile write(OffsetRange range, long maxBytes, Path path) {
+    /// @param maxBytes of the log, or `Long.MAX_VALUE` if the file must have the whole range
+    private WrittenFile write(LeaderLog log, OffsetRange range, long maxBytes, Path path) {
+        int factor = CopyCache.FILE_BYTES_PER_LOG_BYTE;
+        boolean isWhole = maxBytes == Long.MAX_VALUE;
+        long roomBytes = isWhole
+                ? Math.max(MIN_FILE_BYTES, 2 * replacedBytes(log, range))
+                : context.room().pieceBytes(factor * MIN_FILE_BYTES, factor * maxBytes);
         WrittenFile written;
-        try {
-            written = context.writer().write(topic, range, maxBytes, path);
+        try (var _ = context.room().claim(WORK, roomBytes)) {
+            written = context.writer()
+                    .write(topic, range, isWhole ? maxBytes : Math.min(maxBytes, roomBytes / factor), path);
         } catch (Failure e) {
             if (e.getCause() instanceof CopyWriter.OutOfMemory && fileBytes > MIN_FILE_BYTES)
                 fileBytes = Math.max(MIN_FILE_BYTES, fileBytes / 4);
@@ -249,6 +261,14 @@ final class TopicCopier {
         layout = refresh.layout();
         doubtsColumns.set(false);
         return written;
+    }
+
+    /// The size of the files or objects that have the range now.
+    private long replacedBytes(LeaderLog log, OffsetRange range) {
+        return Stream.concat(Stream.of(files.of(log.partition())), objects.map(bucket -> bucket.known(log)).stream())
+                .mapToLong(some -> CachePlanner.sizeBytes(BucketPlanner.overlapping(some, range.start(), range.end())))
+                .max()
+                .orElse(0);
     }
 
     /// Whether all of the file was read from the log that `before` describes.

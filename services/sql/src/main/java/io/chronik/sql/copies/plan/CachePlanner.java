@@ -28,6 +28,11 @@ public final class CachePlanner {
 
     /// Takes the oldest file of the largest partition until the rest fits, so a busy topic cannot displace a small one.
     public <K> List<Eviction<K>> evict(List<Cached<K>> partitions) {
+        return evict(partitions, limitBytes);
+    }
+
+    /// The same until the rest has at most `keptBytes`, which must not be negative.
+    public <K> List<Eviction<K>> evict(List<Cached<K>> partitions, long keptBytes) {
         PriorityQueue<Rest<K>> largest = new PriorityQueue<>(Comparator.comparingLong(rest -> -rest.sizeBytes()));
         long usedBytes = 0;
         for (Cached<K> cached : partitions) {
@@ -38,7 +43,7 @@ public final class CachePlanner {
             usedBytes += sizeBytes;
         }
         List<Eviction<K>> evictions = new ArrayList<>();
-        while (usedBytes > limitBytes) {
+        while (usedBytes > keptBytes) {
             Rest<K> rest = largest.remove();
             Cached<K> cached = rest.cached();
             CopyFile file = cached.files().get(rest.firstIndex());

@@ -8,6 +8,7 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.host.files.FileHarm;
 import io.chronik.log.disk.FileDisk;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.sql.copies.child.ParquetWriter;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.ParquetSql;
@@ -19,6 +20,7 @@ import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.engine.TestEngine;
 import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
+import io.chronik.sql.process.TemporaryRoom;
 import io.chronik.sql.protocol.QueryLimits;
 import io.chronik.sql.table.ScanBounds;
 import io.chronik.sql.table.TableColumn;
@@ -101,7 +103,8 @@ class CopiedTablesTest {
                         () -> nowMs,
                         10,
                         maxFileBytes,
-                        new CopyCache(Long.MAX_VALUE),
+                        new CopyCache(Long.MAX_VALUE, DiskSpace.unlimited()),
+                        new TemporaryRoom(DiskSpace.unlimited()),
                         new CopyContext.Counters()),
                 directory,
                 topic);
@@ -206,7 +209,7 @@ class CopiedTablesTest {
     }
 
     private TestEngine.Result query(String text, long memoryBytes) {
-        var engine = new TestEngine(topics, directory, new QueryLimits(1, memoryBytes, 0));
+        var engine = new TestEngine(topics, directory, new QueryLimits(1, memoryBytes, 0, false));
         return TestEngine.Result.of(engine.start(SqlQuery.of(text), copies()));
     }
 

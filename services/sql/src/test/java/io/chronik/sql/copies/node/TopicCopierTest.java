@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
+import io.chronik.log.space.Writer;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.CopyFile;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.CopiesRequest;
+import io.chronik.sql.process.TemporaryRoom;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,6 +53,8 @@ class TopicCopierTest {
     private final CopyContext.Counters counters = new CopyContext.Counters();
     private Random random = new Random(0);
     private ModelLog log = new ModelLog(random);
+    private long freeBytes = 900 << 20;
+    private final DiskSpace space = new DiskSpace(() -> new DiskSpace.Usage(freeBytes, 1 << 30));
     private long nowMs;
     private long limitBytes = Long.MAX_VALUE;
 
@@ -267,6 +273,66 @@ class TopicCopierTest {
         assertThat(nodes[0].problems(0)).isEmpty();
     }
 
+    @Test
+    void withoutRoomForTheCacheTheBucketGetsAllRecordsAndTheCacheFillsLater() throws IOException {
+        freeBytes = space.limits().floorBytes(Writer.CACHE);
+        append(20);
+        startAll();
+        catchUp();
+
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+        assertThat(bytesOnDisk(0)).isZero();
+
+        start(1);
+        freeBytes = 900 << 20;
+        catchUp();
+        for (int node = 0; node < nodes.length; node++)
+            assertThat(linesOnDisk(node)).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void withoutRoomForATemporaryFileUploadsWaitAndSayWhatTheyNeed() throws IOException {
+        freeBytes = space.limits().floorBytes(Writer.BACKGROUND);
+        append(20);
+        startAll();
+        for (; nowMs < 10_000; nowMs += 1_000) round(0);
+
+        assertThat(store.objects()).isEmpty();
+        assertThat(nodes[0].problems(0)).singleElement().asString().contains("waits for 3 MiB more free disk space");
+
+        freeBytes += 3 << 20;
+        catchUp();
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
+    @Test
+    void aShortDiskTakesAllFilesThatNoQueryReadsAndTheyAreNotWrittenAgain() throws IOException {
+        // Given
+        append(20);
+        startAll();
+        catchUp();
+        Path read = filesOnDisk(0, ".parquet").getFirst();
+        Files.createLink(directory.resolve("link"), read);
+        Path leftover =
+                TopicFiles.directory(directory.resolve("node-0"), Uuid.ONE_UUID).resolve("0/a.parquet");
+        Files.createDirectories(leftover.getParent());
+        Files.writeString(leftover, "of an earlier run");
+        var user = new CopySpace(directory.resolve("node-0"), contexts[0].cache());
+        space.relief().register(SpaceUse.CACHES, user);
+
+        // When
+        freeBytes = space.limits().lowBytes() - (1 << 20);
+        for (int second = 0; second < 3; second++) space.relief().check(second * 1_000L);
+        freeBytes = space.limits().lowBytes() + 1;
+        catchUp();
+
+        // Then
+        assertThat(filesOnDisk(0, ".parquet")).containsExactly(read);
+        assertThat(leftover).doesNotExist();
+        assertThat(user.yieldableBytes(space.limits())).isZero();
+        assertThat(linesInBucket()).isEqualTo(log.read(0, Long.MAX_VALUE));
+    }
+
     private void append(int batches) {
         for (int i = 0; i < batches; i++) log.append();
         log.roll();
@@ -353,7 +419,8 @@ class TopicCopierTest {
                 () -> nowMs,
                 SETTLE_MS,
                 25,
-                new CopyCache(limitBytes),
+                new CopyCache(limitBytes, space),
+                new TemporaryRoom(space),
                 counters);
         nodes[node] = new TopicCopier(contexts[node], directory.resolve("node-" + node), TOPIC);
     }

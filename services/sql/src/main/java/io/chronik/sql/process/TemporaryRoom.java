@@ -1,0 +1,54 @@
+package io.chronik.sql.process;
+
+import io.chronik.log.disk.DiskFull;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.Writer;
+import io.chronik.protocol.Failure;
+import io.chronik.sql.protocol.QueryLimits;
+
+/// Sizes the temporary files of children by the room that the disk has for background work. Thread-safe.
+public record TemporaryRoom(DiskSpace space) {
+    /// Work that can choose the size of its pieces leaves most of the room to others.
+    private static final int ROOM_SHARE = 4;
+
+    private static final int DISK_SHARE = 16;
+
+    /// How much to claim for one piece of work.
+    public long pieceBytes(long minBytes, long maxBytes) {
+        long shareBytes = space.roomBytes(Writer.BACKGROUND) / ROOM_SHARE;
+        return Math.max(minBytes, Math.min(shareBytes, maxPieceBytes(maxBytes)));
+    }
+
+    /// What [#pieceBytes] is on an empty disk.
+    public long maxPieceBytes(long maxBytes) {
+        long totalBytes = space.limits().totalBytes();
+        return totalBytes == 0 ? maxBytes : Math.min(maxBytes, totalBytes / DISK_SHARE);
+    }
+
+    /// @throws Failure if there is no room. It says how much is missing.
+    public DiskSpace.Claim claim(String work, long bytes) {
+        try {
+            return space.claim(work, bytes);
+        } catch (DiskFull e) {
+            throw new Failure(String.valueOf(e.getMessage()), e);
+        }
+    }
+
+    /// Limits spilling to one of `shares` equal parts of the room. It is not claimed, because little work spills. It
+    /// ends before the last resort, so that it costs no search index.
+    public QueryLimits limit(QueryLimits limits, int shares) {
+        long roomBytes = space.roomBytes(Writer.BACKGROUND) - space.limits().reserveBytes();
+        long shareBytes = Math.max(0, roomBytes) / shares;
+        return shareBytes >= limits.spillBytes()
+                ? limits
+                : new QueryLimits(limits.threads(), limits.memoryBytes(), shareBytes, true);
+    }
+
+    /// Whether the disk is below the floor of background work, whatever is claimed.
+    boolean isExhausted() {
+        SpaceLimits limits = space.limits();
+        return space.roomBytes(Writer.RECORDS)
+                < limits.floorBytes(Writer.BACKGROUND) - limits.floorBytes(Writer.RECORDS);
+    }
+}
