@@ -11,6 +11,7 @@
   <description>Topics as Iceberg tables, written with the decoders and the DuckDB of the SQL module.</description>
 
   <dependencies>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-sql</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-objectstore</artifactId></dependency>
     <dependency><groupId>org.apache.iceberg</groupId><artifactId>iceberg-api</artifactId></dependency>

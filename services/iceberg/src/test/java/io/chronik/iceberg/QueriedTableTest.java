@@ -252,6 +252,20 @@ class QueriedTableTest {
     }
 
     @Test
+    void aShortDiskTakesTheOldestFileAndQueriesStayRight() throws IOException {
+        commit(1, 2, 3);
+        commit(4, 5);
+
+        assertThat(cached.free(1)).isPositive();
+
+        assertUses(0, ROWS);
+        maxBytes = cached.sizeBytes();
+        refresh();
+        assertUses(2, ROWS);
+        assertThat(cachedFiles()).hasSize(1);
+    }
+
+    @Test
     void queriesSurviveDamageAndAnOutageOfTheStore() throws IOException {
         commit(1);
         commit(2);
@@ -286,7 +300,7 @@ class QueriedTableTest {
     }
 
     private void refresh() throws IOException {
-        cached.refresh(t.topic, "t", () -> t.logs().values(), maxBytes);
+        cached.refresh(t.topic, "t", () -> t.logs().values(), () -> maxBytes);
     }
 
     private List<Path> cachedFiles() throws IOException {

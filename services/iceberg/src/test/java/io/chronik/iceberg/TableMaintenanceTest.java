@@ -50,6 +50,20 @@ class TableMaintenanceTest {
     }
 
     @Test
+    void filesThatAreLargeForTheDiskAreNotMerged() {
+        t.commit("{'n':0}");
+        t.roomBytes = 3 * t.version().bytes();
+        for (int n = 1; n < 9; n++) t.commit("{'n':" + n + "}");
+
+        assertThat(t.table().snapshots()).hasSize(9);
+        assertThat(t.version().files()).isEqualTo(9);
+
+        t.roomBytes = Long.MAX_VALUE;
+        t.round();
+        assertThat(t.version().files()).isEqualTo(1);
+    }
+
+    @Test
     void rowsExpireByTheirTimestampsAndDoNotReturn() {
         long nowMs = System.currentTimeMillis();
         for (long timeMs : List.of(nowMs - 3 * DAY_MS, nowMs, -1L)) t.topics.append("t", 0, timeMs, null, "{}");

@@ -58,6 +58,7 @@ final class TestTable implements CommitContext, AutoCloseable {
 
     /// How many offsets of a partition one file takes.
     long maxOffsets = 1_000_000;
+    long roomBytes = Long.MAX_VALUE;
 
     private final Path directory;
     private final FileIO files = new MemoryFiles(store);
@@ -201,7 +202,8 @@ final class TestTable implements CommitContext, AutoCloseable {
         return new JobRunner(
                         directory,
                         topics,
-                        new QueryLimits(2, 200 << 20, 1 << 30),
+                        new QueryLimits(2, 200 << 20, 1 << 30, false),
+                        roomBytes,
                         catalog().store())
                 .run(job);
     }

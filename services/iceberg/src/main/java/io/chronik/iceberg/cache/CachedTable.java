@@ -13,6 +13,7 @@ import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.disk.VerifiedFile;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.IcebergFiles;
+import io.chronik.sql.process.OwnFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,18 +23,24 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /// Keeps the files of a topic's table in a directory, as far as the log has their records too. One thread changes it,
-/// and any may call [#find].
+/// and any may call [#find] and [#free].
 public final class CachedTable {
     private final CommitContext node;
     private final Path directory;
 
     /// By key.
     private final Map<String, CachedVersion.LocalFile> files = new HashMap<>();
+
+    /// Tells a refresh that its limit is out of date.
+    private final AtomicLong evictions = new AtomicLong();
 
     private Job.@Nullable ListFiles lastJob;
     private volatile @Nullable CachedVersion cached;
@@ -56,8 +63,10 @@ public final class CachedTable {
     /// Follows the table's current version. Blocks, and can throw a `Failure` or a `TableStopped`.
     ///
     /// @param logs asks the leaders
-    public void refresh(SourceTopic topic, String table, Supplier<Collection<LeaderLog>> logs, long maxBytes)
+    public void refresh(SourceTopic topic, String table, Supplier<Collection<LeaderLog>> logs, LongSupplier limitBytes)
             throws IOException {
+        long evictionsBefore = evictions.get();
+        long maxBytes = limitBytes.getAsLong();
         Optional<TableVersion> head =
                 maxBytes > 0 ? node.catalog().head(table).flatMap(Head::version) : Optional.empty();
         List<OffsetRange> ranges = head.map(
@@ -77,8 +86,10 @@ public final class CachedTable {
         for (String key : List.copyOf(files.keySet())) {
             if (!listed.sizesBytes().containsKey(key)) delete(key);
         }
-        for (var file : listed.sizesBytes().entrySet())
+        for (var file : listed.sizesBytes().entrySet()) {
+            if (evictions.get() != evictionsBefore) return;
             files.put(file.getKey(), load(keys, file.getKey(), file.getValue()));
+        }
         List<OffsetRange> inexact = files.values().stream()
                 .flatMap(file -> file.rows().inexact().stream())
                 .toList();
@@ -90,10 +101,22 @@ public final class CachedTable {
         lastJob = job;
     }
 
+    /// What it has on the disk.
     public long sizeBytes() {
-        return files.values().stream()
-                .mapToLong(local -> local.file().sizeBytes())
-                .sum();
+        return OwnFiles.sizeBytes(OwnFiles.below(directory));
+    }
+
+    /// Deletes the oldest files that no query is reading, and returns how much that has freed. Until the next refresh,
+    /// a query that needs one of them reads the log.
+    public long free(long bytes) {
+        CachedVersion version = cached;
+        Stream<Path> oldestFirst = version == null
+                ? Stream.empty()
+                : version.files().stream().map(local -> local.file().path());
+        long freedBytes = OwnFiles.delete(
+                Stream.concat(oldestFirst, OwnFiles.below(directory)).toList(), bytes);
+        if (freedBytes > 0) evictions.incrementAndGet();
+        return freedBytes;
     }
 
     public void clear() throws IOException {

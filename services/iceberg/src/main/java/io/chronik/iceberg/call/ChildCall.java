@@ -20,7 +20,8 @@ public sealed interface ChildCall {
 
     long jobId();
 
-    record Start(long jobId, ClusterAccess access, QueryLimits limits, Job job) implements ChildCall {}
+    /// @param roomBytes about how much its temporary files may take, apart from those that DuckDB spills
+    record Start(long jobId, ClusterAccess access, QueryLimits limits, long roomBytes, Job job) implements ChildCall {}
 
     /// @param result of the last [NeedsStore]; empty if that has failed
     record Continue(long jobId, Optional<ObjectStore.Listing> result) implements ChildCall {}

@@ -52,7 +52,8 @@ public final class IcebergChild implements ChildServer.Handler<ChildCall, ChildC
     private void run(ChildCall.Start start, Conversation conversation) {
         try {
             conversation.end(
-                    new JobRunner(directory, source(start.access()), start.limits(), conversation).run(start.job()));
+                    new JobRunner(directory, source(start.access()), start.limits(), start.roomBytes(), conversation)
+                            .run(start.job()));
         } catch (Failure | TableStopped | UncheckedIOException e) {
             conversation.end(new ChildCall.Failed(String.valueOf(e.getMessage()), e instanceof TableStopped));
         } catch (RuntimeException | Error e) {

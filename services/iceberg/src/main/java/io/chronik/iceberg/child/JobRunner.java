@@ -24,7 +24,7 @@ import org.apache.kafka.common.utils.Utils;
 /// Runs jobs, each in a temporary directory of its own. Thread-safe.
 ///
 /// @param directory the node's `iceberg/`
-public record JobRunner(Path directory, TopicSource source, QueryLimits limits, StoreCall.Store store) {
+public record JobRunner(Path directory, TopicSource source, QueryLimits limits, long roomBytes, StoreCall.Store store) {
     public ChildCall.Reply run(Job job) {
         return switch (job) {
             case Job.WriteFile(Write write) ->
@@ -53,7 +53,7 @@ public record JobRunner(Path directory, TopicSource source, QueryLimits limits, 
         try {
             Path temporary = Files.createTempDirectory("job");
             try {
-                return work.apply(new Workspace(keys, store, source, limits, temporary));
+                return work.apply(new Workspace(keys, store, source, limits, roomBytes, temporary));
             } finally {
                 Utils.delete(temporary.toFile());
             }

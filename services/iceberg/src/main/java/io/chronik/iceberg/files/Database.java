@@ -146,7 +146,8 @@ final class Database implements AutoCloseable {
         String message = String.valueOf(cause.getMessage());
         return new Failure(
                 message.contains("Out of Memory")
-                        ? "DuckDB needs more memory or temporary space; raise chronik.sql.memory.bytes or chronik.sql.spill.bytes"
+                        ? "DuckDB needs more memory or temporary space; free disk space, or raise"
+                                + " chronik.sql.memory.bytes or chronik.sql.spill.bytes"
                         : message.lines().findFirst().orElse(""),
                 cause);
     }

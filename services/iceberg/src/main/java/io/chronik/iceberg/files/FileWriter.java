@@ -26,7 +26,7 @@ public record FileWriter(Workspace workspace) {
     private static final long MAX_READ_NS = TimeUnit.SECONDS.toNanos(20);
 
     public Written write(Write write) {
-        return write(write, MAX_LOG_BYTES);
+        return write(write, Math.min(MAX_LOG_BYTES, workspace.maxFileBytes()));
     }
 
     Written write(Write write, long maxLogBytes) {

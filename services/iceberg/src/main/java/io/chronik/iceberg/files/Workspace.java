@@ -19,8 +19,16 @@ import java.util.UUID;
 
 /// What one job works with. Thread-safe.
 ///
+/// @param roomBytes about how much its temporary files may take at a time
 /// @param directory for temporary files; it is deleted after the job
-public record Workspace(TableKeys keys, StoreCall.Store store, TopicSource source, QueryLimits limits, Path directory) {
+public record Workspace(
+        TableKeys keys, StoreCall.Store store, TopicSource source, QueryLimits limits, long roomBytes, Path directory) {
+    /// The size of a file that this job should make at most. It can have three at a time: two files from the log, a
+    /// sorted and a split copy of one, or the inputs and the output of a merge.
+    public long maxFileBytes() {
+        return roomBytes / 3;
+    }
+
     public Path newPath() {
         return directory.resolve(UUID.randomUUID().toString());
     }

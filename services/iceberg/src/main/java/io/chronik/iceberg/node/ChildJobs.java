@@ -16,7 +16,6 @@ import io.chronik.objectstore.ObjectStore;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.process.EngineProcess;
 import io.chronik.sql.process.EngineProcesses;
-import java.io.File;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
@@ -33,11 +32,11 @@ final class ChildJobs {
     /// Bounds the child's heap.
     private static final int MAX_JOBS = 3;
 
+    /// Jobs take turns with DuckDB, and a conversion has two databases.
+    private static final int MAX_DATABASES = 2;
+
     /// For one step of a job, such as writing a file.
     private static final long TIMEOUT_MINUTES = 10;
-
-    /// Temporary files leave this much to the logs, or a twentieth of a smaller disk.
-    private static final long RESERVED_BYTES = 1L << 30;
 
     /// A new child keeps its memory this long, so that it does not start again for each job.
     private static final long MIN_TURN_NS = TimeUnit.SECONDS.toNanos(5);
@@ -62,29 +61,36 @@ final class ChildJobs {
 
     /// Blocks.
     ChildCall.Reply run(Job job) {
-        File disk = cluster.node().config().storage().directory().toFile();
-        if (disk.getUsableSpace() < Math.min(RESERVED_BYTES, disk.getTotalSpace() / 20))
-            throw new Failure("the disk of node " + cluster.nodeId() + " has too little room for temporary files");
         slots.acquireUninterruptibly();
-        try {
-            return converse(enter(), job);
+        try (JobRoom room = new JobRoom(processes.room(), job)) {
+            try {
+                return converse(enter(), job, room);
+            } finally {
+                leave();
+            }
         } finally {
-            leave();
             slots.release();
         }
     }
 
-    private ChildCall.Reply converse(EngineProcess<ChildCall, ChildCall.Reply> process, Job job) {
+    private ChildCall.Reply converse(EngineProcess<ChildCall, ChildCall.Reply> process, Job job, JobRoom room) {
         long jobId = lastJobId.incrementAndGet();
         ChildCall.Reply reply = send(
                 process,
                 new ChildCall.Start(
-                        jobId, ClusterAccess.of(cluster.client(), Impersonation.OF_NODE), process.limits(), job));
+                        jobId,
+                        ClusterAccess.of(cluster.client(), Impersonation.OF_NODE),
+                        processes.room().limit(process.limits(), MAX_DATABASES),
+                        room.sizeBytes(),
+                        job));
         RuntimeException failure = null;
         while (reply instanceof ChildCall.NeedsStore(StoreCall call)) {
             Optional<ObjectStore.Listing> result = Optional.empty();
             try {
-                if (failure == null) result = Optional.of(store.call(call));
+                if (failure == null) {
+                    room.onCall(call);
+                    result = Optional.of(store.call(call));
+                }
             } catch (RuntimeException e) {
                 failure = e;
             }

@@ -56,7 +56,10 @@ public final class NodeTables implements AutoCloseable {
         this.cluster = cluster;
         this.isServing = isServing;
         processes = new EngineProcesses(
-                "iceberg", cluster.node().config(), cluster.node().guard());
+                "iceberg",
+                cluster.node().config(),
+                cluster.node().guard(),
+                cluster.replicas().space());
         node = new NodeCommitContext(cluster, processes);
         leaders = new TableLogs(new ClusterLeadership(cluster, isServing), cluster.metadata()::image);
         holds = new TableHolds(node, leaders);

@@ -6,18 +6,22 @@ import io.chronik.api.ServiceCluster;
 import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.extension.ExtensionService;
-import io.chronik.host.config.NodeConfig;
 import io.chronik.host.isolation.Causes;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.iceberg.cache.CachedTable;
 import io.chronik.iceberg.commit.CommitContext;
 import io.chronik.iceberg.state.TableSettings;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.SpaceUse;
+import io.chronik.log.space.SpaceUser;
+import io.chronik.log.space.Writer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.copies.node.ParquetCopies;
 import io.chronik.sql.copies.query.IcebergFiles;
-import java.io.File;
+import io.chronik.sql.process.OwnFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,12 +50,10 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
     /// Then the files go, because the table may have been purged meanwhile.
     private static final int MAX_FAILURES = 30;
 
-    /// The caches leave this much to the logs, or a fifth of a smaller disk.
-    private static final long RESERVED_BYTES = 2L << 30;
-
     private final ServiceCluster cluster;
     private final CommitContext node;
     private final TableLogs leaders;
+    private final DiskSpace space;
     private final Path directory;
 
     /// One refresh at a time leaves the child's other slots to commits.
@@ -74,6 +76,8 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
                 .resolve(IcebergFiles.DIRECTORY)
                 .toAbsolutePath();
         Utils.closeQuietly(() -> Utils.delete(directory.toFile()), "the cached files of Iceberg tables");
+        space = cluster.replicas().space();
+        space.relief().register(SpaceUse.CACHES, new Relief());
     }
 
     @Override
@@ -128,12 +132,38 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
                         && ParquetCopies.usesIceberg(image, own.topic().name()));
     }
 
-    /// The tables get equal shares of what the Parquet copies leave.
+    /// The tables get equal shares of what the Parquet copies leave. Without room, new files only replace old ones.
     private long limitBytes(CachedTable table) {
-        NodeConfig config = cluster.node().config();
-        File disk = config.storage().directory().toFile();
-        long freeBytes = disk.getUsableSpace() - Math.min(RESERVED_BYTES, disk.getTotalSpace() / 5);
-        return Math.min(ParquetCopies.unusedCacheBytes(config) / refreshers.size(), table.sizeBytes() + freeBytes);
+        return Math.min(
+                ParquetCopies.unusedCacheBytes(cluster.node().config(), space) / refreshers.size(),
+                table.sizeBytes() + Math.max(0, space.roomBytes(Writer.CACHE)));
+    }
+
+    private final class Relief implements SpaceUser {
+        @Override
+        public long sizeBytes() {
+            return OwnFiles.sizeBytes(OwnFiles.below(directory));
+        }
+
+        @Override
+        public long yieldableBytes(SpaceLimits limits) {
+            return OwnFiles.sizeBytes(OwnFiles.below(directory).filter(OwnFiles::isUnshared));
+        }
+
+        @Override
+        public long minFreeBytes(SpaceLimits limits) {
+            return limits.lowBytes();
+        }
+
+        @Override
+        public void free(long bytes) {
+            long leftBytes = bytes;
+            for (Refresher each : refreshers.values()) leftBytes -= each.table.free(leftBytes);
+            // What an earlier attempt to delete has left.
+            if (leftBytes > 0) {
+                var _ = OwnFiles.delete(OwnFiles.below(directory).toList(), leftBytes);
+            }
+        }
     }
 
     private final class Refresher {
@@ -177,7 +207,7 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
                         name,
                         () -> leaders.allLogs(id)
                                 .orElseThrow(() -> new Failure("the leader of a partition does not respond")),
-                        limitBytes(table));
+                        () -> limitBytes(table));
                 failures = 0;
             } catch (IOException | RuntimeException e) {
                 if (failures++ == 0 && !isClosed)

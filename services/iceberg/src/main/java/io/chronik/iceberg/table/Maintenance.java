@@ -27,7 +27,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
         List<LiveFile> old = new ArrayList<>();
         long bytes = 0;
         List<DataFile> merged = new ArrayList<>();
-        for (List<LiveFile> files : Merges.due(draft.liveFiles(file -> Merges.isCandidate(file)
+        for (List<LiveFile> files : merges().due(draft.liveFiles(file -> merges().isCandidate(file)
                 && conversion.filter(each -> ConversionStep.covers(each, file)).isEmpty()))) {
             if (MERGED_BYTES.isReachedBy(bytes)) break;
             bytes += files.stream()
@@ -45,7 +45,8 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
                 || draft.state().decoding().conversion().isPresent()) return;
         long cutoffMs = nowMs - settings.retentionMs();
         List<LiveFile> old = new ArrayList<>(draft.liveFiles(file -> file.isWhollyBefore(cutoffMs)));
-        List<LiveFile> mixed = Merges.groups(draft.liveFiles(file -> !file.isWhollyBefore(cutoffMs)
+        List<LiveFile> mixed = merges()
+                .groups(draft.liveFiles(file -> !file.isWhollyBefore(cutoffMs)
                         && file.isKnownToStartBefore(cutoffMs - settings.retentionSlackMs())))
                 .stream()
                 .findFirst()
@@ -81,6 +82,10 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
         draft.keepSnapshots(1);
     }
 
+    private Merges merges() {
+        return new Merges(workspace.maxFileBytes());
+    }
+
     private static String before(long timeMs) {
         return "epoch_ms(_timestamp) < " + timeMs;
     }
@@ -91,7 +96,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
 
     private List<DataFile> copy(List<LiveFile> files, String condition) {
         List<DataFile> copies = new ArrayList<>();
-        for (List<LiveFile> group : Merges.groups(files))
+        for (List<LiveFile> group : merges().groups(files))
             new FileWriter(workspace)
                     .copy(
                             group.stream().map(LiveFile::stored).toList(),

@@ -13,14 +13,20 @@ final class Merges {
     private static final long TARGET_BYTES = 128 << 20;
     private static final List<Long> SIZE_CLASSES = List.of(64L << 10, 512L << 10, 4L << 20, 32L << 20);
 
-    private Merges() {}
+    private final long targetBytes;
 
-    static boolean isCandidate(LiveFile file) {
-        return isSparse(file) || (!file.isForeign() && sizeClass(file) < SIZE_CLASSES.size());
+    /// @param maxFileBytes what the disk has room for
+    Merges(long maxFileBytes) {
+        targetBytes = Math.min(TARGET_BYTES, maxFileBytes);
+    }
+
+    /// A group has several files however small the target is, so each merge leaves fewer.
+    boolean isCandidate(LiveFile file) {
+        return isSparse(file) || (!file.isForeign() && file.data().fileSizeInBytes() < targetBytes / 4);
     }
 
     /// The groups to merge now, at most one of each size and partition.
-    static List<List<LiveFile>> due(List<LiveFile> candidates) {
+    List<List<LiveFile>> due(List<LiveFile> candidates) {
         return candidates.stream()
                 .collect(Collectors.groupingBy(file -> Map.entry(sizeClass(file), PartitionSpecs.keyOf(file.data()))))
                 .values()
@@ -35,7 +41,7 @@ final class Merges {
     }
 
     /// Divides files into groups that each make one file, of one partition and neighbouring commits.
-    static List<List<LiveFile>> groups(List<LiveFile> files) {
+    List<List<LiveFile>> groups(List<LiveFile> files) {
         return files.stream()
                 .collect(Collectors.groupingBy(file -> PartitionSpecs.keyOf(file.data())))
                 .values()
@@ -44,13 +50,13 @@ final class Merges {
                 .toList();
     }
 
-    private static List<List<LiveFile>> neighbours(List<LiveFile> files) {
+    private List<List<LiveFile>> neighbours(List<LiveFile> files) {
         List<List<LiveFile>> groups = new ArrayList<>();
-        long bytes = TARGET_BYTES;
+        long bytes = targetBytes;
         for (LiveFile file : files.stream()
                 .sorted(Comparator.comparing(each -> each.data().dataSequenceNumber()))
                 .toList()) {
-            if (bytes >= TARGET_BYTES || groups.getLast().size() == MAX_FILES) {
+            if (bytes >= targetBytes || groups.getLast().size() == MAX_FILES) {
                 groups.add(new ArrayList<>());
                 bytes = 0;
             }

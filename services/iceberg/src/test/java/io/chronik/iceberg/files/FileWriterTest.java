@@ -37,9 +37,9 @@ class FileWriterTest {
     private final FileWriter writer;
 
     FileWriterTest(@TempDir Path directory) {
-        var limits = new QueryLimits(1, 200 << 20, 0);
-        writer =
-                new FileWriter(new Workspace(keys, new NodeStore(() -> Optional.of(store)), topics, limits, directory));
+        var limits = new QueryLimits(1, 200 << 20, 0, false);
+        writer = new FileWriter(new Workspace(
+                keys, new NodeStore(() -> Optional.of(store)), topics, limits, Long.MAX_VALUE, directory));
     }
 
     @Test

@@ -23,6 +23,6 @@ public final class TestFiles {
     }
 
     static Database open(Path spill) {
-        return new Database(new QueryLimits(1, 200 << 20, 0), spill);
+        return new Database(new QueryLimits(1, 200 << 20, 0, false), spill);
     }
 }
