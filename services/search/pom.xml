@@ -12,6 +12,7 @@
 
   <dependencies>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-base</artifactId></dependency>
+    <dependency><groupId>io.chronik</groupId><artifactId>chronik-log</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-metadata</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-schemas</artifactId></dependency>
     <dependency><groupId>io.chronik</groupId><artifactId>chronik-admin</artifactId></dependency>

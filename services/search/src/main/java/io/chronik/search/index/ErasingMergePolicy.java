@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.apache.lucene.index.FilterMergePolicy;
-import org.apache.lucene.index.MergePolicy;
 import org.apache.lucene.index.MergeTrigger;
 import org.apache.lucene.index.SegmentCommitInfo;
 import org.apache.lucene.index.SegmentInfos;
@@ -14,11 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// Also rewrites the segments that are due, because a deleted document stays in its segment's files until
 /// that is merged. It rewrites one at a time, so that indexing never waits for a queue of merges. Thread-safe.
 final class ErasingMergePolicy extends FilterMergePolicy {
+    private final FittingMergePolicy fitting;
     private final Set<String> due;
 
     /// @param due the names of the segments to rewrite; a concurrent set that outlives the policy
-    ErasingMergePolicy(MergePolicy usual, Set<String> due) {
+    ErasingMergePolicy(FittingMergePolicy usual, Set<String> due) {
         super(usual);
+        fitting = usual;
         this.due = due;
     }
 
@@ -33,8 +34,12 @@ final class ErasingMergePolicy extends FilterMergePolicy {
         Set<SegmentCommitInfo> merging = new HashSet<>(context.getMergingSegments());
         if (usual != null) usual.merges.forEach(merge -> merging.addAll(merge.segments));
         if (waiting.isEmpty() || waiting.stream().anyMatch(merging::contains)) return usual;
-        MergeSpecification all = usual == null ? new MergeSpecification() : usual;
-        all.add(new OneMerge(List.of(waiting.getFirst())));
-        return all;
+        for (SegmentCommitInfo segment : waiting) {
+            if (!fitting.admit(List.of(segment))) continue;
+            MergeSpecification all = usual == null ? new MergeSpecification() : usual;
+            all.add(new OneMerge(List.of(segment)));
+            return all;
+        }
+        return usual;
     }
 }

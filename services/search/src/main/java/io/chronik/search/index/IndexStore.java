@@ -46,6 +46,8 @@ final class IndexStore implements Closeable {
     /// A merge builds the graph of its vectors on the heap.
     private static final double GRAPH_BYTES_PER_VECTOR = 500;
 
+    private final Path path;
+    private final IndexRoom room;
     private final CheckedDirectory directory;
     private final IndexWriter writer;
     private final ReaderManager readers;
@@ -55,8 +57,16 @@ final class IndexStore implements Closeable {
     private Checkpoint committed;
     private volatile boolean hasHiddenDeletes;
 
-    private IndexStore(CheckedDirectory directory, IndexWriter writer, Checkpoint committed, KnownEmbeddings embeddings)
+    private IndexStore(
+            Path path,
+            IndexRoom room,
+            CheckedDirectory directory,
+            IndexWriter writer,
+            Checkpoint committed,
+            KnownEmbeddings embeddings)
             throws IOException {
+        this.path = path;
+        this.room = room;
         this.embeddings = embeddings;
         this.directory = directory;
         this.writer = writer;
@@ -66,14 +76,14 @@ final class IndexStore implements Closeable {
     }
 
     /// Continues the index in `path` if it can, and else starts an empty one.
-    static IndexStore open(Path path, IndexSpec spec, String model) throws IOException {
+    static IndexStore open(Path path, IndexSpec spec, String model, IndexRoom room) throws IOException {
         CheckedDirectory directory = new CheckedDirectory(path);
         IndexWriter writer = null;
         var embeddings = new KnownEmbeddings();
         try {
             Checkpoint checkpoint = IndexFiles.recover(directory, spec, model, embeddings);
             writer = new IndexWriter(directory, config(spec));
-            return new IndexStore(directory, writer, checkpoint, embeddings);
+            return new IndexStore(path, room, directory, writer, checkpoint, embeddings);
         } catch (IOException | RuntimeException e) {
             IOUtils.closeWhileHandlingException(embeddings, writer, directory);
             throw e;
@@ -107,15 +117,21 @@ final class IndexStore implements Closeable {
     /// @param mergeBytes the heap for a merge of vectors
     void limitMemory(long bytes, long mergeBytes, int dimensions) {
         writer.getConfig().setRAMBufferSizeMB(bytes / 1e6);
-        if (dimensions == 0) return;
-        double segmentMb = mergeBytes / GRAPH_BYTES_PER_VECTOR * (Float.BYTES * dimensions + 50) / 1e6;
+        double segmentMb = dimensions == 0
+                ? LARGE_SEGMENT_MB
+                : mergeBytes / GRAPH_BYTES_PER_VECTOR * (Float.BYTES * dimensions + 50) / 1e6;
         limitSegments(Math.min(LARGE_SEGMENT_MB, segmentMb));
     }
 
     private void limitSegments(double largeSegmentMb) {
+        double segmentMb = Math.min(largeSegmentMb, (double) room.granted().segmentBytes() / (1 << 20));
+        MergePolicy usual = mergePolicy(committed.spec().isCompacted(), segmentMb);
         writer.getConfig()
-                .setMergePolicy(new ErasingMergePolicy(
-                        mergePolicy(committed.spec().isCompacted(), largeSegmentMb), segmentsToErase));
+                .setMergePolicy(new ErasingMergePolicy(new FittingMergePolicy(usual, room, path), segmentsToErase));
+    }
+
+    IndexRoom room() {
+        return room;
     }
 
     KnownEmbeddings knownEmbeddings() {
@@ -205,7 +221,8 @@ final class IndexStore implements Closeable {
         }
         segmentsToErase.retainAll(names);
         if (erasure.isDue(bytes, nowMs)) segmentsToErase.addAll(names);
-        if (!segmentsToErase.isEmpty()) writer.maybeMerge();
+        // Also starts the merges that have had no room.
+        writer.maybeMerge();
     }
 
     /// Makes all changes visible to later readers.
@@ -233,5 +250,6 @@ final class IndexStore implements Closeable {
     @Override
     public void close() {
         IOUtils.closeWhileHandlingException(embeddings, readers, writer, directory);
+        room.onMerging(path, 0);
     }
 }

@@ -32,6 +32,7 @@ final class IndexWorker implements Runnable {
     private final String model;
     private final Supplier<Assignment> assignment;
     private final Throttle throttle;
+    private final IndexRoom room;
     private final LongSupplier clock;
     private final Retry opening = new Retry(30_000, 0);
     private Optional<BatchEmbedder> embedder = Optional.empty();
@@ -43,11 +44,17 @@ final class IndexWorker implements Runnable {
     private long schemasCheckedMs;
 
     IndexWorker(
-            TopicIndex index, String model, Supplier<Assignment> assignment, Throttle throttle, LongSupplier clock) {
+            TopicIndex index,
+            String model,
+            Supplier<Assignment> assignment,
+            Throttle throttle,
+            IndexRoom room,
+            LongSupplier clock) {
         this.index = index;
         this.model = model;
         this.assignment = assignment;
         this.throttle = throttle;
+        this.room = room;
         this.clock = clock;
     }
 
@@ -55,7 +62,7 @@ final class IndexWorker implements Runnable {
     public void run() {
         try {
             while (!index.isStopped()) {
-                try (IndexStore store = IndexStore.open(index.path(), index.spec(), model);
+                try (IndexStore store = IndexStore.open(index.path(), index.spec(), model, room);
                         var scrub = new IndexScrub(store.directory(), clock.getAsLong())) {
                     follow(store, scrub);
                 } catch (IOException | RuntimeException | Error e) {

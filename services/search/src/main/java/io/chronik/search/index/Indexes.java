@@ -6,6 +6,7 @@ import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.IndexStatus;
+import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import java.nio.file.Path;
@@ -36,6 +37,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     private final Path root;
     private final long heapBytes;
     private final Throttle throttle = new Throttle();
+    private final IndexRoom room = new IndexRoom();
     private final Map<String, Running> byTopic = new ConcurrentHashMap<>();
     /// The last thread that was started for each directory. The next one waits for it.
     private final Map<Path, Thread> users = new HashMap<>();
@@ -47,6 +49,11 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     public Indexes(Path root, long heapBytes) {
         this.root = root;
         this.heapBytes = heapBytes;
+    }
+
+    /// Replaces the room that the indexes may use. Until the first call, it is unlimited.
+    public void grant(DiskRoom granted) {
+        room.grant(granted);
     }
 
     /// Keeps these indexes, and deletes all others. Does not wait for either.
@@ -115,20 +122,22 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
                     .or(() -> Optional.of(new EmbeddingClient(endpoint)));
         }
         long shareBytes = heapBytes / HEAP_SHARE;
+        // The buffers are written even when the indexes pause.
+        long bufferBytes = Math.min(shareBytes, room.granted().segmentBytes());
         long withVectors =
                 specs.stream().filter(spec -> spec.vectors().isPresent()).count();
         return new Assignment(
                 source,
                 settings,
                 client,
-                Math.clamp(shareBytes / Math.max(1, specs.size()), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES),
+                Math.clamp(bufferBytes / Math.max(1, specs.size()), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES),
                 shareBytes / Math.max(1, withVectors));
     }
 
     private Running start(IndexSpec spec, String model) {
         var index = new TopicIndex(spec, root.resolve(spec.topicId().toString()), Indexes::nowMs);
         deleting.remove(index.path());
-        runAfterOthers(index.path(), new IndexWorker(index, model, this::current, throttle, Indexes::nowMs));
+        runAfterOthers(index.path(), new IndexWorker(index, model, this::current, throttle, room, Indexes::nowMs));
         return new Running(index, model);
     }
 

@@ -129,6 +129,11 @@ final class PartitionIndexer {
         return next < end || needsCheck() || (needsSweep && next == end);
     }
 
+    /// Whether [#advance] would add documents. Its other work only deletes.
+    boolean wouldGrow() {
+        return next < end && !needsCheck();
+    }
+
     /// Does one read's worth of work, and returns the bytes that it read.
     ///
     /// @throws Failure if the partition cannot be read

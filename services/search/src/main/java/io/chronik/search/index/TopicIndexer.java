@@ -103,6 +103,7 @@ final class TopicIndexer {
         for (int i = 0; i < partitions.size(); i++) {
             turn = (turn + 1) % partitions.size();
             PartitionIndexer partition = partitions.get(turn);
+            if (partition.wouldGrow() && !store.room().mayGrow()) continue;
             if (partition.hasWork() && partition.retry().isDue(nowMs))
                 return OptionalInt.of(advance(topic, partition, context));
         }
@@ -131,6 +132,7 @@ final class TopicIndexer {
             defects = defects.plus(partition.position().defects());
             if (problem.isEmpty()) problem = partition.retry().problem(nowMs);
         }
+        if (lag > 0 && problem.isEmpty()) problem = store.room().granted().shortage();
         return new Progress(lag, defects, problem, omissions());
     }
 
@@ -158,7 +160,9 @@ final class TopicIndexer {
 
     private int advance(SourceTopic current, PartitionIndexer partition, IndexingContext context) throws IOException {
         try {
+            boolean grows = partition.wouldGrow();
             int bytes = partition.advance(current, context);
+            if (grows) store.room().onIndexed(bytes);
             partition.retry().succeed();
             embedding.succeed();
             return bytes;

@@ -5,6 +5,8 @@ import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.base.Backoff;
 import io.chronik.host.isolation.Causes;
+import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceUse;
 import io.chronik.protocol.Failure;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.IndexSpec;
@@ -39,6 +41,7 @@ final class LocalIndexes implements AutoCloseable {
     private final IndexedTopics topics;
     private final SearchPeers peers;
     private final SearchProcess process;
+    private final IndexSpace space;
     private final Semaphore wakeups = new Semaphore(0);
     private final CountDownLatch closed = new CountDownLatch(1);
     private volatile CopyStates states;
@@ -56,6 +59,10 @@ final class LocalIndexes implements AutoCloseable {
         this.peers = peers;
         process = new SearchProcess(settings, cluster.node().guard(), wakeups::release);
         states = CopyStates.none(cluster.nodeId());
+        DiskSpace owner = cluster.replicas().space();
+        space = new IndexSpace(
+                owner, settings.indexDirectory(), LocalIndexes::nowMs, process::isRunning, wakeups::release);
+        owner.relief().register(SpaceUse.SEARCH_INDEXES, space);
     }
 
     static long nowMs() {
@@ -90,13 +97,14 @@ final class LocalIndexes implements AutoCloseable {
         return !isRunning;
     }
 
-    /// Returns false if the node has no index.
+    /// Returns false if the node has no index, and waits to rebuild none.
     private boolean step() throws InterruptedException {
         try {
-            List<IndexSpec> specs = topics.current().values().stream()
+            List<IndexSpec> wanted = topics.current().values().stream()
                     .filter(this::isKept)
                     .map(IndexedTopics.Placed::spec)
                     .toList();
+            List<IndexSpec> specs = space.admit(wanted);
             if (!specs.isEmpty()) {
                 assign(specs);
                 return true;
@@ -105,7 +113,7 @@ final class LocalIndexes implements AutoCloseable {
             failures = 0;
             process.remove();
             cluster.node().guard().onAvailable();
-            return false;
+            return !wanted.isEmpty();
         } catch (IOException | RuntimeException e) {
             if (Causes.isLinkage(e)) cluster.node().guard().disable(e);
             LOG.atError().setCause(e).log("cannot update the search indexes; will retry");
@@ -128,10 +136,12 @@ final class LocalIndexes implements AutoCloseable {
         var assignment = new SearchCall.Assign(
                 ClusterAccess.of(cluster.client(), Impersonation.OF_NODE),
                 settings.indexing(cluster.metadata().image()),
-                specs);
+                specs,
+                space.room());
         try {
             List<IndexStatus> statuses = process.assign(assignment);
             states = states.onReport(specs, statuses, nowMs());
+            space.onReport(specs, statuses);
             if (nowMs() - lastFailureMs > STABLE_MS) failures = 0;
         } catch (Failure e) {
             if (!isClosed()) backOff(String.valueOf(e.getMessage()));
@@ -156,6 +166,8 @@ final class LocalIndexes implements AutoCloseable {
     /// Empty if the node neither has a copy nor is about to get one.
     Optional<IndexCopy> copy(IndexedTopics.Placed topic) {
         String name = topic.spec().topic();
+        Optional<String> absence = space.absence(topic.spec());
+        if (absence.isPresent()) return Optional.of(IndexCopy.unavailable(name, cluster.nodeId(), absence.get()));
         Optional<IndexCopy> known = states.copy(topic.spec(), nowMs());
         if (!topic.holders().contains(cluster.nodeId())) return known.filter(_ -> process.isRunning());
         if (failures > HEALTHY_RESTARTS && (known.isEmpty() || !process.isRunning()))

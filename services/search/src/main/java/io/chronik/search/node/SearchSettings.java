@@ -74,6 +74,10 @@ public final class SearchSettings {
         return config.storage().directory().resolve(DIRECTORY).toAbsolutePath();
     }
 
+    Path indexDirectory() {
+        return directory().resolve("indexes");
+    }
+
     int copies(ClusterImage image) {
         return Integer.parseInt(effective(image).nodeValue(COPIES).orElseThrow().strip());
     }
@@ -116,7 +120,7 @@ public final class SearchSettings {
                 settings.number("chronik.search.nice"),
                 hasVectorApi ? List.of("--add-modules", "jdk.incubator.vector") : List.of(),
                 List.of(
-                        directory().resolve("indexes").toString(),
+                        indexDirectory().toString(),
                         Path.of(System.getProperty("java.io.tmpdir"))
                                 .toAbsolutePath()
                                 .toString()),

@@ -14,7 +14,8 @@ public sealed interface SearchCall {
     /// [SearchResponse.Indexes]. It does not wait for indexing.
     ///
     /// @param access as the node itself
-    record Assign(ClusterAccess access, IndexingSettings settings, List<IndexSpec> indexes) implements SearchCall {}
+    record Assign(ClusterAccess access, IndexingSettings settings, List<IndexSpec> indexes, DiskRoom room)
+            implements SearchCall {}
 
     /// @param access as the client, for reading the hits from the log
     record Search(ClusterAccess access, List<String> topics, String body) implements SearchCall {}

@@ -17,6 +17,7 @@ import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.wire.WireFormat;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchResponse;
+import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import io.chronik.search.protocol.SearchCall;
@@ -65,8 +66,8 @@ class SearchChildTest {
             var access = ClusterAccess.of(cluster.context(1).cluster().client(), Impersonation.OF_NODE);
             var spec = new IndexSpec(
                     "t", source.find("t").orElseThrow().id(), false, "standard", List.of(), Optional.empty());
-            var assign =
-                    new SearchCall.Assign(access, new IndexingSettings(1, 1 << 20, Optional.empty()), List.of(spec));
+            var assign = new SearchCall.Assign(
+                    access, new IndexingSettings(1, 1 << 20, Optional.empty()), List.of(spec), DiskRoom.UNLIMITED);
             try (var child = start()) {
                 awaitDocuments(child, assign, 4);
                 child.kill("the test killed it");

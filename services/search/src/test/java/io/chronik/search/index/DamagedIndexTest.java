@@ -135,7 +135,7 @@ class DamagedIndexTest {
     void theDailyScrubFindsDamageThatChangesNoAttribute() throws IOException {
         indexes.close();
         IndexSpec spec = specs.getFirst();
-        try (var store = IndexStore.open(directory(spec), spec, "");
+        try (var store = IndexStore.open(directory(spec), spec, "", new IndexRoom());
                 var scrub = new IndexScrub(store.directory(), 0)) {
             scrubOnDay(scrub, 1);
             FileTime written = Files.getLastModifiedTime(file(spec));

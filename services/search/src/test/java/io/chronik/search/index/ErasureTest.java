@@ -4,6 +4,7 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ class ErasureTest {
         var context = new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0);
         topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");
         for (int i = 0; i < 500; i++) topics.append("t", 0, 1, "k" + i, "{\"id\":" + i + "}");
-        try (IndexStore store = IndexStore.open(path, spec, "")) {
+        try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
             var indexer = new TopicIndexer(store, new DocumentWriter(store));
             work(store, indexer, context, 0);
 
@@ -59,7 +60,7 @@ class ErasureTest {
         for (String key : List.of("a", "b", "c")) topics.append("t", 0, 1, key, "{\"op\":\"d\"}");
         topics.append("t", 0, 1, "a", "{\"schema\":{\"type\":\"struct\",\"fields\":[]},\"payload\":null}");
         topics.append("t", 0, 1, "b", "{\"__deleted\":\"true\"}");
-        try (IndexStore store = IndexStore.open(path, spec, "")) {
+        try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
             var indexer = new TopicIndexer(store, new DocumentWriter(store));
 
             work(store, indexer, new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0), 0);
@@ -69,6 +70,34 @@ class ErasureTest {
             assertThat(Checkpoint.of(commit).orElseThrow().isOutdated()).isFalse();
             commit.remove(Checkpoint.DELETES_KEY);
             assertThat(Checkpoint.of(commit).orElseThrow().isOutdated()).isEqualTo(isCompacted);
+        }
+    }
+
+    @Test
+    void mergesAndErasureWaitForRoom(@TempDir Path path) throws IOException {
+        MemoryTopics topics = new MemoryTopics();
+        var spec = new IndexSpec("t", topics.create("t", 1).id(), false, "standard", List.of(), Optional.empty());
+        var context = new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0);
+        var room = new IndexRoom();
+        room.grant(new DiskRoom(1 << 30, 0, 1 << 20, Optional.empty()));
+        topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");
+        try (IndexStore store = IndexStore.open(path, spec, "", room)) {
+            var indexer = new TopicIndexer(store, new DocumentWriter(store));
+            for (int i = 0; i < 25; i++) {
+                topics.append("t", 0, 1, "k", "{}");
+                if (i == 1) topics.deleteBefore("t", 0, 1);
+                work(store, indexer, context, i * 10_000L);
+            }
+            assertThat(IndexFiles.list(path))
+                    .filteredOn(file -> file.toString().endsWith(".si"))
+                    .hasSize(25);
+            assertThat(hasValue(path)).isTrue();
+
+            room.grant(DiskRoom.UNLIMITED);
+            eventually(() -> {
+                work(store, indexer, context, HOUR_MS);
+                assertThat(hasValue(path)).isFalse();
+            });
         }
     }
 

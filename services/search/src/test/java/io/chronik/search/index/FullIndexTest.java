@@ -20,7 +20,7 @@ class FullIndexTest {
         AtomicLong nowMs = new AtomicLong();
         var context = new IndexingContext(topics, Optional.empty(), 1 << 20, nowMs::get);
         topics.append("t", 0, 1, "k", "{}");
-        try (IndexStore store = IndexStore.open(path, spec, "")) {
+        try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
             var indexer = new TopicIndexer(store, new DocumentWriter(store));
             // Lucene's own count, because two billion records would take hours.
             var documents = (AtomicLong) field(field(store, "writer"), "pendingNumDocs");

@@ -13,6 +13,7 @@ import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.VectorField;
 import io.chronik.search.message.IndexStatus;
+import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
 import java.io.IOException;
@@ -353,6 +354,28 @@ class IndexesTest {
         bytes[bytes.length / 2] ^= 1;
         Files.delete(file);
         if (!how[0].equals("delete")) Files.write(file, how[0].equals("flip") ? bytes : new byte[0]);
+    }
+
+    @Test
+    void withoutRoomAnIndexPausesSaysSoFollowsRetentionAndResumes() {
+        specs = List.of(text("t"));
+        append("t", 100);
+        awaitReady("t", 100);
+
+        indexes.grant(new DiskRoom(0, 0, 1 << 20, Optional.of("It needs room.")));
+        append("t", 50);
+        topics.deleteBefore("t", 0, 10);
+        eventually(() -> {
+            try (IndexView view = indexes.open("t")) {
+                assertThat(view.reader().numDocs()).isEqualTo(90);
+                assertThat(view.omissions()).contains("The index is not advancing. It needs room.");
+            }
+        });
+        assertThat(status("t").lagOffsets()).isEqualTo(50);
+
+        indexes.grant(DiskRoom.UNLIMITED);
+        awaitReady("t", 140);
+        assertThat(status("t").problem()).isEmpty();
     }
 
     private IndexSpec text(String topic) {

@@ -94,7 +94,7 @@ class TopicIndexerModelTest {
             random = new Random(seed * 0x9E3779B97F4A7C15L);
             topic.logs.add(new Log());
             spec = new IndexSpec("t", topic.id, isCompacted, "standard", List.of(), Optional.empty());
-            store = IndexStore.open(path, spec, "");
+            store = IndexStore.open(path, spec, "", new IndexRoom());
             indexer = new TopicIndexer(store, new DocumentWriter(store));
         }
 
@@ -126,7 +126,7 @@ class TopicIndexerModelTest {
 
         void crash() throws IOException {
             store.close();
-            store = IndexStore.open(path, spec, "");
+            store = IndexStore.open(path, spec, "", new IndexRoom());
             indexer = new TopicIndexer(store, new DocumentWriter(store));
         }
 
