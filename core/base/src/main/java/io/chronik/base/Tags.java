@@ -28,6 +28,8 @@ public final class Tags {
     public static final int ICEBERG_FILES = 30_203;
     public static final int WEAK_TOPICS = 30_220;
     public static final int IDENTITY = 30_280;
+    public static final int DISK_STATUS = 30_310;
+    public static final int UNDO_OUTLOOK = 30_312;
 
     // Requests between nodes, in DescribeCluster on the internal listener.
     public static final int PEER_REGISTRY = 30_042;
@@ -56,6 +58,8 @@ public final class Tags {
     public static final int PEER_ICEBERG_WRITE = 30_202;
     public static final int PEER_LIVE_KEYS = 30_243;
     public static final int PEER_EPOCHS = 30_245;
+    public static final int PEER_DISK_STATUS = 30_311;
+    public static final int PEER_UNDO_OUTLOOK = 30_313;
 
     // Requests to the controller, in the same way.
     public static final int DECIDE_LINK = 30_051;

@@ -76,7 +76,7 @@ public final class ApplyCommand extends AdministratorCommand {
             names = Risk.DATA_LOSS,
             paramLabel = "TOPIC",
             split = ",",
-            description = "Allow settings that delete records of this topic." + PATTERNS)
+            description = "Allow settings that delete records of this topic, or pruning it without an undo." + PATTERNS)
     private List<String> mayLose = List.of();
 
     @Option(
@@ -194,7 +194,7 @@ public final class ApplyCommand extends AdministratorCommand {
                         groups.stream().map(GroupEntry::id).toList()));
         List<QuotaEntry> quotas = manifest.all(QuotaEntry.class);
         if (!quotas.isEmpty()) resources.quotas(quotas, QuotaLimits.all(clients.admin()));
-        if (!unlisted.isEmpty()) resources.prune(unlisted, reader.mirrors());
+        if (!unlisted.isEmpty()) resources.prune(unlisted, reader.mirrors(), reader.undoOutlook(unlisted.keySet()));
         if (manifest.declaresAccess())
             new AccessPlanner(plan, manifest, reader.access())
                     .run(user -> matches(rotated, user), passwords::isSupplied);

@@ -32,9 +32,14 @@ record ListedChange(Action action, String kind, String name, List<String> detail
                         "topic",
                         topic,
                         List.of("replicas " + before.map(Object::toString).orElse("(uneven)") + " -> " + replicas));
-            case Change.Trash(var _, String topic) ->
+            case Change.Trash(var _, String topic, var whyNotKept) ->
                 new ListedChange(
-                        Action.delete, "topic", topic, List.of("undo with `chronik topic restore " + topic + "`"));
+                        Action.delete,
+                        "topic",
+                        topic,
+                        List.of(whyNotKept
+                                .map(why -> "cannot be undone: " + why)
+                                .orElse("undo with `chronik topic restore " + topic + "`")));
             case Change.ConfigureSubject(var _, String subject, var before, var values) ->
                 settings("subject", subject.isEmpty() ? "*" : subject, before, values);
             case Change.Register(var _, String subject, int version, var _) ->

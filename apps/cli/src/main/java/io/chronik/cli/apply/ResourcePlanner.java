@@ -8,6 +8,7 @@ import io.chronik.cli.security.acl.AclSyntax;
 import io.chronik.cli.security.quota.QuotaOwner;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.protocol.balancing.BalancingRequest;
+import io.chronik.protocol.trash.UndoOutlook;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -61,15 +62,16 @@ record ResourcePlanner(Plan plan, boolean resetsUnlisted) {
         List.of(created, configured, grown, resized).forEach(plan::step);
     }
 
-    void prune(Map<String, TopicState> unlisted, Set<String> mirrors) {
+    void prune(Map<String, TopicState> unlisted, Set<String> mirrors, UndoOutlook outlook) {
         List<Change> trashed = new ArrayList<>();
         unlisted.forEach((name, topic) -> {
             if (mirrors.contains(name)) plan.notes().add("topic " + name + " is not pruned: it is a mirror");
             else if (Boolean.parseBoolean(topic.configs()
                     .getOrDefault("chronik.deletion.protection", "")
                     .strip())) plan.notes().add("topic " + name + " is not pruned: it has chronik.deletion.protection");
-            else trashed.add(new Change.Trash(PRUNE, name));
+            else trashed.add(new Change.Trash(PRUNE, name, outlook.whyNotKept(name)));
         });
+        if (!trashed.isEmpty()) outlook.doubt().ifPresent(plan.notes()::add);
         plan.step(trashed);
     }
 

@@ -58,14 +58,29 @@ record RiskCounter(ClusterClients clients, Map<String, TopicState> topics, long 
                         "with more partitions, keys can go to other partitions than in its "
                                 + Counted.of(range.records(), "record"),
                         Risk.REPARTITION)));
-        ranges(plan.all(Change.Trash.class).stream().map(Change.Trash::topic).toList(), false)
-                .forEach((topic, range) -> risks.add(new Risk(
-                        topic,
-                        range.records(),
-                        "goes to the trash with " + Counted.of(range.records(), "record"),
-                        Risk.PRUNE)));
+        risks.addAll(pruned(plan.all(Change.Trash.class)));
         plan.all(Change.Configure.class).forEach(change -> risks.addAll(EndedHolds.risks(clients, change)));
         risks.sort(Comparator.comparing(Risk::topic).thenComparing(Risk::text));
+        return risks;
+    }
+
+    private List<Risk> pruned(List<Change.Trash> changes) {
+        Map<String, Range> ranges =
+                ranges(changes.stream().map(Change.Trash::topic).toList(), false);
+        List<Risk> risks = new ArrayList<>();
+        for (Change.Trash change : changes) {
+            Range range = ranges.get(change.topic());
+            if (range == null) continue;
+            String records = Counted.of(range.records(), "record");
+            risks.add(change.whyNotKept()
+                    .map(why -> new Risk(
+                            change.topic(),
+                            range.records(),
+                            "is deleted for good with " + records + ", because " + why,
+                            Risk.DATA_LOSS))
+                    .orElse(new Risk(
+                            change.topic(), range.records(), "goes to the trash with " + records, Risk.PRUNE)));
+        }
         return risks;
     }
 

@@ -9,6 +9,8 @@ import io.chronik.protocol.NotFound;
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.protocol.trash.TrashClient;
 import io.chronik.protocol.trash.TrashResponse.TrashStatus;
+import io.chronik.protocol.trash.UndoOutlook;
+import io.chronik.protocol.trash.UndoRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,7 +34,8 @@ import picocli.CommandLine.Parameters;
         aliases = "rm",
         description = {
             "Delete topics and all their records.",
-            "They stay in the trash for a day by default, and `chronik topic restore` brings them back."
+            "They stay in the trash for a day by default, and `chronik topic restore` brings them back.",
+            "A nearly full disk purges them at once; --dry-run tells beforehand."
         },
         footer = {
             "",
@@ -81,13 +84,36 @@ final class TopicDelete extends ClientCommand {
             } else if (purge && trash.status().isPresent()) {
                 purge(admin, trash, results);
             } else {
-                List<String> deleted = delete(admin, TopicSelection.names(admin, names, regex, false), results, "ok");
-                int exitCode = results.show(output);
-                if (!dryRun && !purge && !output.isJson()) explainUndo(deleted, trash);
-                return exitCode;
+                return moveToTrash(admin, client, results);
             }
         }
         return results.show(output);
+    }
+
+    /// The nodes are asked first, because they may purge a topic as soon as it is deleted.
+    private int moveToTrash(Admin admin, ExtensionClient client, ItemResults results) {
+        List<String> topics = TopicSelection.names(admin, names, regex, false);
+        Future<?> contact = admin.describeCluster().clusterId();
+        if (AdminResults.errorOf(contact).isPresent()) {
+            // An unreachable cluster costs one timeout, not one for each request.
+            topics.forEach(topic -> results.succeeds(topic, contact));
+            return results.show(output);
+        }
+        UndoOutlook outlook = outlook(topics, client);
+        List<String> deleted = delete(admin, topics, results, "ok");
+        int exitCode = results.show(output);
+        if (!purge) explainUndo(deleted, new TrashClient(client), outlook);
+        return exitCode;
+    }
+
+    /// A deletion may be the remedy for a cluster in trouble, so a failure here does not prevent it.
+    private UndoOutlook outlook(List<String> topics, ExtensionClient client) {
+        try {
+            return new UndoRequest(topics).send(client);
+        } catch (Failure failure) {
+            output.warn("cannot tell whether the trash has room: " + failure.getMessage());
+            return UndoOutlook.NO_OBJECTION;
+        }
     }
 
     /// Returns the topics that were deleted, or would be.
@@ -128,22 +154,39 @@ final class TopicDelete extends ClientCommand {
     }
 
     /// The topics are deleted either way, so a failure here is not the command's.
-    private void explainUndo(List<String> deleted, TrashClient trash) {
-        List<String> kept =
+    private void explainUndo(List<String> deleted, TrashClient trash, UndoOutlook outlook) {
+        List<String> topics =
                 deleted.stream().filter(topic -> !Topic.isInternal(topic)).toList();
-        if (kept.isEmpty()) return;
+        if (topics.isEmpty()) return;
         try {
-            trash.status().ifPresent(status -> output.warn(undo(kept, status)));
+            trash.status().ifPresent(status -> undo(topics, status, outlook).forEach(output::warn));
         } catch (Failure failure) {
             output.warn("cannot tell whether the deletion can be undone: " + failure.getMessage());
         }
     }
 
-    private static String undo(List<String> topics, TrashStatus status) {
-        return status.disabledReason()
-                .map(reason -> "deleted for good. " + reason)
-                .orElse("kept in the trash for " + DurationText.text(Duration.ofMillis(status.retentionMs()))
-                        + ", unless a disk fills. To undo: chronik topic restore "
-                        + (topics.size() == 1 ? topics.getFirst() : "NAME"));
+    private List<String> undo(List<String> topics, TrashStatus status, UndoOutlook outlook) {
+        String forGood = dryRun ? "would be deleted for good" : "deleted for good";
+        if (status.disabledReason().isPresent())
+            return output.isJson()
+                    ? List.of()
+                    : List.of(forGood + ". " + status.disabledReason().get());
+        List<String> lines = new ArrayList<>();
+        List<String> kept = new ArrayList<>();
+        for (String topic : topics) {
+            outlook.whyNotKept(topic)
+                    .ifPresentOrElse(
+                            why -> lines.add("topic " + topic + (dryRun ? " " : " is ") + forGood + ": " + why),
+                            () -> kept.add(topic));
+        }
+        if (kept.isEmpty() || output.isJson()) return lines;
+        if (!dryRun) {
+            lines.add((lines.isEmpty() ? "" : "the rest is ") + "kept in the trash for "
+                    + DurationText.text(Duration.ofMillis(status.retentionMs()))
+                    + ", unless a disk fills. To undo: chronik topic restore "
+                    + (kept.size() == 1 ? kept.getFirst() : "NAME"));
+        }
+        outlook.doubt().ifPresent(lines::add);
+        return lines;
     }
 }

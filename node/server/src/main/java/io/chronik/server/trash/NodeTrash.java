@@ -43,6 +43,11 @@ public final class NodeTrash {
         ControllerDecision.serve(cluster, Tags.DECIDE_TRASH, () -> TrashChange.DECISION);
         Extensions.servePeers(
                 cluster.apis(), Tags.TRASH, request -> TrashCopies.respond(request, trash.relief.files()));
+        Extensions.serve(cluster, Tags.UNDO_OUTLOOK, () -> new UndoService(cluster, trash.relief));
+        Extensions.servePeers(
+                cluster.apis(),
+                Tags.PEER_UNDO_OUTLOOK,
+                request -> new UndoService(cluster, trash.relief).respondToPeer(request));
         cluster.metadata().addListener(trash::onImage);
         cluster.replicas()
                 .writeWhenLeading(RestoredTransactions.of(

@@ -1,12 +1,14 @@
 package io.chronik.server.trash;
 
 import io.chronik.base.Lazy;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.space.SpaceLimits;
 import io.chronik.log.space.SpaceRelief;
 import io.chronik.log.space.SpaceUse;
 import io.chronik.log.space.SpaceUser;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.ImageDelta;
+import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
@@ -14,10 +16,12 @@ import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.controller.trash.TrashPurges;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.quorum.controller.MetadataService;
+import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Hold;
 import io.chronik.replication.holds.HoldKind;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -80,6 +85,30 @@ final class TrashRelief {
         return files.get();
     }
 
+    /// Those of `topics` that this node would purge for its disk if they were deleted now. Blocks on the disk.
+    List<TopicImage> wouldPurge(List<TopicImage> topics) {
+        DiskSpace space = replicas.space();
+        if (space.relief().wouldKeep(SpaceUse.TRASH)) return List.of();
+        Map<Uuid, Long> sizes = new HashMap<>();
+        for (ReadOnlyReplica replica : replicas.allReadOnly())
+            sizes.merge(replica.id().topicId(), replica.view().log().sizeBytes(), Long::sum);
+        ClusterImage image = image();
+        Predicate<TopicImage> hasHistory = topic ->
+                !historyOf(topic.id(), topic.partitions().size(), image).isEmpty();
+        long historyBytes = sum(topics(true))
+                + topics.stream()
+                        .filter(hasHistory)
+                        .mapToLong(topic -> sizes.getOrDefault(topic.id(), 0L))
+                        .sum();
+        long heldBytes = space.limits().heldBytes();
+        boolean historyYields =
+                historyBytes >= heldBytes && space.expectedUsage().usableBytes() < heldBytes;
+        return topics.stream()
+                .filter(topic -> sizes.getOrDefault(topic.id(), 0L) > 0)
+                .filter(topic -> historyYields || !hasHistory.test(topic))
+                .toList();
+    }
+
     /// A deletion may be the remedy for a full disk, so the disk is checked at once.
     private void onImage(ImageDelta delta) {
         if (!NodeTrash.isChangedBy(delta)) return;
@@ -110,8 +139,12 @@ final class TrashRelief {
     }
 
     private static List<Hold> historyOf(TrashedTopic topic, ClusterImage image) {
-        return IntStream.range(0, topic.partitions().size())
-                .mapToObj(index -> image.tiers().remoteLog(topic.id(), index))
+        return historyOf(topic.id(), topic.partitions().size(), image);
+    }
+
+    private static List<Hold> historyOf(Uuid topicId, int partitions, ClusterImage image) {
+        return IntStream.range(0, partitions)
+                .mapToObj(index -> image.tiers().remoteLog(topicId, index))
                 .filter(remote -> remote.mode().isServed() && !remote.isEmpty())
                 .map(remote -> Hold.from(HoldKind.TIERED_HISTORY, "undelete", remote.startOffset()))
                 .toList();
