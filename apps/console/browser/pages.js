@@ -331,6 +331,8 @@ test("a tiered topic shows what it has in the store, and a problem with the stor
 
 test("nodes are drained, and transactions aborted", async () => {
   await open("nodes");
+  await page.getByText("What takes the disk of node 3").click();
+  await see("other programs and overhead", page.getByRole("region", { name: "Disk of node 3" }));
   await button("Drain node 3").click();
   await confirm("Drain");
   await button("Stop draining node 3").click();

@@ -93,6 +93,15 @@ groups:
           summary: 'The disk of {{ $labels.instance }} is over 90 % full.'
           description: 'The disk of {{ $labels.instance }} is over 90 % full. Enlarge it, lower the retention of a topic, or add a node.'
           runbook_url: 'docs/alerts.md#chronikdisklow'
+      - alert: ChronikDiskFillingUp
+        expr: 'chronik_disk_full_in_seconds{job="chronik"} < 86400'
+        for: 5m
+        labels:
+          severity: warning
+        annotations:
+          summary: 'The disk of {{ $labels.instance }} will be full within a day.'
+          description: 'The disk of {{ $labels.instance }} will be full within a day. Run `chronik node disk`, and enlarge the disk or lower the retention of a topic.'
+          runbook_url: 'docs/alerts.md#chronikdiskfillingup'
       - alert: ChronikReplicasOffline
         expr: 'kafka_server_replicamanager_offlinereplicacount{job="chronik"} > 0'
         for: 5m
@@ -216,8 +225,8 @@ groups:
         labels:
           severity: warning
         annotations:
-          summary: 'A disk is too full to keep its replicas or deleted topics.'
-          description: 'A disk is too full to keep its replicas or deleted topics. Run `chronik health`, and add disk space or run `chronik cluster rebalance`.'
+          summary: 'A disk lacks space, partitions reject writes, or background work waits or fails.'
+          description: 'A disk lacks space, partitions reject writes, or background work waits or fails. Run `chronik health` for the cause, and `chronik node disk` for what takes the disk.'
           runbook_url: 'docs/alerts.md#chronikdiskpressure'
       - alert: ChronikMemoryLow
         expr: 'max_over_time(chronik_health_findings{job="chronik",kind="memory"}[90s]) > 0'

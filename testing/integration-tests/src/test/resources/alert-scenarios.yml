@@ -197,6 +197,23 @@ tests:
         expr: *firing
         exp_samples: []
 
+  - name: a disk will be full within a day
+    interval: 1m
+    input_series:
+      - {series: 'up{job="chronik",namespace="a",instance="1"}', values: '1+0x30'}
+      - {series: 'chronik_disk_full_in_seconds{job="chronik",namespace="a",instance="1"}', values: '86460-60x9 stale'}
+    promql_expr_test:
+      - eval_time: 6m
+        expr: *firing
+        exp_samples: []
+      - eval_time: 7m
+        expr: *firing
+        exp_samples:
+          - {labels: '{alertname="ChronikDiskFillingUp",namespace="a"}', value: 1}
+      - eval_time: 10m
+        expr: *firing
+        exp_samples: []
+
   - name: the other metrics
     interval: 1m
     input_series:

@@ -4,6 +4,7 @@ import io.chronik.admin.redrive.PausedRedrives;
 import io.chronik.console.api.BalancingRoutes;
 import io.chronik.console.api.ClientRoutes;
 import io.chronik.console.api.ClusterRoutes;
+import io.chronik.console.api.DiskRoutes;
 import io.chronik.console.api.GroupListRoutes;
 import io.chronik.console.api.GroupRoutes;
 import io.chronik.console.api.IdentityRoutes;
@@ -46,6 +47,7 @@ final class ConsoleApi {
         return Stream.of(
                         new ClusterRoutes(clients, node).routes(),
                         new BalancingRoutes(clients).routes(),
+                        new DiskRoutes(clients).routes(),
                         new ScrubRoutes(clients).routes(),
                         new NodeSettingRoutes(clients, node).routes(),
                         new QuotaRoutes(clients).routes(),

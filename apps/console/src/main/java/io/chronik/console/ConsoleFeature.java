@@ -20,6 +20,7 @@ public final class ConsoleFeature implements Feature {
     private static final List<String> API_PATHS = List.of(
             "/v1/overview",
             "/v1/nodes",
+            "/v1/disks",
             "/v1/quotas",
             "/v1/balancing",
             "/v1/scrub",

@@ -35,6 +35,9 @@ final class Dashboard {
                     "histogram_quantile(0.99, sum by (instance, le)"
                             + " (rate(chronik_wal_fsync_seconds_bucket{$nodes}[$__rate_interval])))"),
             new Query("Size of topics", "bytes", "sum by (topic) (kafka_log_log_size{$nodes})"),
+            new Query("Writable disk space", "bytes", "sum by (instance) (chronik_disk_writable_bytes{$nodes})"),
+            new Query("Disk use", "bytes", "sum by (instance, kind) (chronik_disk_used_bytes{$nodes})"),
+            new Query("Time until a disk is full", "s", "min by (instance) (chronik_disk_full_in_seconds{$nodes})"),
             new Query(
                     "CPU usage in cores",
                     "short",

@@ -102,8 +102,8 @@ final class HealthAlerts {
                 warning(
                         "DiskPressure",
                         inCluster(kind),
-                        "A disk is too full to keep its replicas or deleted topics.",
-                        "Run `chronik health`, and add disk space or run `chronik cluster rebalance`.");
+                        "A disk lacks space, partitions reject writes, or background work waits or fails.",
+                        "Run `chronik health` for the cause, and `chronik node disk` for what takes the disk.");
             case MEMORY ->
                 warning(
                         "MemoryLow",

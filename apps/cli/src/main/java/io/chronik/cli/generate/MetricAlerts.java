@@ -41,6 +41,11 @@ final class MetricAlerts {
                         "The disk of {{ $labels.instance }} is over 90 % full.",
                         "Enlarge it, lower the retention of a topic, or add a node."),
                 warning(
+                        "DiskFillingUp",
+                        "chronik_disk_full_in_seconds{$nodes} < 86400",
+                        "The disk of {{ $labels.instance }} will be full within a day.",
+                        "Run `chronik node disk`, and enlarge the disk or lower the retention of a topic."),
+                warning(
                         "ReplicasOffline",
                         "kafka_server_replicamanager_offlinereplicacount{$nodes} > 0",
                         "{{ $value }} replicas on {{ $labels.instance }} are lost or unreadable.",

@@ -7,9 +7,23 @@ import picocli.CommandLine.Command;
 @Command(
         name = "node",
         description = "List, drain and decommission nodes (brokers), and change the metadata quorum.",
-        footer = {"", "Examples:", "  chronik node list", "  chronik node drain 3", "  chronik node remove 3"})
+        footer = {
+            "",
+            "Examples:",
+            "  chronik node list",
+            "  chronik node disk",
+            "  chronik node drain 3",
+            "  chronik node remove 3"
+        })
 public final class NodeCommand extends CommandGroup {
     public NodeCommand() {
-        super(new NodeList(), new NodeCheck(), new NodeDrain(), new NodeRemove(), new AddVoter(), new RemoveVoter());
+        super(
+                new NodeList(),
+                new NodeDisk(),
+                new NodeCheck(),
+                new NodeDrain(),
+                new NodeRemove(),
+                new AddVoter(),
+                new RemoveVoter());
     }
 }

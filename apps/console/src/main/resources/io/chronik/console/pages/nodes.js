@@ -5,6 +5,7 @@ import { List } from "../list.js";
 import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js";
 import { tags, view } from "../view.js";
 import { Balancing } from "./balancing.js";
+import { Disks } from "./disks.js";
 import { NODE_FIGURES, NodeLink } from "./node-parts.js";
 import { Scrub } from "./scrub.js";
 
@@ -52,6 +53,7 @@ const Nodes = view(({ query, session }) =>
         ],
         { order: "id" },
       ),
+      Disks(),
       h2("Maintenance"),
       Table("Maintenance", nodes, [
         ["Node", ({ id, rack }) => (rack ? `${id} (${rack})` : id)],
@@ -70,7 +72,7 @@ const Nodes = view(({ query, session }) =>
       nodes.length > 1 && Balancing({ query, session, may }),
       Scrub({ query, session, may }),
     ]),
-    Command(`${chronik("node list")}\n${chronik("node check", String(session.node))}`),
+    Command(`${chronik("node list")}\n${chronik("node disk")}\n${chronik("node check", String(session.node))}`),
   ),
 );
 

@@ -10,6 +10,7 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.authorization.AuthorizationTable;
 import io.chronik.server.authorization.core.CoreAuthorization;
 import io.chronik.server.balancing.Balancing;
+import io.chronik.server.disk.NodeDisk;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
@@ -59,6 +60,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 trash::sizeBytes);
         Scrubs.install(cluster, joined.replicas().repairs());
         HoldStatus.install(cluster);
+        NodeDisk.install(cluster);
         node.features().install(cluster);
         ApiRegistry.Handlers handlers = cluster.apis().freeze();
 

@@ -87,7 +87,8 @@ class ConsoleRoutesTest {
                         .matcher(chronik("generate grafana-dashboard"))
                         .results()
                         .map(name -> name.group())
-                        .filter(name -> !name.matches("chronik_(link|share|storage)_.*"))) // This node has none.
+                        .filter(name ->
+                                !name.matches("chronik_(link|share|storage|disk_full)_.*"))) // This node has none.
                 .hasSizeGreaterThan(10)
                 .allMatch(metrics()::contains);
 
