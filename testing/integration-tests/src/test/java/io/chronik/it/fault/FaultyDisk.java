@@ -1,16 +1,10 @@
 package io.chronik.it.fault;
 
-import io.chronik.it.node.Command;
 import io.chronik.it.node.NodeProcess;
-import io.chronik.it.node.Prerequisites;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.util.List;
-import java.util.Objects;
 
 /// Injects faults between the node and the kernel, with a library that the test compiles and preloads before libc.
 /// It affects only segment files, so that a fault hits the partitions and not the metadata.
@@ -26,19 +20,7 @@ final class FaultyDisk {
     }
 
     static FaultyDisk compile(Path directory, Path data) {
-        Prerequisites.program("cc");
-        Path source = directory.resolve("faults.c");
-        Path library = directory.resolve("faults.so");
-        try (InputStream in = Objects.requireNonNull(FaultyDisk.class.getResourceAsStream("/faults.c"))) {
-            Files.createDirectories(directory);
-            Files.copy(in, source);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        Command.run(
-                        Duration.ofSeconds(60),
-                        List.of("cc", "-shared", "-fPIC", "-O1", "-o", library.toString(), source.toString(), "-ldl"))
-                .expectSuccess();
+        Path library = Preloaded.compile("faults", directory);
         FaultyDisk disk = new FaultyDisk(library, directory.resolve("control"), data);
         disk.heal();
         return disk;
