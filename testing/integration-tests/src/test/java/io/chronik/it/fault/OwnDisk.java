@@ -10,7 +10,7 @@ import java.util.List;
 import org.awaitility.Awaitility;
 
 /// A private file system for one test, in memory or in the file `image`. Mounting it needs root.
-record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseable {
+public record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseable {
     /// `FS_IOC_SHUTDOWN` without a flush, and only on the loop device of the image.
     private static final String POWER_CUT = """
             import fcntl, os, struct, sys
@@ -22,7 +22,7 @@ record OwnDisk(Path root, Path image, boolean isMounted) implements AutoCloseabl
             fcntl.ioctl(root, 0x8004587D, struct.pack("I", 2))
             """;
 
-    static OwnDisk mount(Path directory, String kind, int sizeMiB) throws IOException {
+    public static OwnDisk mount(Path directory, String kind, int sizeMiB) throws IOException {
         Path root = Files.createDirectories(directory.resolve("mount"));
         Path image = directory.resolve("image");
         String script = kind.equals("tmpfs")

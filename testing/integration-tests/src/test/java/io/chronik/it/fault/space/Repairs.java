@@ -28,13 +28,16 @@ final class Repairs implements Workload {
     @Override
     public void round() throws IOException {
         String topic = "damaged-" + count++;
-        Acknowledged records = new Acknowledged(site.create(topic, Map.of("remote.storage.enable", "true")), false);
+        boolean needsStore = site.nodes().size() == 1;
+        Map<String, String> configs = Map.of("remote.storage.enable", Boolean.toString(needsStore));
+        Acknowledged records = new Acknowledged(site.create(topic, configs), false);
         try (var producer = Site.producer(site.cluster())) {
             for (String value : List.of("the first record", INTACT, "the third record"))
                 records.send(producer, "key", value).run();
         }
-        site.await("the upload of " + topic)
-                .until(() -> site.offset(records.partition(), OffsetSpec.latestTiered()) == 2);
+        if (needsStore)
+            site.await("the upload of " + topic)
+                    .until(() -> site.offset(records.partition(), OffsetSpec.latestTiered()) == 2);
         Path replica = site.nodes().getFirst().dataDir().resolve("partitions/" + site.topicId(topic) + "-0");
         damage(site.await("the records in their file")
                 .until(() -> FileTrees.containing(replica, INTACT), files -> files.size() == 1)
