@@ -36,12 +36,19 @@ final class Yielding {
         String trashed = trash("junk" + suffix, diskMiB / 16);
         TopicPartition held = hold("reminders" + suffix, diskMiB / 8);
         kinds = List.of(
+                new Kind("Parquet copies", node -> hasFile(node, "sql/copies", ".parquet")),
                 new Kind(
                         "uploaded segments",
                         node -> FileTrees.sizeBytes(node.dataDir().resolve(uploaded)) > 3 * MIB),
+                new Kind("search indexes", node -> hasFile(node, "search/indexes", ".si")),
                 new Kind("deleted topics", _ -> site.chronik("topic trash").contains(trashed)),
                 new Kind("held records", _ -> site.offset(held, OffsetSpec.earliest()) == 0));
         site.await("data of each kind").untilAsserted(() -> assertThat(kinds).allMatch(this::staysEverywhere));
+    }
+
+    private static boolean hasFile(NodeProcess node, String directory, String suffix) {
+        return FileTrees.below(node.dataDir().resolve(directory)).stream()
+                .anyMatch(file -> file.toString().endsWith(suffix));
     }
 
     private Path upload(String topic, int sizeMiB) {
