@@ -41,10 +41,14 @@ public final class ReplicaCompaction {
 
     /// See [LogCompaction#dueEndOffset]. Call it regularly, because it also keeps the agreement going.
     public long dueEndOffset() {
-        if (!mayCompact()) return 0;
-        long nowMs = replica.wallClock.retentionNowMs();
-        updateLimit(nowMs);
-        return replica.log.compaction().dueEndOffset(replica.highWatermark(), nowMs);
+        long endOffset = 0;
+        if (mayCompact()) {
+            long nowMs = replica.wallClock.retentionNowMs();
+            updateLimit(nowMs);
+            endOffset = replica.log.compaction().dueEndOffset(replica.highWatermark(), nowMs);
+        }
+        if (endOffset == 0) replica.log.compaction().release();
+        return endOffset;
     }
 
     /// Call it after [#dueEndOffset], which needs no further call before this time of the retention clock, unless the

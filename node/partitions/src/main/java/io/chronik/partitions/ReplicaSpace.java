@@ -57,8 +57,7 @@ public final class ReplicaSpace {
     public List<String> findings() {
         List<String> findings = new ArrayList<>();
         String node = "node " + host.nodeId();
-        long lackingBytes = -space.lastRoomBytes();
-        if (lackingBytes >= 0)
+        if (space.isFull())
             findings.add("the disk of " + node + " is full, so its partitions reject writes. Delete a topic, lower a"
                     + " retention or enlarge the disk; `chronik node disk` shows what takes it");
         List<String> partitions = rejecting.get().stream()

@@ -14,6 +14,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class DiskSpace {
     private static final long ASK_AFTER_BYTES = 16L << 20;
     private static final long AMPLE_BYTES = 1L << 30;
+    private static final long BATCH_BYTES = 1 << 20;
     private static final long STANDSTILL_MS = 3_000;
 
     /// The free and total bytes of a file system.
@@ -118,9 +119,18 @@ public final class DiskSpace {
         return usage.usableBytes - floorBytes - (writer.compareTo(Writer.RECORDS) > 0 ? claimedBytes.get() : 0);
     }
 
-    /// What producers could write at the last check. Does not block.
-    public long lastRoomBytes() {
-        return lastRoomBytes;
+    /// Whether an ordinary batch would have been rejected at the last check. Does not block.
+    public boolean isFull() {
+        return totalBytes > 0 && lastRoomBytes < Math.min(BATCH_BYTES, limits().reserveBytes() / 4);
+    }
+
+    /// What work of no importance may take as a [Writer#BACKGROUND] without costing anything that users would miss.
+    public long harmlessBytes() {
+        Usage usage = usageOrUnknown();
+        long roomBytes = roomBytes(Writer.BACKGROUND, usage);
+        return usage.totalBytes == 0
+                ? roomBytes
+                : Math.min(roomBytes, usage.usableBytes - claimedBytes.get() - relief.lossMarkBytes(limits(usage)));
     }
 
     /// The usage once the files are gone that are being deleted or replaced.

@@ -4,7 +4,7 @@ package io.chronik.log.space;
 /// would use up the remaining room in a few seconds, so it falls with that room, and is rarely 0. Thread-safe.
 public final class ProducerBrake {
     private static final long HORIZON_MS = 4_000;
-    private static final long MAX_PAUSE_MS = 5_000;
+    private static final int MAX_PAUSE_MS = 5_000;
 
     /// It outlasts the gap between two compactions.
     private static final long LINGER_MS = 5_000;
@@ -36,7 +36,8 @@ public final class ProducerBrake {
         if (!isOn) return 0;
         double costMs = (double) bytes * HORIZON_MS / Math.max(1, roomBytes);
         roomBytes -= bytes;
-        busyUntilMs = Math.min(Math.max(busyUntilMs, nowMs) + costMs, nowMs + MAX_PAUSE_MS);
-        return (long) (busyUntilMs - nowMs);
+        double pauseMs = Math.min(Math.max(0, busyUntilMs - nowMs) + costMs, MAX_PAUSE_MS);
+        busyUntilMs = nowMs + pauseMs;
+        return (long) pauseMs;
     }
 }

@@ -191,6 +191,15 @@ public final class SpaceRelief {
                 .orElse(0);
     }
 
+    /// The free space below which something would go that users miss.
+    long lossMarkBytes(SpaceLimits limits) {
+        return users.stream()
+                .filter(each -> each.use.isLoss() && each.user.yieldableBytes(limits) > 0)
+                .mapToLong(each -> each.user.minFreeBytes(limits))
+                .max()
+                .orElse(0);
+    }
+
     List<SpaceReport.Use> uses(SpaceLimits limits) {
         List<SpaceReport.Use> uses = new ArrayList<>();
         for (SpaceUse use : SpaceUse.values()) {

@@ -169,6 +169,29 @@ class DiskSpaceTest {
     }
 
     @Test
+    void aQueryGetsNoRoomThatWouldCostTheTrash() {
+        User trash = add(SpaceUse.TRASH, 640, 0);
+        freeBytes = 700 * MIB;
+        assertThat(space.harmlessBytes()).isEqualTo(572 * MIB);
+
+        trash.sizeBytes = 1;
+
+        assertThat(space.harmlessBytes()).isEqualTo(60 * MIB);
+    }
+
+    @Test
+    void aDiskIsFullWhenABatchNoLongerFits() {
+        freeBytes = 66 * MIB;
+        runFor(1);
+        assertThat(space.isFull()).isFalse();
+
+        freeBytes = 64 * MIB + 500_000;
+        runFor(1);
+
+        assertThat(space.isFull()).isTrue();
+    }
+
+    @Test
     void producersAreSlowedOnlyWhileTheDiskWaitsForCompaction() {
         // Given
         User dirty = add(SpaceUse.UNCOMPACTED, 800, 1_000);

@@ -37,7 +37,7 @@ final class DiskUseMetrics implements MetricCollector {
         Family fullIn = families.localGauge(
                 "chronik_disk_full_in_seconds",
                 "When the disk will be full at the present rate. Absent unless the disk is filling steadily, or full.");
-        if (space.lastRoomBytes() <= 0) fullIn.add(0);
+        if (space.isFull()) fullIn.add(0);
         else forecast.get().filter(Forecast::firm).ifPresent(firm -> fullIn.add(firm.fullInMs() / 1e3));
         Optional<Disk> disk = read();
         collectUses(families, disk);

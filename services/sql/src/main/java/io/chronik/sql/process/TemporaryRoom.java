@@ -36,9 +36,9 @@ public record TemporaryRoom(DiskSpace space) {
     }
 
     /// Limits spilling to one of `shares` equal parts of the room. It is not claimed, because little work spills. It
-    /// ends before the last resort, so that it costs no search index.
+    /// ends before a search index, the trash or held records would have to go.
     public QueryLimits limit(QueryLimits limits, int shares) {
-        long roomBytes = space.roomBytes(Writer.BACKGROUND) - space.limits().reserveBytes();
+        long roomBytes = space.harmlessBytes() - space.limits().reserveBytes();
         long shareBytes = Math.max(0, roomBytes) / shares;
         return shareBytes >= limits.spillBytes()
                 ? limits

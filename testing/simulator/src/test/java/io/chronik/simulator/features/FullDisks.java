@@ -125,7 +125,7 @@ public final class FullDisks implements Activity {
         }
         long freeBytes = node.disk().usableBytes(ROOT);
         boolean isFull = freeBytes < diskBytes / 32 / 2
-                && known.running.registry().space().lastRoomBytes() < 0;
+                && known.running.registry().space().isFull();
         if (isFull && known.wasFull && known.foreignBytes == node.disk().foreignBytes()) {
             cluster.reached().add(Milestone.DISK_FULL);
             Oracle.check(

@@ -33,8 +33,7 @@ class FillingDisksTest {
     private static final int DISK_MIB = 256;
     private static final String RECORD = "x".repeat(512 << 10);
 
-    /// In the finding for the node, or in that for a partition whose batches do not fit.
-    private static final String FULL = "is full";
+    private static final String FULL = "is full, so its partitions reject writes";
 
     /// Health reports these for an hour.
     private static final String REMEMBERED = "has purged deleted topics early|has yielded to";
