@@ -119,7 +119,12 @@ public final class Quarantine {
         }
     }
 
+    /// In the background.
     public void delete(Entry entry) {
+        services.background().execute(() -> deleteTree(entry));
+    }
+
+    private void deleteTree(Entry entry) {
         try {
             PartitionDirectory.deleteTree(disk, entry.path);
         } catch (IOException e) {

@@ -63,6 +63,7 @@ final class SegmentSwaps {
         });
         runToEnd(
                 work,
+                context.directory()::sync,
                 () -> {
                     synchronized (context.files().swapLock()) {
                         log.segments.replace(sources, swap);

@@ -119,10 +119,17 @@ public final class ReplicaRepair extends ReplicaPart {
     /// Returns whether the segment was replaced.
     public boolean complete(SegmentRepair repair) {
         long committedOffset = replica.highWatermark();
-        if (replica.isClosed() || !replica.log.repair().complete(repair, committedOffset, replica.wallClock.nowMs()))
-            return false;
-        if (repair.skips(committedOffset, Long.MAX_VALUE) && replica.role() instanceof Leading leading)
-            leading.failWaitingAppends();
+        if (replica.isClosed()) return false;
+        boolean isReplaced = false;
+        try {
+            isReplaced = replica.log.repair().complete(repair, committedOffset, replica.wallClock.nowMs());
+        } finally {
+            // A swap that has broken the log is finished later.
+            if ((isReplaced || replica.log.isBroken())
+                    && repair.skips(committedOffset, Long.MAX_VALUE)
+                    && replica.role() instanceof Leading leading) leading.failWaitingAppends();
+        }
+        if (!isReplaced) return false;
         replica.publish();
         replica.notifyListeners();
         return true;

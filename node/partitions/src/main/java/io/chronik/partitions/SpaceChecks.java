@@ -14,6 +14,7 @@ import org.slf4j.LoggerFactory;
 final class SpaceChecks {
     private static final Logger LOG = LoggerFactory.getLogger(SpaceChecks.class);
     private static final long MIN_PAUSE_MS = 50;
+    private static final long MAX_PAUSE_MS = 10_000;
     private static final long AFTER_FAILURE_MS = 1_000;
 
     /// A check of a short disk visits all replicas, and may take one part in this many of a thread's time.
@@ -28,6 +29,7 @@ final class SpaceChecks {
     // Owned by the lane.
     private Lane.@Nullable Timer next;
     private long earliestMs;
+    private long lastTookMs;
     private boolean isFailing;
 
     SpaceChecks(DiskSpace space, Lane lane, Executor workers) {
@@ -86,7 +88,9 @@ final class SpaceChecks {
         if (failure != null && !isFailing) LOG.atWarn().setCause(failure).log("could not free disk space; retrying");
         isFailing = failure != null;
         long tookMs = lane.nowMs() - startMs;
-        earliestMs = lane.nowMs() + Math.clamp(TIME_SHARE * tookMs, MIN_PAUSE_MS, AFTER_FAILURE_MS);
+        // One slow check may have been deleting files.
+        earliestMs = lane.nowMs() + Math.clamp(TIME_SHARE * Math.min(tookMs, lastTookMs), MIN_PAUSE_MS, MAX_PAUSE_MS);
+        lastTookMs = tookMs;
         schedule(isHurried.get() ? 0 : pauseMs);
     }
 }

@@ -58,7 +58,8 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         return name.endsWith(IndexFiles.CLEANED_SUFFIX) || name.endsWith(REPLACED_SUFFIX);
     }
 
-    /// Commits the swap: once this returns, it is completed even after a crash.
+    /// Commits the swap. If this throws, it is not committed. Otherwise it is completed even after a crash, once the
+    /// directory is synced.
     public void decide(Disk disk, PartitionDirectory directory) throws IOException {
         List<String> lines = new ArrayList<>();
         lines.add("version 1");
@@ -67,7 +68,6 @@ public record CompactionSwap(List<Long> sources, List<Metadata> outputs, long so
         for (Metadata metadata : outputs) lines.add(LogCheckpoint.line(metadata));
         directory.sync();
         new CheckpointFile(disk, directory.file(FILE)).write(lines, Sync.BEFORE_RENAME);
-        directory.sync();
     }
 
     public static Optional<CompactionSwap> decided(Disk disk, PartitionDirectory directory) throws IOException {

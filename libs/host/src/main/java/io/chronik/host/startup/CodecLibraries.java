@@ -41,7 +41,7 @@ public final class CodecLibraries {
                 .orElseThrow(
                         () -> new StartFailure("snappy and zstd cannot extract their native libraries: execution is"
                                 + " not allowed in any of " + places
-                                + " (read-only, or mounted noexec); choose another directory with"
+                                + " (full, read-only, or mounted noexec); choose another directory with"
                                 + " CHRONIK_OPTS=-Djava.io.tmpdir=FOLDER"));
         try {
             if (System.getProperty(ZSTD_FOLDER) == null) System.setProperty(ZSTD_FOLDER, folder.toString());
