@@ -40,6 +40,9 @@ public final class LogCompaction {
     /// The same segments would most likely fail in the same way, and each attempt reads them all.
     private static final long PAUSE_AFTER_VIOLATION_MS = 3_600_000;
 
+    /// A disk that fills has a log compacted when one byte in this many is dirty.
+    public static final int PRESSED_SHARE = 50;
+
     private static final int REPORTED_FAILURES = 3;
 
     private final SegmentedLog log;
@@ -118,7 +121,9 @@ public final class LogCompaction {
     public void press() {
         if (!isEnabled()) return;
         isPressed = true;
-        if (!isBusy()) log.roll();
+        // Otherwise a log whose records must stay for now would get a small segment each time.
+        Segment last = log.segments.last();
+        if (!isBusy() && last != null && last.sizeBytes() >= log.view().sizeBytes() / PRESSED_SHARE) log.roll();
     }
 
     /// From [#press] until a compaction has ended, or none could begin. Any thread.

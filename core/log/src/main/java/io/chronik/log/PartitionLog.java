@@ -79,6 +79,10 @@ public interface PartitionLog extends AutoCloseable {
     /// restarts there. Blocks, and throws `LogFailure` without changing the log.
     void keepAside(long fromOffset, long truncationOffset, long nowMs);
 
+    /// Like [#keepAside] before a truncation to `offset`, but only as much of the log's end as the disk has room for.
+    /// Returns the offset to truncate to. That frees the room for the next part.
+    long keepEndAside(long offset, long nowMs);
+
     /// Removes everything at or above `endOffset`, including the whole batch that contains it. Used by a follower
     /// whose log has diverged. Durable when it returns.
     void truncateTo(long endOffset);

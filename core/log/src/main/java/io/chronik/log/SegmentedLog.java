@@ -498,6 +498,22 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
+    public long keepEndAside(long offset, long nowMs) {
+        long fromOffset = offset;
+        if (offset >= extent.start() && offset < extent.end()) {
+            swaps.resume();
+            segments.endTail();
+            try {
+                fromOffset = new KeptRecords(view).fittingOffset(offset);
+            } catch (IOException | LogDamaged e) {
+                throw LogFailure.of("measuring the records that " + id() + " must give up", e);
+            }
+        }
+        keepAside(fromOffset, fromOffset, nowMs);
+        return fromOffset;
+    }
+
+    @Override
     public void truncateTo(long newEndOffset) {
         swaps.resume();
         if (newEndOffset >= extent.end()) return;

@@ -77,6 +77,29 @@ class FullDiskTest {
                 .isInstanceOf(AppendResult.Appended.class);
     }
 
+    @Test
+    void aTruncationWithoutRoomForItsQuarantineGoesInParts() throws IOException {
+        // Given
+        PartitionLog log = logs.open(LogSettings.defaults());
+        for (int i = 0; i < 100; i++) log.appendAsLeader(Batches.of(1_000, "v".repeat(1_000)), 0, Origin.CLIENT, 1_000);
+        TestLogs.sync(log);
+        long sizeBytes = log.view().sizeBytes();
+        disk.capacity(disk.usedBytes() + 30_000);
+
+        // When
+        int parts = 0;
+        for (; log.view().endOffset() > 2; parts++) log.truncateTo(log.keepEndAside(2, 1_000));
+
+        // Then
+        long keptBytes = 0;
+        Path quarantine = Path.of("/data/quarantine");
+        for (String name : disk.list(quarantine))
+            keptBytes += disk.size(quarantine.resolve(name).resolve("00000000000000000000.log"));
+        assertThat(parts).isBetween(4, 6);
+        assertThat(log.view().endOffset()).isEqualTo(2);
+        assertThat(keptBytes + log.view().sizeBytes()).isEqualTo(sizeBytes);
+    }
+
     private void fill(Path path) throws IOException {
         try (Disk.DiskFile file = disk.open(path, true)) {
             file.write(ByteBuffer.allocate(MIB), 0);

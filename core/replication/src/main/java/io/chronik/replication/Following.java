@@ -437,19 +437,21 @@ final class Following implements ReplicaRole {
             stopAt(DeadEnd.OTHER_HISTORY);
             return;
         }
+        long targetOffset = endOffset;
         if (endOffset < before.endOffset() && (losesCommitted || uncleanEpoch > before.lastEpoch())) {
             // These records may have been committed, because this replica's high watermark can be seconds old.
-            replica.log.keepAside(endOffset, endOffset, replica.wallClock.nowMs());
-            if (losesCommitted) loseCommitted(endOffset);
+            // If only a part fits into the quarantine, the next fetch diverges again.
+            targetOffset = replica.log.keepEndAside(endOffset, replica.wallClock.nowMs());
+            if (targetOffset < replica.highWatermark()) loseCommitted(targetOffset);
             LOG.atWarn()
                     .addKeyValue("partition", replica.id)
-                    .addKeyValue("fromOffset", endOffset)
+                    .addKeyValue("fromOffset", targetOffset)
                     .addKeyValue("toOffset", before.endOffset())
                     .addKeyValue("uncleanEpoch", uncleanEpoch)
                     .log(
                             "truncating records that may have been committed: the leader from an unclean election does not have them");
         }
-        if (replica.truncateTo(endOffset) < before.endOffset()) syncThenFetch();
+        if (replica.truncateTo(targetOffset) < before.endOffset()) syncThenFetch();
         else fetchLater(RETRY_FETCH_MS);
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.partitions;
 
+import io.chronik.log.LogCompaction;
 import io.chronik.log.read.LogView;
 import io.chronik.log.space.DiskSpace;
 import io.chronik.log.space.SpaceLimits;
@@ -17,13 +18,14 @@ import java.util.function.Supplier;
 
 /// Has the compacted logs of a disk that fills compacted early, whatever their dirty ratio. Thread-safe.
 final class UncompactedRecords implements SpaceUser {
-    /// One byte in this many must be dirty, which bounds what a compaction writes for each byte that it can free.
-    private static final int DIRTY_SHARE = 50;
+    /// Records that a compaction has had to leave, such as young or held ones, count again after this time. It doubles
+    /// while nothing is compacted.
+    private static final long MIN_RETRY_MS = 10_000;
 
-    /// Records that a compaction has had to leave, such as young or held ones, count again after this time.
-    private static final long RETRY_MS = 10_000;
+    private static final long MAX_RETRY_MS = 160_000;
 
-    private record Attempt(long endOffset, long atMs) {}
+    /// @param compactedOffset how far the log was compacted before it
+    private record Attempt(long endOffset, long compactedOffset, long atMs, long retryMs) {}
 
     private record Dirty(Partition partition, long sizeBytes) {}
 
@@ -80,7 +82,13 @@ final class UncompactedRecords implements SpaceUser {
     }
 
     private void press(Partition partition) {
-        attempts.put(partition, new Attempt(partition.view().lastStableOffset(), clock.nowMs()));
+        PartitionView view = partition.view();
+        long compactedOffset = view.log().compactionLevel().dedupedEndOffset();
+        Attempt last = attempts.get(partition);
+        long retryMs = last == null || last.compactedOffset != compactedOffset
+                ? MIN_RETRY_MS
+                : Math.min(2 * last.retryMs, MAX_RETRY_MS);
+        attempts.put(partition, new Attempt(view.lastStableOffset(), compactedOffset, clock.nowMs(), retryMs));
         PartitionMaintenance.onLane(partition, "could not start a compaction", () -> {
             partition.compaction().press();
             compactNow.run();
@@ -88,15 +96,16 @@ final class UncompactedRecords implements SpaceUser {
     }
 
     private List<Dirty> dirty() {
-        attempts.values().removeIf(attempt -> Math.abs(clock.nowMs() - attempt.atMs) > RETRY_MS);
+        long nowMs = clock.nowMs();
+        attempts.values().removeIf(attempt -> Math.abs(nowMs - attempt.atMs) > 2 * MAX_RETRY_MS);
         List<Dirty> dirty = new ArrayList<>();
         for (Partition partition : compacted.get()) {
             Attempt last = attempts.get(partition);
             boolean isPressed = partition.compaction().isPressed();
-            if (last != null && isPressed) attempts.put(partition, new Attempt(last.endOffset, clock.nowMs()));
+            boolean isRecent = last != null && !isPressed && Math.abs(nowMs - last.atMs) <= last.retryMs;
             PartitionView view = partition.view();
-            long sizeBytes = dirtyBytes(view, last == null || isPressed ? 0 : last.endOffset);
-            if (sizeBytes > 0 && (isPressed || sizeBytes >= view.log().sizeBytes() / DIRTY_SHARE))
+            long sizeBytes = dirtyBytes(view, last != null && isRecent ? last.endOffset : 0);
+            if (sizeBytes > 0 && (isPressed || sizeBytes >= view.log().sizeBytes() / LogCompaction.PRESSED_SHARE))
                 dirty.add(new Dirty(partition, sizeBytes));
         }
         return dirty;

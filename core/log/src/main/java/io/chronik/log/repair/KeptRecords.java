@@ -19,6 +19,23 @@ public record KeptRecords(LogState log) {
     private static final Logger LOG = LoggerFactory.getLogger(KeptRecords.class);
     private static final int COPY_BYTES = 256 << 10;
 
+    /// The lowest offset from `fromOffset` on to which the log can be truncated with the room that the disk has for
+    /// the copy. It is in the last batch of that segment if not even that fits.
+    public long fittingOffset(long fromOffset) throws IOException {
+        int index = log.indexOf(fromOffset);
+        Segment segment = log.segments().get(index);
+        long roomBytes = log.files().space().roomBytes(Writer.INTERNAL);
+        long low = fromOffset;
+        if (fromOffset <= segment.baseOffset() || segment.sizeBytes() <= roomBytes) return low;
+        if (!log.files().disk().exists(segment.file().path())) return low;
+        for (long high = segment.nextOffset() - 1; low < high; ) {
+            long middle = (low + high) >>> 1;
+            if (log.endPosition(index) - positionOf(index, middle) <= roomBytes) high = middle;
+            else low = middle + 1;
+        }
+        return low;
+    }
+
     /// See `PartitionLog.keepAside`. The files must have all of the log.
     public void save(long fromOffset, long truncationOffset, long nowMs) throws IOException {
         Disk disk = log.files().disk();

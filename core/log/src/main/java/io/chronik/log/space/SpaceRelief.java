@@ -98,10 +98,19 @@ public final class SpaceRelief {
         if (isLow && nowMs - retainedMs >= RETENTION_MS) {
             retainedMs = nowMs;
             retention.run();
-        } else if (next.isPresent()) next.get().user().free(next.get().bytes());
+        } else if (next.isPresent()) carryOut(next.get());
         else return MIN_PAUSE_MS;
         freedMs = nowMs;
         return SETTLE_MS;
+    }
+
+    private void carryOut(Step step) {
+        // Each user logs what it deletes.
+        LOG.atDebug()
+                .addKeyValue("kind", step.use().label())
+                .addKeyValue("bytes", step.bytes())
+                .log("the disk is short; asking for space");
+        step.user().free(step.bytes());
     }
 
     /// Returns the free space below which a check has anything to do.
@@ -139,8 +148,6 @@ public final class SpaceRelief {
         SpaceUse use = step.get().use();
         SpaceUser user = step.get().user();
         boolean isSame = before != null && before.user.equals(user);
-        if (!isSame && use.isLoss())
-            LOG.atWarn().addKeyValue("kind", use.label()).log("the disk is nearly full; giving up {}", use.text());
         long sinceMs = before != null && isSame && yieldableBytes >= before.yieldableBytes ? before.sinceMs : nowMs;
         asked = new Asked(use, user, yieldableBytes, sinceMs);
         // A compaction can take hours, and a hold waits for its leader. Both report their own failures.

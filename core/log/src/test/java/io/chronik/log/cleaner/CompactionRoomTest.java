@@ -162,6 +162,17 @@ class CompactionRoomTest {
     }
 
     @Test
+    void aDiskThatStaysShortDoesNotRollSmallSegments() throws IOException {
+        for (int i = 0; i < 100; i++) put("key" + i);
+        log.compaction().press();
+        put("another");
+
+        log.compaction().press();
+
+        assertThat(log.view().sealedEndOffset()).isEqualTo(100);
+    }
+
+    @Test
     void aSegmentWithoutAnyOfTheNewKeysIsNotRead() throws IOException {
         // Given
         fillLargeSegments();
@@ -296,6 +307,7 @@ class CompactionRoomTest {
 
     private Optional<Compaction> prepare(long nowMs) throws IOException {
         TestLogs.sync(log);
+        log.roll();
         log.compaction().press();
         return log.compaction().prepare(log.view().endOffset(), Long.MAX_VALUE, nowMs);
     }

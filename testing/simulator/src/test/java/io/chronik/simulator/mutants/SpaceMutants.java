@@ -22,11 +22,7 @@ final class SpaceMutants {
                     "standings.reversed().stream().filter(each"),
             mutant("holds wait for nothing", "SpaceRelief", "order.hasReached(use) && ", ""),
             mutant("a disk with room is relieved", "SpaceLimits", "totalBytes / LOW_SHARE", "totalBytes / 2"),
-            mutant(
-                    "nothing yields",
-                    "SpaceRelief",
-                    "next.get().user().free(next.get().bytes());",
-                    "next.get().user();"),
+            mutant("nothing yields", "SpaceRelief", "step.user().free(step.bytes());", ""),
             mutant("records take the reserve", "DiskSpace", "if (roomBytes < bytes)", "if (false)"),
             mutant(
                     "caches take the logs' room",
