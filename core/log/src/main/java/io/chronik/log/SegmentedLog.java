@@ -680,14 +680,21 @@ final class SegmentedLog implements PartitionLog {
         try {
             // The partition may be created again, and must then be empty.
             context.services().closedLogs().forget();
-            context.directory().deleteLater(context.services().background());
-            long sizeBytes = view.sizeBytes();
-            context.services().space().onDeleting(sizeBytes);
-            context.services()
-                    .background()
-                    .execute(() -> context.services().space().onDeleting(-sizeBytes));
+            context.directory().deleteLater(this::deleteInBackground);
         } catch (IOException e) {
             throw LogFailure.of("deletion of " + id(), e);
         }
+    }
+
+    private void deleteInBackground(Runnable deletion) {
+        long sizeBytes = view.sizeBytes();
+        context.services().space().onDeleting(sizeBytes);
+        context.services().background().execute(() -> {
+            try {
+                deletion.run();
+            } finally {
+                context.services().space().onDeleting(-sizeBytes);
+            }
+        });
     }
 }

@@ -11,6 +11,7 @@ import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.DirectorySync;
 import io.chronik.log.disk.DiskPacer;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.disk.SystemError;
 import io.chronik.log.file.OpenFiles;
 import io.chronik.log.file.PartitionDirectory;
 import io.chronik.log.file.StoredPartition;
@@ -231,12 +232,12 @@ public final class SimulatedLogs {
     /// A clean stop, after all logs were closed.
     public void close() {
         journal.close();
-        writeHighWatermarks();
         try {
+            highWatermarks.write();
             services.closedLogs().write();
             cleanShutdown.write();
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            if (!SystemError.isDiskFull(e)) throw new UncheckedIOException(e);
         }
     }
 

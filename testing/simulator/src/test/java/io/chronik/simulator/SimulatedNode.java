@@ -558,7 +558,10 @@ public final class SimulatedNode {
             controller.probeNodesWith(this::probe);
             metadata.begin(controller);
             var _ = member.register(registry).thenRun(() -> {
-                registry.replicaSpace().start(() -> {});
+                // Only there can a disk be short, and checks add to the cost of a seed.
+                if (cluster.scenario().hasAny(Feature.FULL_DISKS, Feature.TIERS)
+                        || cluster.badMachine().has("full-disk"))
+                    registry.replicaSpace().start(() -> {});
                 // Pings and leases double the cost of a seed.
                 if (cluster.badMachine().exists()) fitness.start(registry);
             });

@@ -1,5 +1,6 @@
 package io.chronik.partitions.repair;
 
+import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
 import io.chronik.log.repair.Patch;
@@ -207,7 +208,12 @@ final class RepairRound {
     }
 
     static void logFailure(ReplicaRepair partition, Throwable failure) {
-        LOG.atWarn().addKeyValue("partition", partition.id()).setCause(failure).log("a repair failed; it is retried");
+        // Health reports a repair that waits for room.
+        boolean isWaiting = failure instanceof DiskFull || failure.getCause() instanceof DiskFull;
+        LOG.atLevel(isWaiting ? Level.DEBUG : Level.WARN)
+                .addKeyValue("partition", partition.id())
+                .setCause(failure)
+                .log("a repair failed; it is retried");
     }
 
     /// These events block on the disk, so they start from a thread that may.
