@@ -46,6 +46,26 @@ public final class LogRetention {
         return policy().reach(log.segments.all(), log.extent.start(), log.belowUnseen(highWatermark), nowMs);
     }
 
+    /// Like [#reach], but into the segment of a `highWatermark` that stands still, if all of that has expired.
+    public RetentionReach reachInto(long highWatermark, long nowMs) {
+        if (log.tiering().uploaded() != null || log.belowUnseen(Long.MAX_VALUE) != Long.MAX_VALUE)
+            return reach(highWatermark, nowMs);
+        RetentionReach whole = reach(Long.MAX_VALUE, nowMs);
+        long limitOffset = Math.max(highWatermark, log.extent.start());
+        return new RetentionReach(
+                Math.min(whole.endOffset(), limitOffset),
+                Math.min(whole.bySizeOffset(), limitOffset),
+                nowMs,
+                whole.retentionMs());
+    }
+
+    /// Advances the start offset to `highWatermark` if [#reachInto] allows it. That frees nothing here, but lets the
+    /// followers whose logs end there delete them.
+    public void expireBelow(long highWatermark, long nowMs) {
+        if (reachInto(highWatermark, nowMs).endOffset() >= highWatermark)
+            log.advanceStart(new LogStart(highWatermark, 0));
+    }
+
     /// Deletes the segments that exceed time or size retention or are below the start offset, but never one with
     /// records at or above `highWatermark`. Also rolls the active segment if it is too old. Returns the bytes
     /// freed.

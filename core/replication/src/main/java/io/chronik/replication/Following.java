@@ -280,9 +280,7 @@ final class Following implements ReplicaRole {
                 own.startOffset() == own.endOffset() && replica.log.compaction().isEnabled();
         if (beginsCopy || usesLaterOffsets(own, fetched.history().level()))
             replica.log.compaction().noteCheckedAfter(replica.assignment().uncleanEpoch());
-        if (fetched.records().sizeInBytes() > 0 && !replica.assignment().isr().contains(replica.self))
-            replica.log.requireRoomToCatchUp(fetched.records().sizeInBytes());
-        switch (replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs())) {
+        switch (append(fetched)) {
             case FollowerAppend.Appended appended -> {
                 isFailing = false;
                 hasAppended |= fetched.records().sizeInBytes() > 0;
@@ -298,6 +296,19 @@ final class Following implements ReplicaRole {
                         .log("a follower rejected invalid records from its leader; retrying");
                 fetchLater(RETRY_APPEND_MS);
             }
+        }
+    }
+
+    private FollowerAppend append(FetchResult.Records fetched) {
+        int sizeBytes = fetched.records().sizeInBytes();
+        try {
+            if (sizeBytes > 0 && !replica.assignment().isr().contains(replica.self))
+                replica.log.requireRoomToCatchUp(sizeBytes);
+            return replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs());
+        } catch (LogFailure failure) {
+            // Retention and compaction, which may free the disk, stop at the high watermark.
+            if (failure.diskFull()) leaderHighWatermark = fetched.leaderHighWatermark();
+            throw failure;
         }
     }
 

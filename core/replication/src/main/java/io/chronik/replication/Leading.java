@@ -292,6 +292,10 @@ final class Leading implements ReplicaRole {
         replica.notifyListeners();
     }
 
+    boolean isBelowMinInSync() {
+        return progress.isr().size() < progress.minInSync();
+    }
+
     void setMinInSync(int changed) {
         minInSyncReplicas = changed;
         if (progress.setMinInSync(required())) onProgress();

@@ -69,7 +69,10 @@ public final class ReplicaRetention extends ReplicaPart {
                 || replica.partition.tiering().isInDoubt()) return 0;
         replica.adoptRemoteStart();
         long limitOffset = Math.min(replica.expirableEndOffset(), keptOffset);
-        long freed = replica.log.retention().deleteOldSegments(limitOffset, replica.wallClock.retentionNowMs());
+        long nowMs = replica.wallClock.retentionNowMs();
+        long freed = replica.log.retention().deleteOldSegments(limitOffset, nowMs);
+        if (isStalled() && keptOffset >= replica.highWatermark())
+            replica.log.retention().expireBelow(replica.highWatermark(), nowMs);
         replica.publish();
         return freed;
     }
@@ -77,9 +80,16 @@ public final class ReplicaRetention extends ReplicaPart {
     /// How far [#deleteOldSegments()] would delete now.
     public RetentionReach reach() {
         long nowMs = replica.wallClock.retentionNowMs();
-        return replica.isClosed()
-                ? new RetentionReach(0, 0, nowMs, -1)
+        if (replica.isClosed()) return new RetentionReach(0, 0, nowMs, -1);
+        return isStalled()
+                ? replica.log.retention().reachInto(replica.highWatermark(), nowMs)
                 : replica.log.retention().reach(replica.highWatermark(), nowMs);
+    }
+
+    /// Whether the high watermark waits for followers outside the ISR. Their disks may be full, and they delete nothing
+    /// that their leader still serves.
+    private boolean isStalled() {
+        return replica.role() instanceof Leading leading && leading.isBelowMinInSync();
     }
 
     /// See [PartitionLog#forgetIdleProducers].

@@ -186,6 +186,27 @@ class LeaderStartTest extends OneReplica {
         assertThat(partition.retention().deleteOldSegments()).isEqualTo(4L * BATCH_BYTES);
     }
 
+    @ParameterizedTest
+    @CsvSource({"400, 4", "550, 0"})
+    void aLeaderWithoutItsFollowersExpiresUpToItsHighWatermark(long retentionMs, long expected) {
+        // Given: the record of the time 500 is not committed
+        lead(retentionMs, -1);
+        partition.assign(led(SELF, 1, 2, SELF, OTHER));
+        partition.append(Batches.of(500, "v"), Acks.ALL, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+        partition.configure(LogSettings.defaults().withRetention(new RetentionSettings(true, retentionMs, -1)), 2);
+        partition.retention().deleteOldSegments();
+        assertThat(partition.view().startOffset()).isZero();
+
+        // When
+        partition.assign(led(SELF, 1, 3, SELF));
+        partition.retention().deleteOldSegments(partition.retention().reach().endOffset());
+
+        // Then
+        assertThat(partition.view().highWatermark()).isEqualTo(4);
+        assertThat(partition.view().startOffset()).isEqualTo(expected);
+    }
+
     @Test
     void anEmptyReplicaConfirmsNothing() {
         partition.assign(led(OTHER, 1, 1, OTHER));

@@ -183,13 +183,15 @@ public final class SegmentRepair implements AutoCloseable {
             throw new NoSuchFileException(source.file().path().toString());
         if (output != null) return output;
         String work = "the repair of " + log.files().directory().id().topicPartition();
-        log.files().space().require(Writer.BACKGROUND, work, source.sizeBytes());
+        // A damaged log is not compacted, so its repair must not wait for the room that a compaction would free.
+        Writer writer = settings.compaction().enabled() ? Writer.COMPACTION : Writer.BACKGROUND;
+        log.files().space().require(writer, work, source.sizeBytes());
         output = new SegmentOutput(
                 log.files(),
                 Math.min(firstOffset, source.baseOffset()),
                 List.of(source),
                 settings,
-                bytes -> log.files().space().take(Writer.BACKGROUND, work, bytes));
+                bytes -> log.files().space().take(writer, work, bytes));
         return output;
     }
 

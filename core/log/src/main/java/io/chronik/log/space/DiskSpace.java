@@ -121,7 +121,11 @@ public final class DiskSpace {
 
     /// Whether an ordinary batch would have been rejected at the last check. Does not block.
     public boolean isFull() {
-        return totalBytes > 0 && lastRoomBytes < Math.min(BATCH_BYTES, limits().reserveBytes() / 4);
+        return totalBytes > 0 && isBelowOneBatch(lastRoomBytes);
+    }
+
+    private boolean isBelowOneBatch(long roomBytes) {
+        return roomBytes < Math.min(BATCH_BYTES, limits().reserveBytes() / 4);
     }
 
     /// What work of no importance may take as a [Writer#BACKGROUND] without costing anything that users would miss.
@@ -150,7 +154,12 @@ public final class DiskSpace {
     /// Measures all users.
     public SpaceReport report() {
         Usage usage = usage();
-        return new SpaceReport(usage, roomBytes(Writer.RECORDS, usage), relief.uses(limits(usage)), waiting.all());
+        long roomBytes = roomBytes(Writer.RECORDS, usage);
+        return new SpaceReport(
+                usage,
+                isBelowOneBatch(roomBytes) ? Math.min(0, roomBytes) : roomBytes,
+                relief.uses(limits(usage)),
+                waiting.all());
     }
 
     // ---- Asking for room ----

@@ -189,6 +189,7 @@ class DiskSpaceTest {
         runFor(1);
 
         assertThat(space.isFull()).isTrue();
+        assertThat(space.report().roomBytes()).isZero();
     }
 
     @Test

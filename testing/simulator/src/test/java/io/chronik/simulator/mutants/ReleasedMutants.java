@@ -14,7 +14,7 @@ final class ReleasedMutants {
                     "KeptHeaders",
                     "return hasOneOf(epochOffsets, batch);",
                     "return false;",
-                    135L),
+                    279L),
             mutant(
                     "released: missed tombstones go unnoticed",
                     "LogCompaction",

@@ -21,7 +21,7 @@ final class SpaceMutants {
                     "standings.stream().filter(each",
                     "standings.reversed().stream().filter(each"),
             mutant("holds wait for nothing", "SpaceRelief", "order.hasReached(use) && ", ""),
-            mutant("a disk with room is relieved", "SpaceLimits", "totalBytes / LOW_SHARE", "totalBytes / 2"),
+            mutant("a disk with room is relieved", "SpaceLimits", "totalBytes / LOW_SHARE", "totalBytes / 2", 58L),
             mutant("nothing yields", "SpaceRelief", "step.user().free(step.bytes());", ""),
             mutant("records take the reserve", "DiskSpace", "if (roomBytes < bytes)", "if (false)"),
             mutant(
