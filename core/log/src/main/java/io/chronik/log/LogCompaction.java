@@ -177,6 +177,7 @@ public final class LogCompaction {
         boolean isDamaged = log.repair().isRunning() || log.view().damaged();
         if (isBusy()
                 || isPressed
+                || failed != null
                 || isDamaged
                 || state.level().dedupedEndOffset() < wantedOffset()
                 || mayBeDueBy(nowMs)) return 0;
@@ -228,9 +229,11 @@ public final class LogCompaction {
         if (isAwaited && log.segments.sealedEndOffset(log.extent.end()) < wantedOffset) log.roll();
         log.segments.rollWhenOld(policy.settings(), policy.nowMs());
         List<Segment> cleanable = policy.cleanable(log.segments.complete());
+        boolean hasDirty = !cleanable.isEmpty() && cleanable.getLast().nextOffset() > policy.firstDirtyOffset();
+        // One that has failed is tried again whatever has made it due, so that its failure does not outlast its cause.
+        if (!(hasDirty || hasExpiredLeft || policy.isPurgeDue(state.firstExpiry()))) failed = null;
         if (cleanable.isEmpty() || cleanable.getLast().nextOffset() < policy.firstDirtyOffset()) return List.of();
-        boolean hasDirty = cleanable.getLast().nextOffset() > policy.firstDirtyOffset();
-        if (((isAwaited || isPressed) && hasDirty) || policy.isDue(cleanable)) return cleanable;
+        if (((isAwaited || isPressed || failed != null) && hasDirty) || policy.isDue(cleanable)) return cleanable;
         if (!hasExpiredLeft && !policy.isPurgeDue(state.firstExpiry())) return List.of();
         // Without the dirty segments, whose tombstones would make one such compaction follow the other.
         return cleanable.stream()

@@ -162,6 +162,28 @@ class CompactionRoomTest {
     }
 
     @Test
+    void aFailureIsReportedOnlyUntilTheDiskTakesWritesAgain() throws IOException {
+        // Given: too little is dirty for a compaction that nobody presses for
+        for (int i = 0; i < 100; i++) put("key" + i);
+        compact(1_000);
+        put("key0");
+        disk.faults((operation, path) -> {
+            if (operation == Operation.WRITE && path.toString().endsWith(".cleaned")) throw new IOException("broken");
+        });
+        for (int i = 0; i < 3; i++) compact(1_000);
+        assertThat(log.compaction().failure()).contains("broken");
+
+        // When
+        disk.faults(SimulatedDisk.Faults.NONE);
+        Compaction retry = log.compaction().prepare(101, Long.MAX_VALUE, 1_000).orElseThrow();
+        retry.run();
+        log.compaction().complete(retry);
+
+        // Then
+        assertThat(log.compaction().failure()).isEmpty();
+    }
+
+    @Test
     void aDiskThatStaysShortDoesNotRollSmallSegments() throws IOException {
         for (int i = 0; i < 100; i++) put("key" + i);
         log.compaction().press();
