@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /// Fails each site at which a node allocates disk space, while every feature is in use. See [Allocations].
-@Tag("fault")
+@Tag("nightly")
 class EveryAllocationFailsTest {
     private static final List<Allocations.Pass> PASSES = Soak.NIGHTLY
             ? List.of(new Allocations.Pass(false, 0), new Allocations.Pass(true, 0), new Allocations.Pass(true, 200))
