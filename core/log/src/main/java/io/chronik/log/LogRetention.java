@@ -46,7 +46,7 @@ public final class LogRetention {
         return policy().reach(log.segments.all(), log.extent.start(), log.belowUnseen(highWatermark), nowMs);
     }
 
-    /// Like [#reach], but into the segment of a `highWatermark` that stands still, if all of that has expired.
+    /// Like [#reach], but into the segment of a stalled `highWatermark`, if all of that has expired.
     public RetentionReach reachInto(long highWatermark, long nowMs) {
         if (log.tiering().uploaded() != null || log.belowUnseen(Long.MAX_VALUE) != Long.MAX_VALUE)
             return reach(highWatermark, nowMs);
