@@ -5,6 +5,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
 import java.util.BitSet;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.CompressionType;
@@ -31,7 +32,8 @@ public final class BatchRewrite {
                 DataOutputStream target = new DataOutputStream(
                         Compression.of(type).build().wrapForOutput(output, BatchHeader.CURRENT_MAGIC))) {
             long shift = BatchHeader.baseTimestamp(batch, 0) - baseTimestamp;
-            RecordBytes.Sink sink = Channels.newChannel(target)::write;
+            WritableByteChannel channel = Channels.newChannel(target);
+            RecordBytes.Sink sink = (source, at, length) -> channel.write(source.slice(at, length));
             int count = BatchHeader.recordCount(batch, 0);
             for (int i = 0; i < count; i++) {
                 int length = records.varint();

@@ -31,9 +31,9 @@ public final class RecordBytes implements AutoCloseable {
     /// The decompressors' buffers. There are a few sizes, none above lz4's 4 MiB block.
     private static final ThreadLocal<BufferSupplier> BUFFERS = ThreadLocal.withInitial(BufferSupplier::create);
 
-    /// Receives bytes piece by piece. A piece is valid only during the call.
+    /// Receives bytes piece by piece. A piece is valid only during the call, which must not change `source`.
     public interface Sink {
-        void take(ByteBuffer piece) throws IOException;
+        void take(ByteBuffer source, int at, int length) throws IOException;
     }
 
     private final InputStream source;
@@ -128,7 +128,7 @@ public final class RecordBytes implements AutoCloseable {
         while (left > 0) {
             if (at == end) needMore();
             int piece = Math.min(left, end - at);
-            sink.take(window.slice(at, piece));
+            sink.take(window, at, piece);
             at += piece;
             left -= piece;
         }

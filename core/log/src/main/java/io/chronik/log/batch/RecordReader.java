@@ -73,7 +73,7 @@ public final class RecordReader implements AutoCloseable {
             int kept = Math.min(sizeBytes, keptBytes);
             content.clear();
             try {
-                bytes.copy(kept, this::append);
+                bytes.copy(kept, (source, at, length) -> append(source.slice(at, length)));
             } catch (IOException impossible) {
                 throw new UncheckedIOException(impossible);
             }

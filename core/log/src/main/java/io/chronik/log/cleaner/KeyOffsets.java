@@ -71,12 +71,13 @@ final class KeyOffsets {
     }
 
     /// Feeds the next key, piece by piece, for the following call of [#put], [#skip] or [#find].
-    void add(ByteBuffer pieceOfKey) {
-        while (pieceOfKey.hasRemaining()) {
+    void add(ByteBuffer source, int at, int length) {
+        for (int done = 0; done < length; ) {
             if (pieceBytes == piece.length) stream();
-            int length = Math.min(piece.length - pieceBytes, pieceOfKey.remaining());
-            pieceOfKey.get(piece, pieceBytes, length);
-            pieceBytes += length;
+            int part = Math.min(piece.length - pieceBytes, length - done);
+            source.get(at + done, piece, pieceBytes, part);
+            pieceBytes += part;
+            done += part;
         }
     }
 

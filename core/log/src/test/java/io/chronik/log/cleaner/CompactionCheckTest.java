@@ -217,7 +217,7 @@ class CompactionCheckTest {
                 new KeyLists(view.files()),
                 policy(2),
                 10);
-        keys.newest.add(ByteBuffer.wrap(new byte[] {'a'}));
+        keys.newest.add(ByteBuffer.wrap(new byte[] {'a'}), 0, 1);
         keys.newest.put(0);
         var check =
                 new CompactionCheck(keys, new TransactionSweep(view), new KeptHeaders(LogHistory.NONE), policy(2), 2);

@@ -11,7 +11,7 @@ class KeyOffsetsTest {
     private final KeyOffsets map = new KeyOffsets(KEYS);
 
     private KeyOffsets at(int key) {
-        map.add(ByteBuffer.allocate(Integer.BYTES).putInt(0, key));
+        map.add(ByteBuffer.allocate(Integer.BYTES).putInt(0, key), 0, Integer.BYTES);
         return map;
     }
 
@@ -19,13 +19,13 @@ class KeyOffsetsTest {
     void aKeyIsTheSameInAnyPiecesAndDiffersFromItsPrefixesAlsoBeyondTheLimit() {
         KeyOffsets small = new KeyOffsets(8);
         for (int length = 0; length < KEYS; length++) {
-            small.add(ByteBuffer.allocate(length));
+            small.add(ByteBuffer.allocate(length), 0, length);
             small.put(length);
         }
 
         for (int length = 0; length < KEYS; length++) {
-            small.add(ByteBuffer.allocate(length / 3));
-            small.add(ByteBuffer.allocate(length - length / 3));
+            small.add(ByteBuffer.allocate(length), 0, length / 3);
+            small.add(ByteBuffer.allocate(length), length / 3, length - length / 3);
             assertThat(small.offsetIn(small.find())).isEqualTo(length);
         }
     }

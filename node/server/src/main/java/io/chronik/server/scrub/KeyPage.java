@@ -89,7 +89,7 @@ record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) 
             for (int left = BatchHeader.recordCount(batches, at);
                     left > 0 && !MAX_KEYS.isReachedBy(keys.size());
                     left--) {
-                record.next(digest::update);
+                record.next((source, from, length) -> digest.update(source.slice(from, length)));
                 long hash = ByteBuffer.wrap(digest.digest()).getLong();
                 long offset = BatchHeader.baseOffset(batches, at) + record.offsetDelta();
                 if (record.hasKey() && offset >= fromOffset) keys.add(new Key(offset, hash, !record.hasValue()));
