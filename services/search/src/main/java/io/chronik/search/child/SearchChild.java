@@ -68,10 +68,10 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
                 previous != null && assign.access().equals(ownAccess) ? previous : connect(assign.access());
         ownAccess = assign.access();
         ownSource = source;
-        indexes.grant(assign.room());
+        long mergeBytes = indexes.grant(assign.room());
         var statuses = indexes.assign(source, assign.settings(), assign.indexes());
         if (previous != null && !previous.equals(source)) previous.close();
-        return new SearchResponse.Indexes(statuses);
+        return new SearchResponse.Assigned(statuses, mergeBytes);
     }
 
     /// Without retries, so that one partition's failure does not hold up the others.

@@ -19,13 +19,18 @@ final class IndexRoom {
     private DiskRoom granted = DiskRoom.UNLIMITED;
     private long growthBytes = granted.growthBytes();
     private long mergeBytes = granted.mergeBytes();
+    private long refusedBytes;
 
-    synchronized void grant(DiskRoom room) {
+    /// Returns the room for the largest merge that the previous grant has refused, or 0.
+    synchronized long grant(DiskRoom room) {
         granted = room;
         growthBytes = room.growthBytes();
         mergeBytes = room.mergeBytes()
                 - ROOM_PER_MERGED_BYTE
                         * merging.values().stream().mapToLong(Long::longValue).sum();
+        long neededBytes = refusedBytes;
+        refusedBytes = 0;
+        return neededBytes;
     }
 
     synchronized DiskRoom granted() {
@@ -42,7 +47,10 @@ final class IndexRoom {
 
     /// Takes the room to merge segments of this size, if it is there.
     synchronized boolean startMerge(Path index, long bytes) {
-        if (ROOM_PER_MERGED_BYTE * bytes > mergeBytes) return false;
+        if (ROOM_PER_MERGED_BYTE * bytes > mergeBytes) {
+            refusedBytes = Math.max(refusedBytes, ROOM_PER_MERGED_BYTE * bytes);
+            return false;
+        }
         mergeBytes -= ROOM_PER_MERGED_BYTE * bytes;
         merging.merge(index, bytes, Long::sum);
         return true;

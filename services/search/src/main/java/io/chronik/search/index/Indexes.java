@@ -51,9 +51,10 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
         this.heapBytes = heapBytes;
     }
 
-    /// Replaces the room that the indexes may use. Until the first call, it is unlimited.
-    public void grant(DiskRoom granted) {
-        room.grant(granted);
+    /// Replaces the room that the indexes may use. Until the first call, it is unlimited. Returns the room that a merge
+    /// has lacked since the last call, or 0.
+    public long grant(DiskRoom granted) {
+        return room.grant(granted);
     }
 
     /// Keeps these indexes, and deletes all others. Does not wait for either.

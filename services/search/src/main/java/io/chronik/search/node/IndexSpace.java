@@ -31,9 +31,6 @@ import org.slf4j.LoggerFactory;
 final class IndexSpace implements SpaceUser {
     private static final Logger LOG = LoggerFactory.getLogger(IndexSpace.class);
 
-    /// A merged segment has at most this share of the disk.
-    private static final int SEGMENT_SHARE = 32;
-
     private static final long MIN_GROWTH_BYTES = 1 << 20;
 
     /// The child deletes an index, because it has the files mapped. After this time, the node does.
@@ -83,7 +80,8 @@ final class IndexSpace implements SpaceUser {
                 .filter(each -> !deleted.containsKey(each.getKey()))
                 .mapToLong(each -> Math.max(0, each.getValue() - sizeBytes(each.getKey())))
                 .sum();
-        if (!require("rebuilding a search index", promisedBytes + sizeBytes + minGrowthBytes())) return;
+        long neededBytes = promisedBytes + sizeBytes + minGrowthBytes();
+        if (!require(Writer.SEARCH_INDEX, "rebuilding a search index", neededBytes)) return;
         rebuilding.put(name, sizeBytes);
         deleted.remove(name);
     }
@@ -92,13 +90,12 @@ final class IndexSpace implements SpaceUser {
         long growthBytes = space.roomBytes(Writer.SEARCH_INDEX);
         SpaceLimits limits = space.limits();
         if (limits.totalBytes() == 0) return DiskRoom.UNLIMITED;
-        // A merge must not take the disk to the mark at which its index is deleted.
-        long mergeBytes = space.roomBytes(Writer.BACKGROUND) - 2 * limits.reserveBytes();
+        long mergeBytes = space.roomBytes(Writer.BACKGROUND) - mergeMarginBytes();
         long lackingBytes = minGrowthBytes() - growthBytes;
         return new DiskRoom(
                 lackingBytes > 0 ? 0 : growthBytes,
                 mergeBytes,
-                limits.totalBytes() / SEGMENT_SHARE,
+                limits.maxSegmentBytes(),
                 lackingBytes > 0
                         ? Optional.of("It is paused until the node has " + DiskSpace.text(lackingBytes)
                                 + " more free disk space.")
@@ -113,8 +110,19 @@ final class IndexSpace implements SpaceUser {
                 .collect(Collectors.toSet());
         for (IndexSpec spec : specs) if (ready.contains(spec.topic())) rebuilding.remove(nameOf(spec));
         if (statuses.stream().anyMatch(status -> status.lagOffsets() > 0)) {
-            var _ = require("search indexing", minGrowthBytes());
+            var _ = require(Writer.SEARCH_INDEX, "search indexing", minGrowthBytes());
         }
+    }
+
+    /// Makes the merge that has lacked `bytes`, if any, count as waiting.
+    void onMergeRefused(long bytes) {
+        if (bytes == 0) return;
+        var _ = require(Writer.BACKGROUND, "merging a search index", bytes + mergeMarginBytes());
+    }
+
+    /// A merge must not take the disk to the mark at which its index is deleted.
+    private long mergeMarginBytes() {
+        return 2 * space.limits().reserveBytes();
     }
 
     /// Why the node has no copy of the index, if it has given that up.
@@ -198,9 +206,9 @@ final class IndexSpace implements SpaceUser {
         return Math.max(MIN_GROWTH_BYTES, space.limits().reserveBytes() / 4);
     }
 
-    private boolean require(String work, long bytes) {
+    private boolean require(Writer writer, String work, long bytes) {
         try {
-            space.require(Writer.SEARCH_INDEX, work, bytes);
+            space.require(writer, work, bytes);
             return true;
         } catch (DiskFull _) {
             return false;

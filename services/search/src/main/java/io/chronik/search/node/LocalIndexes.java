@@ -139,9 +139,10 @@ final class LocalIndexes implements AutoCloseable {
                 specs,
                 space.room());
         try {
-            List<IndexStatus> statuses = process.assign(assignment);
-            states = states.onReport(specs, statuses, nowMs());
-            space.onReport(specs, statuses);
+            var report = process.assign(assignment);
+            states = states.onReport(specs, report.indexes(), nowMs());
+            space.onReport(specs, report.indexes());
+            space.onMergeRefused(report.waitingMergeBytes());
             if (nowMs() - lastFailureMs > STABLE_MS) failures = 0;
         } catch (Failure e) {
             if (!isClosed()) backOff(String.valueOf(e.getMessage()));

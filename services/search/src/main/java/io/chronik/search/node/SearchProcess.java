@@ -11,12 +11,10 @@ import io.chronik.api.memory.ChildMemory.Reservation;
 import io.chronik.host.isolation.FeatureGuard;
 import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.SearchRefused;
-import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
 import java.io.IOException;
 import java.time.Duration;
-import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -54,10 +52,9 @@ final class SearchProcess implements AutoCloseable {
     }
 
     /// @throws Failure if the child has ended, or gets no memory. The next call starts another one.
-    List<IndexStatus> assign(SearchCall.Assign assignment) {
+    SearchResponse.Assigned assign(SearchCall.Assign assignment) {
         try {
-            SearchResponse response = callUnlessHung(running(), assignment);
-            return ((SearchResponse.Indexes) response).indexes();
+            return (SearchResponse.Assigned) callUnlessHung(running(), assignment);
         } catch (ExecutionException e) {
             throw failed(reasonOf(e));
         } catch (java.util.concurrent.TimeoutException _) {

@@ -11,7 +11,7 @@ public sealed interface SearchCall {
     ChildProtocol<SearchCall, SearchResponse> PROTOCOL = new ChildProtocol<>(SearchCall.class, SearchResponse.class);
 
     /// Sets the indexes to keep, and deletes all others. The node repeats it every second or so, and gets
-    /// [SearchResponse.Indexes]. It does not wait for indexing.
+    /// [SearchResponse.Assigned]. It does not wait for indexing.
     ///
     /// @param access as the node itself
     record Assign(ClusterAccess access, IndexingSettings settings, List<IndexSpec> indexes, DiskRoom room)

@@ -124,7 +124,7 @@ class SearchChildTest {
     }
 
     private static IndexStatus status(ChildProcess<SearchCall, SearchResponse> child, SearchCall.Assign assign) {
-        return ((SearchResponse.Indexes) child.send(assign).join()).indexes().getFirst();
+        return ((SearchResponse.Assigned) child.send(assign).join()).indexes().getFirst();
     }
 
     private static KafkaProducer<byte[], byte[]> producer(TestCluster cluster) {

@@ -93,7 +93,9 @@ class ErasureTest {
                     .hasSize(25);
             assertThat(hasValue(path)).isTrue();
 
-            room.grant(DiskRoom.UNLIMITED);
+            assertThat(room.grant(DiskRoom.UNLIMITED))
+                    .as("the room that was lacking")
+                    .isPositive();
             eventually(() -> {
                 work(store, indexer, context, HOUR_MS);
                 assertThat(hasValue(path)).isFalse();

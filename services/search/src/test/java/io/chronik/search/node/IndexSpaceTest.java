@@ -83,6 +83,19 @@ class IndexSpaceTest {
                 .isBetween(1L, freeBytes - disk.limits().lastResortBytes());
     }
 
+    @Test
+    void aRefusedMergeWaitsForAsMuchAsItLacks() {
+        space.onMergeRefused(0);
+        assertThat(disk.waits()).isEmpty();
+
+        space.onMergeRefused(space.room().mergeBytes() + MIB);
+
+        assertThat(disk.waits()).singleElement().satisfies(wait -> {
+            assertThat(wait.work()).isEqualTo("merging a search index");
+            assertThat(wait.freeBytes()).isEqualTo(freeBytes + MIB);
+        });
+    }
+
     private IndexSpec index(int id, long sizeBytes) throws IOException {
         var spec = new IndexSpec("t" + id, new Uuid(7, id), false, "standard", List.of(), Optional.empty());
         Path directory = Files.createDirectory(root.resolve(spec.topicId().toString()));
