@@ -141,10 +141,10 @@ final class LogSegments {
 
     /// A marker ends a transaction, which may be all that keeps retention or compaction from freeing the disk.
     private Writer writerOf(ByteBuffer batches) {
-        boolean isMarker = batches.hasRemaining()
-                && BatchHeader.isControl(batches, batches.position())
-                && BatchHeader.sizeBytes(batches, batches.position()) == batches.remaining();
-        return context.isInternal() || isMarker ? Writer.INTERNAL : Writer.RECORDS;
+        if (context.isInternal()) return Writer.INTERNAL;
+        for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at))
+            if (!BatchHeader.isControl(batches, at)) return Writer.RECORDS;
+        return Writer.INTERNAL;
     }
 
     /// Has the disk keep room for the compaction of the largest segment.
@@ -152,11 +152,10 @@ final class LogSegments {
         for (Segment segment : all) context.services().space().onCompactedSegment(segment.sizeBytes());
     }
 
-    private boolean isTooLargeToCompact(Segment last, ByteBuffer batches, LogSettings settings) {
-        return settings.compaction().enabled()
-                && !last.isEmpty()
+    private boolean isTooLargeForDisk(Segment last, ByteBuffer batches) {
+        return !last.isEmpty()
                 && (long) last.sizeBytes() + batches.remaining()
-                        > context.services().space().limits().maxCompactedSegmentBytes();
+                        > context.services().space().limits().maxSegmentBytes();
     }
 
     private Segment segmentFor(ByteBuffer batches, long endOffset, LogSettings settings, long nowMs)
@@ -164,8 +163,7 @@ final class LogSegments {
         Segment last = last();
         if (last == null || rolled) return add(endOffset, nowMs);
         if (!last.isOpen()) last.open(indexes.of(last));
-        boolean isDue =
-                RollPolicy.rollsBefore(last, settings, batches, nowMs) || isTooLargeToCompact(last, batches, settings);
+        boolean isDue = RollPolicy.rollsBefore(last, settings, batches, nowMs) || isTooLargeForDisk(last, batches);
         if (!isDue && !reportIfCut(last)) return last;
         roll();
         return add(endOffset, nowMs);
@@ -272,6 +270,8 @@ final class LogSegments {
         }
         rolled = true;
         last.file().forgetRecent();
+        // Until a file is closed, XFS keeps up to its size again for its growth.
+        last.file().retire();
         onRolled.run();
     }
 

@@ -67,6 +67,27 @@ class FullDiskTest {
     }
 
     @Test
+    void noSegmentOutgrowsASmallDisk() {
+        disk.capacity(MIB);
+        PartitionLog log = logs.open(LogSettings.defaults());
+
+        for (int i = 0; i < 100; i++) log.appendAsLeader(Batches.of(1_000, "v".repeat(1_000)), 0, Origin.CLIENT, 1_000);
+
+        assertThat(log.view().segmentsFrom(0)).hasSize(4).allMatch(segment -> segment.sizeBytes() <= MIB / 32);
+    }
+
+    @Test
+    void aSealedSegmentIsClosedOnceItIsDurable() throws IOException {
+        PartitionLog log = logs.open(TestSettings.segmentBytes(1_000));
+
+        for (int i = 0; i < 5; i++) log.appendAsLeader(Batches.of(1_000, "v".repeat(600)), 0, Origin.CLIENT, 1_000);
+
+        assertThat(logs.openFiles().count()).isEqualTo(5);
+        TestLogs.sync(log);
+        assertThat(logs.openFiles().count()).isOne();
+    }
+
+    @Test
     void aCopyStopsBeforeProducersDo() {
         disk.capacity(32 * MIB);
         PartitionLog log = logs.open(LogSettings.defaults());

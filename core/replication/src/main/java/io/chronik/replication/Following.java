@@ -302,14 +302,24 @@ final class Following implements ReplicaRole {
     private FollowerAppend append(FetchResult.Records fetched) {
         int sizeBytes = fetched.records().sizeInBytes();
         try {
-            if (sizeBytes > 0 && !replica.assignment().isr().contains(replica.self))
-                replica.log.requireRoomToCatchUp(sizeBytes);
+            if (sizeBytes > 0 && staysBehind(fetched)) replica.log.requireRoomToCatchUp(sizeBytes);
             return replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs());
         } catch (LogFailure failure) {
             // Retention and compaction, which may free the disk, stop at the high watermark.
             if (failure.diskFull()) leaderHighWatermark = fetched.leaderHighWatermark();
             throw failure;
         }
+    }
+
+    /// Whether the replica is out of sync even with these records. The last ones may take the room of any append.
+    private boolean staysBehind(FetchResult.Records fetched) {
+        if (replica.assignment().isr().contains(replica.self)) return false;
+        long endOffset = 0;
+        ByteBuffer batches = fetched.records().buffer();
+        for (int at = batches.position();
+                BatchHeader.isWhole(batches, at);
+                at += (int) BatchHeader.sizeBytes(batches, at)) endOffset = BatchHeader.lastOffset(batches, at) + 1;
+        return endOffset < fetched.leaderHighWatermark();
     }
 
     /// Whether the leader may have compacted away the start of the epoch that follows this log's last one. If it was

@@ -28,6 +28,7 @@ public final class ReplicaLoading extends ReplicaPart {
     public MirrorResult append(ByteBuffer batches, long endOffset, int leaderEpoch) {
         if (!isLoading() || !replica.waitsToLead(leaderEpoch)) return new MirrorResult.NotMirroring();
         try {
+            if (batches.hasRemaining()) replica.log.requireRoomToCatchUp(batches.remaining());
             startLoadedLog(batches);
             return switch (replica.log.mirror().append(batches, endOffset, leaderEpoch, replica.wallClock.nowMs())) {
                 case FollowerAppend.Appended _ -> new MirrorResult.Done();

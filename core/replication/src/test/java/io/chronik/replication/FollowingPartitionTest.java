@@ -266,6 +266,25 @@ class FollowingPartitionTest extends OneReplica {
     }
 
     @Test
+    void onlyTheLastFetchOfACopyMayTakeTheRoomOfProducers() {
+        // Given
+        disk.capacity(32 << 20);
+        disk.foreignBytes((30 << 20) + 500_000);
+        Partition follower = open(LogSettings.defaults(), 1);
+        follower.assign(led(OTHER, 1, 1, OTHER));
+
+        for (long highWatermark : List.of(2L, 1L)) {
+            // When
+            follower.onFetched(new FetchResult.Records(
+                    peers.lastPoint().fetchId(), fetched(0, 1, "a"), highWatermark, LogStart.confirmed(0)));
+            lane.advance(1_000);
+
+            // Then
+            assertThat(follower.view().log().endOffset()).isEqualTo(highWatermark == 1 ? 1 : 0);
+        }
+    }
+
+    @Test
     void damagedRecordsAreRejectedAndAskedForAgain() {
         // Given
         partition.assign(led(OTHER, 1, 1, SELF, OTHER));

@@ -14,6 +14,7 @@ import io.chronik.log.segment.AbortedTransaction;
 import io.chronik.replication.ReplicaRetention.DeleteRecordsResult;
 import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
+import io.chronik.replication.append.MirrorResult;
 import io.chronik.replication.fetch.DeadEnd;
 import io.chronik.replication.fetch.FetchResult;
 import io.chronik.replication.fetch.FollowerPosition;
@@ -297,5 +298,18 @@ class TieredPartitionTest extends OneReplica {
 
         assertThat(partition.loading().isLoading()).isTrue();
         assertThat(answers).containsExactly(new AppendOutcome.NotLeader());
+    }
+
+    @Test
+    void aRestoreStopsBeforeProducersDo() {
+        partition.tiering().assign(new RemotePart(1, false, true, 0, 1, 0, -1, List.of(), false, PartitionView::log));
+        partition.assign(elected(1, -1));
+        disk.capacity(32 << 20);
+        disk.foreignBytes((30 << 20) + 500_000);
+
+        MirrorResult result = partition.loading().append(Batches.of(100, "a").buffer(), 1, 1);
+
+        assertThat(result).isInstanceOf(MirrorResult.StorageFailed.class);
+        assertThat(partition.view().log().endOffset()).isZero();
     }
 }

@@ -105,6 +105,7 @@ record QuarantinedReplicas(
                     LOG.atWarn()
                             .addKeyValue("directory", segment.directory())
                             .addKeyValue("baseOffset", segment.baseOffset())
+                            .addKeyValue("lackingBytes", bytes)
                             .log("deleted a quarantined segment early, because the disk is nearly full");
             }
         }

@@ -66,10 +66,13 @@ public final class ReplicaSpace {
                 .sorted()
                 .toList();
         findings.addAll(HealthChecks.firstOf(partitions, MAX_FINDINGS, "partitions reject writes on " + node));
+        String remedy = space.relief().hadAny(SpaceUse.TRASH)
+                ? "; the trash does not yield to it, but `chronik topic delete --purge` empties that"
+                : "";
         List<String> waits = space.waits().stream()
                 .filter(wait -> lane.nowMs() - wait.sinceMs() >= PATIENCE_MS)
                 .map(wait -> wait.work() + " waits until " + DiskSpace.text(wait.freeBytes())
-                        + " are free on the disk of " + node)
+                        + " are free on the disk of " + node + remedy)
                 .toList();
         findings.addAll(HealthChecks.firstOf(waits, MAX_FINDINGS, "tasks wait for disk space on " + node));
         findings.addAll(HealthChecks.firstOf(

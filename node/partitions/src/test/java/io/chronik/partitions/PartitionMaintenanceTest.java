@@ -9,6 +9,7 @@ import io.chronik.log.TestSettings;
 import io.chronik.log.cleaner.Compaction;
 import io.chronik.log.cleaner.WrongCompaction;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.space.DiskSpace;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
@@ -21,6 +22,7 @@ import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import io.chronik.replication.holds.Hold;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.TreeMap;
@@ -215,6 +217,32 @@ class PartitionMaintenanceTest {
             await().until(() -> !maintenance.compactions().abandoned().isEmpty());
             assertThat(maintenance.compactions().abandoned().getFirst())
                     .startsWith("orders-0 is not being compacted, because compaction would remove the first batch");
+        }
+        assertThat(failures).isEmpty();
+    }
+
+    @Test
+    void recordsThatCannotBeCompactedLetLaterKindsYieldAndAreTriedEverLessOften() throws Exception {
+        Queue<Throwable> failures = new ConcurrentLinkedQueue<>();
+        try (RealReplicas node = new RealReplicas(1, dataDir, TestSettings.compacted(1_500), failures)) {
+            // Given
+            Partition partition = withExpiredRecords(node.registry);
+            DiskSpace full = new DiskSpace(() -> new DiskSpace.Usage(0, 100_000));
+            AtomicLong nowS = new AtomicLong();
+            var records = new UncompactedRecords(() -> List.of(partition), full, () -> 1_000 * nowS.get());
+            List<Long> attemptsS = new ArrayList<>();
+
+            // When each compaction ends without having begun
+            for (; nowS.get() < 700; nowS.incrementAndGet()) {
+                if (records.yieldableBytes(full.limits()) == 0) continue;
+                attemptsS.add(nowS.get());
+                records.free(1);
+                CompletableFuture.runAsync(() -> partition.compaction().prepare(0), partition.lane()::execute)
+                        .join();
+            }
+
+            // Then
+            assertThat(attemptsS).containsExactly(0L, 11L, 32L, 73L, 154L, 315L, 476L, 637L);
         }
         assertThat(failures).isEmpty();
     }

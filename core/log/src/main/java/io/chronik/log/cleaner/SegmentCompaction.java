@@ -317,7 +317,7 @@ public final class SegmentCompaction implements Compaction {
 
     private long segmentBytes() {
         return Math.min(
-                policy.settings().segment().bytes(), files.space().limits().maxCompactedSegmentBytes());
+                policy.settings().segment().bytes(), files.space().limits().maxSegmentBytes());
     }
 
     private boolean mayAlsoCopy(List<Segment> group) {

@@ -26,7 +26,7 @@ public final class DiskSpace {
         Usage measure() throws IOException;
     }
 
-    /// Room that no other background work gets until it is closed.
+    /// Room that no other claim and no background work gets until it is closed.
     public interface Claim extends AutoCloseable {
         @Override
         void close();
@@ -116,7 +116,7 @@ public final class DiskSpace {
         // A compaction's output is in the room that the others leave for it.
         if (writer != Writer.COMPACTION)
             floorBytes -= Math.min(compactingBytes.get() + deletingBytes.get(), limits.compactionBytes());
-        return usage.usableBytes - floorBytes - (writer.compareTo(Writer.RECORDS) > 0 ? claimedBytes.get() : 0);
+        return usage.usableBytes - floorBytes - (writer.leavesClaims() ? claimedBytes.get() : 0);
     }
 
     /// Whether an ordinary batch would have been rejected at the last check. Does not block.
@@ -202,11 +202,10 @@ public final class DiskSpace {
         throw new DiskFull(work + " waits for " + text(lackingBytes) + " more free disk space");
     }
 
-    /// Like [#require] for [Writer#BACKGROUND], for work that does not [#take] what it writes, such as that of a child
-    /// process.
-    public Claim claim(String work, long bytes) throws DiskFull {
+    /// Like [#require], for work that does not [#take] what it writes, such as that of a child process.
+    public Claim claim(Writer writer, String work, long bytes) throws DiskFull {
         synchronized (claimedBytes) {
-            require(Writer.BACKGROUND, work, bytes);
+            require(writer, work, bytes + (writer.leavesClaims() ? 0 : claimedBytes.get()));
             claimedBytes.addAndGet(bytes);
         }
         AtomicBoolean isOpen = new AtomicBoolean(true);

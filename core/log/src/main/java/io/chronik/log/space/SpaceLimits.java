@@ -17,8 +17,8 @@ public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
         return Math.min(MAX_RESERVE_BYTES, totalBytes / RESERVE_SHARE);
     }
 
-    /// A compacted log rolls its segments at this size at the latest, because compaction needs room for one.
-    public long maxCompactedSegmentBytes() {
+    /// A log rolls its segments at this size at the latest, because they are compacted, repaired and deleted whole.
+    public long maxSegmentBytes() {
         return totalBytes == 0 ? Long.MAX_VALUE : totalBytes / RESERVE_SHARE;
     }
 
@@ -29,7 +29,7 @@ public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
 
     /// What is kept free for a compaction's output, beside the reserve.
     long compactionBytes() {
-        return totalBytes == 0 ? 0 : Math.min(compactedSegmentBytes, maxCompactedSegmentBytes());
+        return totalBytes == 0 ? 0 : Math.min(compactedSegmentBytes, maxSegmentBytes());
     }
 
     /// What `writer` must leave free.

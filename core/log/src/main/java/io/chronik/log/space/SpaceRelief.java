@@ -2,12 +2,16 @@ package io.chronik.log.space;
 
 import io.chronik.log.space.YieldOrder.Standing;
 import io.chronik.log.space.YieldOrder.Step;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +29,11 @@ public final class SpaceRelief {
     private static final long MIN_PAUSE_MS = 1_000;
     private static final long MAX_PAUSE_MS = 5_000;
 
-    /// Some file systems report freed blocks late.
+    /// Some file systems report freed blocks late. All kinds wait this long for them.
     private static final long SETTLE_MS = 250;
+
+    /// A busy machine can take this long to show what has been deleted. Only a loss waits for that.
+    private static final long LATE_MS = 2_000;
 
     private static final long RETENTION_MS = 10_000;
     private static final long REMEMBER_MS = 3_600_000;
@@ -37,6 +44,9 @@ public final class SpaceRelief {
 
     /// The user that is being asked to yield, and has not had less to give since `sinceMs`.
     private record Asked(SpaceUse use, SpaceUser user, long yieldableBytes, long sinceMs) {}
+
+    /// @param bytes at most
+    private record Freed(long bytes, long atMs) {}
 
     private final DiskSpace space;
     private final List<Registered> users = new CopyOnWriteArrayList<>();
@@ -50,12 +60,15 @@ public final class SpaceRelief {
     private volatile @Nullable YieldOrder measured;
 
     private volatile Optional<SpaceUse> stuck = Optional.empty();
+    private volatile Set<SpaceUse> withAny = Set.of();
+    private volatile long lateBytes;
     private volatile long highestMarkBytes;
     private volatile long cacheMarkBytes;
     private volatile long indexMarkBytes;
 
     // Owned by the thread that checks.
     private final Map<Registered, Long> shortAtMs = new HashMap<>();
+    private final Deque<Freed> recentlyFreed = new ArrayDeque<>();
     private long freedMs = NEVER;
     private long retainedMs = NEVER;
     private @Nullable Asked asked;
@@ -77,11 +90,12 @@ public final class SpaceRelief {
     /// Makes the next kind yield if the disk is short. Returns the longest pause before the next call.
     public long check(long nowMs) {
         measured = null;
+        updateLateBytes(nowMs);
         DiskSpace.Usage usage = space.onCheck(nowMs);
         SpaceLimits limits = space.limits(usage);
         long markBytes = updateMarks(limits, nowMs);
         if (usage.usableBytes() >= markBytes) {
-            onAsked(Optional.empty(), 0, nowMs);
+            onAsked(Optional.empty(), nowMs);
             return Math.clamp((usage.usableBytes() - markBytes) / FASTEST_BYTES_PER_MS, MIN_PAUSE_MS, MAX_PAUSE_MS);
         }
         YieldOrder order = measure();
@@ -92,19 +106,33 @@ public final class SpaceRelief {
         if (nowMs - freedMs < SETTLE_MS) return SETTLE_MS;
         remember(order, nowMs);
         var _ = updateMarks(limits, nowMs);
-        onAsked(next, order.first().map(Standing::yieldableBytes).orElse(0L), nowMs);
+        onAsked(next, nowMs);
         boolean isLow = order.freeBytes() < limits.lowBytes()
                 || next.filter(step -> step.use().isLoss()).isPresent();
         if (isLow && nowMs - retainedMs >= RETENTION_MS) {
             retainedMs = nowMs;
             retention.run();
-        } else if (next.isPresent()) carryOut(next.get());
-        else return MIN_PAUSE_MS;
+        } else if (next.isEmpty()) return MIN_PAUSE_MS;
+        else if (isPremature(next.get(), nowMs)) return SETTLE_MS;
+        else carryOut(next.get(), nowMs);
         freedMs = nowMs;
         return SETTLE_MS;
     }
 
-    private void carryOut(Step step) {
+    /// Whether the step would lose something although what has just been deleted may be enough.
+    private boolean isPremature(Step step, long nowMs) {
+        return step.use().isLoss() && (nowMs - retainedMs < LATE_MS || step.bytes() <= lateBytes);
+    }
+
+    private void updateLateBytes(long nowMs) {
+        recentlyFreed.removeIf(freed -> nowMs - freed.atMs >= LATE_MS);
+        lateBytes = recentlyFreed.stream().mapToLong(Freed::bytes).sum();
+    }
+
+    private void carryOut(Step step, long nowMs) {
+        // Holds yield by themselves, and would wait for their own bytes.
+        if (step.use() != SpaceUse.HELD) recentlyFreed.add(new Freed(step.yieldableBytes(), nowMs));
+        updateLateBytes(nowMs);
         // Each user logs what it deletes.
         LOG.atDebug()
                 .addKeyValue("kind", step.use().label())
@@ -133,13 +161,16 @@ public final class SpaceRelief {
     }
 
     private void remember(YieldOrder order, long nowMs) {
+        Set<SpaceUse> found = EnumSet.noneOf(SpaceUse.class);
         for (Standing each : order.standings()) {
-            if (each.yieldableBytes() > 0 && each.minFreeBytes() > order.freeBytes())
-                shortAtMs.put(new Registered(each.use(), each.user()), nowMs);
+            if (each.yieldableBytes() == 0) continue;
+            found.add(each.use());
+            if (each.minFreeBytes() > order.freeBytes()) shortAtMs.put(new Registered(each.use(), each.user()), nowMs);
         }
+        withAny = found;
     }
 
-    private void onAsked(Optional<Step> step, long yieldableBytes, long nowMs) {
+    private void onAsked(Optional<Step> step, long nowMs) {
         passedOver.values().removeIf(atMs -> nowMs - atMs > 2 * STUCK_MS);
         Asked before = asked;
         asked = null;
@@ -147,6 +178,7 @@ public final class SpaceRelief {
         if (step.isEmpty()) return;
         SpaceUse use = step.get().use();
         SpaceUser user = step.get().user();
+        long yieldableBytes = step.get().yieldableBytes();
         boolean isSame = before != null && before.user.equals(user);
         long sinceMs = before != null && isSame && yieldableBytes >= before.yieldableBytes ? before.sinceMs : nowMs;
         asked = new Asked(use, user, yieldableBytes, sinceMs);
@@ -176,12 +208,18 @@ public final class SpaceRelief {
     public boolean hasReached(SpaceUse use) {
         YieldOrder order = measured;
         if (order == null) measured = order = measure();
-        return order.hasReached(use) && !isAnyFreeing();
+        boolean mayBeEnough = lateBytes > 0 && order.freeBytes() + lateBytes >= minFreeBytes(use, space.limits());
+        return order.hasReached(use) && !isAnyFreeing() && !mayBeEnough;
     }
 
     /// Whether more of `use` would be kept at the moment. Ask it before an undo is promised.
     public boolean wouldKeep(SpaceUse use) {
         return measure().wouldKeep(use);
+    }
+
+    /// Whether `use` had something to give when the disk was last found short. Does not block.
+    public boolean hadAny(SpaceUse use) {
+        return withAny.contains(use);
     }
 
     /// The kind that has been asked to yield for a minute, and has not.

@@ -5,7 +5,7 @@ package io.chronik.log.space;
 public enum Writer {
     /// The output of a compaction, which frees more than it takes.
     COMPACTION,
-    /// Internal topics and transaction markers.
+    /// Internal topics, transaction markers, and the smallest commit of a table.
     INTERNAL,
     /// Producers, links, and followers that are in sync.
     RECORDS,
@@ -13,5 +13,10 @@ public enum Writer {
     BACKGROUND,
     SEARCH_INDEX,
     /// Files that only make something faster.
-    CACHE
+    CACHE;
+
+    /// Whether it leaves claimed room alone.
+    boolean leavesClaims() {
+        return compareTo(RECORDS) > 0;
+    }
 }

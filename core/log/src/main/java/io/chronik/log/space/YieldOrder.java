@@ -11,14 +11,16 @@ import java.util.Optional;
 record YieldOrder(List<Standing> standings, long freeBytes, long wantedBytes) {
     record Standing(SpaceUse use, SpaceUser user, long minFreeBytes, long yieldableBytes) {}
 
-    record Step(SpaceUse use, SpaceUser user, long bytes) {}
+    /// @param bytes what the disk lacks
+    record Step(SpaceUse use, SpaceUser user, long bytes, long yieldableBytes) {}
 
     Optional<Step> next() {
-        return first().map(first -> new Step(first.use, first.user, markBytes(first.use) - freeBytes))
+        return first().map(first ->
+                        new Step(first.use, first.user, markBytes(first.use) - freeBytes, first.yieldableBytes))
                 .filter(step -> step.bytes > 0);
     }
 
-    Optional<Standing> first() {
+    private Optional<Standing> first() {
         return standings.stream().filter(each -> each.yieldableBytes > 0).findFirst();
     }
 

@@ -7,6 +7,8 @@ import io.chronik.log.disk.DiskFull;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// A disk of 3,200 MiB, so with a reserve of 64 MiB and a low mark of 640.
 class DiskSpaceTest {
@@ -49,16 +51,16 @@ class DiskSpaceTest {
     void claimedRoomGoesToNoOtherWorkUntilItIsClosed() throws DiskFull {
         // Given
         freeBytes = 228 * MIB;
-        DiskSpace.Claim claim = space.claim("one", 60 * MIB);
+        DiskSpace.Claim claim = space.claim(Writer.BACKGROUND, "one", 60 * MIB);
 
         // Then
-        assertThatThrownBy(() -> space.claim("another", 60 * MIB))
+        assertThatThrownBy(() -> space.claim(Writer.BACKGROUND, "another", 60 * MIB))
                 .hasMessage("another waits for 20 MiB more free disk space");
         assertThat(space.waits()).extracting(WaitingWork.Wait::work).containsExactly("another");
         claim.close();
         claim.close();
         assertThat(space.roomBytes(Writer.BACKGROUND)).isEqualTo(100 * MIB);
-        space.claim("another", 60 * MIB).close();
+        space.claim(Writer.BACKGROUND, "another", 60 * MIB).close();
         assertThat(space.waits()).isEmpty();
     }
 
@@ -74,7 +76,7 @@ class DiskSpaceTest {
         assertThat(space.relief().hasReached(SpaceUse.HELD)).isFalse();
 
         // When
-        runFor(5_000);
+        runFor(9_000);
 
         // Then
         assertThat(events).containsExactly("retention", "caches 50", "uploaded 50", "trash 100", "held 20");
@@ -110,6 +112,55 @@ class DiskSpaceTest {
         assertThat(events).containsExactly("trash 10");
     }
 
+    @ParameterizedTest
+    @EnumSource(names = {"TRASH", "HELD"})
+    void nothingIsLostForBlocksThatTheFileSystemReportsLate(SpaceUse precious) {
+        // Given
+        User caches = add(SpaceUse.CACHES, 1, 20);
+        caches.isLate = true;
+        User kept = add(precious, 320, 400);
+        freeBytes = 400 * MIB;
+        runFor(5_000);
+
+        // When
+        freeBytes = 300 * MIB;
+        runFor(1_500);
+
+        // Then
+        assertThat(caches.sizeBytes).isZero();
+        assertThat(kept.sizeBytes).isEqualTo(400 * MIB);
+        assertThat(space.relief().hasReached(precious)).isFalse();
+        runFor(3_000);
+        assertThat(space.relief().hasReached(precious)).isTrue();
+        assertThat(kept.sizeBytes).as("once the blocks are overdue").isEqualTo(380 * MIB);
+    }
+
+    @Test
+    void aTrickleOfUploadsDoesNotKeepTheTrash() {
+        User uploaded = add(SpaceUse.UPLOADED, 800, 0);
+        User trash = add(SpaceUse.TRASH, 640, 100);
+        freeBytes = 300 * MIB;
+
+        for (int second = 0; second < 5; second++) {
+            uploaded.sizeBytes = MIB;
+            runFor(1_000);
+        }
+
+        assertThat(trash.sizeBytes).isZero();
+    }
+
+    @Test
+    void retentionHasTimeToWorkBeforeTheTrashGoes() {
+        User trash = add(SpaceUse.TRASH, 640, 100);
+        freeBytes = 600 * MIB;
+
+        runFor(1_500);
+        freeBytes = 700 * MIB;
+        runFor(5_000);
+
+        assertThat(trash.sizeBytes).isEqualTo(100 * MIB);
+    }
+
     @Test
     void waitingWorkGetsRoomOnlyFromWhatNobodyMisses() {
         // Given
@@ -118,12 +169,15 @@ class DiskSpaceTest {
         freeBytes = 1_000 * MIB;
 
         // When
-        assertThatThrownBy(() -> space.claim("a repair", 1_000 * MIB)).isInstanceOf(DiskFull.class);
+        assertThatThrownBy(() -> space.claim(Writer.BACKGROUND, "a repair", 1_000 * MIB))
+                .isInstanceOf(DiskFull.class);
         runFor(5_000);
 
         // Then
         assertThat(events).containsExactly("caches 50");
         assertThat(space.waits()).singleElement().returns(1_128 * MIB, WaitingWork.Wait::freeBytes);
+        assertThat(space.relief().hadAny(SpaceUse.TRASH)).isTrue();
+        assertThat(space.relief().hadAny(SpaceUse.CACHES)).isFalse();
     }
 
     @Test
@@ -212,6 +266,24 @@ class DiskSpaceTest {
         assertThat(space.brake().pauseMs(1 << 20, nowMs)).isZero();
     }
 
+    @Test
+    void aProducerIsNeverSlowedForMoreThanFiveSeconds() {
+        add(SpaceUse.UNCOMPACTED, 800, 1_000).isStuck = true;
+        freeBytes = 65 * MIB;
+        runFor(1_000);
+
+        for (int i = 0; i < 100; i++)
+            assertThat(space.brake().pauseMs(1 << 20, nowMs)).isBetween(4_000L, 5_000L);
+    }
+
+    @Test
+    void theReserveAndTheLowMarkDoNotGrowWithALargeDisk() {
+        SpaceLimits limits = new SpaceLimits(1L << 50, 1_024 * MIB);
+
+        assertThat(limits.floorBytes(Writer.RECORDS)).isEqualTo((1_024 + 64) * MIB);
+        assertThat(limits.lowBytes()).isEqualTo(2_048 * MIB);
+    }
+
     private void fillAs(Writer writer) {
         try {
             for (; ; freeBytes -= MIB) space.take(writer, MIB);
@@ -236,6 +308,7 @@ class DiskSpaceTest {
         private long sizeBytes;
         private boolean isFreeing;
         private boolean isStuck;
+        private boolean isLate;
 
         User(SpaceUse use, long markBytes, long sizeBytes) {
             this.use = use;
@@ -258,7 +331,7 @@ class DiskSpaceTest {
             if (isStuck) return;
             long freedBytes = Math.min(bytes, sizeBytes);
             sizeBytes -= freedBytes;
-            freeBytes += freedBytes;
+            if (!isLate) freeBytes += freedBytes;
             events.add(use.label() + " " + freedBytes / MIB);
         }
 

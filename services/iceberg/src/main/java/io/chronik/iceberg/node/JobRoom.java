@@ -6,7 +6,8 @@ import io.chronik.log.space.DiskSpace;
 import io.chronik.sql.process.TemporaryRoom;
 
 /// The disk space for one job's temporary files. The job sizes its files by [#sizeBytes]. It has no say in the size of
-/// those that it downloads, so each download renews the claim. Not thread-safe.
+/// those that it downloads, so each download renews the claim. The smallest job may use the reserve, or a
+/// table could not catch up on a full disk before its hold yields. Not thread-safe.
 final class JobRoom implements AutoCloseable {
     private static final String WORK = "writing Iceberg tables";
     private static final long MIN_BYTES = 4 << 20;
@@ -22,8 +23,9 @@ final class JobRoom implements AutoCloseable {
     /// Throws a `Failure` if there is no room.
     JobRoom(TemporaryRoom room, Job job) {
         this.room = room;
-        sizeBytes = writesRows(job) ? room.pieceBytes(MIN_BYTES, MAX_BYTES) : MIN_BYTES;
-        claim = room.claim(WORK, sizeBytes);
+        long minBytes = Math.min(MIN_BYTES, room.urgentBytes());
+        sizeBytes = writesRows(job) ? room.pieceBytes(minBytes, MAX_BYTES) : minBytes;
+        claim = room.claimUrgently(WORK, sizeBytes);
     }
 
     private static boolean writesRows(Job job) {
@@ -49,8 +51,8 @@ final class JobRoom implements AutoCloseable {
         long neededBytes = BYTES_PER_DOWNLOADED_BYTE * download.sizeBytes();
         // Under another name, or the smaller jobs that get their room would end this wait.
         claim = neededBytes > sizeBytes
-                ? room.claim("rewriting a file of an Iceberg table", neededBytes)
-                : room.claim(WORK, sizeBytes);
+                ? room.claimUrgently("rewriting a file of an Iceberg table", neededBytes)
+                : room.claimUrgently(WORK, sizeBytes);
     }
 
     @Override

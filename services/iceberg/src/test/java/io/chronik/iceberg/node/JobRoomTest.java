@@ -16,6 +16,20 @@ class JobRoomTest {
     private static final long MIB = 1 << 20;
 
     @Test
+    void theSmallestJobsFitBesideTheInternalTopicsOnADiskThatProducersHaveFilled() {
+        var space = new DiskSpace(() -> new DiskSpace.Usage(8 * MIB, 256 * MIB));
+        var room = new TemporaryRoom(space);
+        var job = new Job.InspectFile(new TableKeys("s3://bucket", "t", ""), "file");
+        assertThat(space.roomBytes(Writer.RECORDS)).isZero();
+
+        try (var first = new JobRoom(room, job);
+                var second = new JobRoom(room, job)) {
+            assertThat(first.sizeBytes() + second.sizeBytes()).isEqualTo(space.roomBytes(Writer.INTERNAL));
+            assertThatThrownBy(() -> new JobRoom(room, job)).hasMessageContaining("waits for 2 MiB more");
+        }
+    }
+
+    @Test
     void aDownloadThatDoesNotFitWaitsAndLeavesNoClaim() {
         var space = new DiskSpace(() -> new DiskSpace.Usage(50 * MIB, 320 * MIB));
         var job = new Job.InspectFile(new TableKeys("s3://bucket", "t", ""), "file");

@@ -26,9 +26,6 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
     /// A process can fill about 50 MB of fresh memory per thread in this time.
     private static final long WATCH_INTERVAL_MS = 25;
 
-    /// Ending a child for less would not help the disk.
-    private static final long NOTABLE_FILE_BYTES = 1 << 20;
-
     private final ChildProcess<Q, A> child;
     private final Reservation memory;
     private final long limitBytes;
@@ -69,7 +66,7 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
                     exceededMemory = true;
                     kill("it used more than " + (limitBytes >> 20) + " MiB of memory (" + EngineProcesses.MEMORY + ")");
                 }
-                if (!isKilled && room.isExhausted() && temporaryBytes() > NOTABLE_FILE_BYTES)
+                if (!isKilled && room.isExhausted() && temporaryBytes() > room.urgentBytes())
                     kill("the node's disk has no more room for its temporary files; free disk space");
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
             }

@@ -1,6 +1,7 @@
 package io.chronik.sql.process;
 
 import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.Writer;
 import io.chronik.protocol.Failure;
 import java.io.File;
 import java.io.IOException;
@@ -51,7 +52,7 @@ final class NativeLibrary {
         JarEntry entry = packed.getJarEntry();
         if (!Files.isRegularFile(library) || checksum(library) != entry.getCrc()) {
             Path partial = directory.resolve("partial");
-            try (var _ = space.claim("unpacking DuckDB", entry.getSize());
+            try (var _ = space.claim(Writer.BACKGROUND, "unpacking DuckDB", entry.getSize());
                     InputStream in = packed.getInputStream()) {
                 Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
                 Files.move(partial, library, StandardCopyOption.ATOMIC_MOVE);

@@ -13,6 +13,8 @@ public record TemporaryRoom(DiskSpace space) {
     private static final int ROOM_SHARE = 4;
 
     private static final int DISK_SHARE = 16;
+    private static final int RESERVE_SHARE = 4;
+    private static final long MIN_URGENT_BYTES = 1 << 20;
 
     /// How much to claim for one piece of work.
     public long pieceBytes(long minBytes, long maxBytes) {
@@ -28,8 +30,23 @@ public record TemporaryRoom(DiskSpace space) {
 
     /// @throws Failure if there is no room. It says how much is missing.
     public DiskSpace.Claim claim(String work, long bytes) {
+        return claim(Writer.BACKGROUND, work, bytes);
+    }
+
+    /// How much the children may take of the reserve.
+    public long urgentBytes() {
+        return Math.max(MIN_URGENT_BYTES, space.limits().reserveBytes() / RESERVE_SHARE);
+    }
+
+    /// Like [#claim], but a small piece gets room even on a disk that producers have filled. For work without which
+    /// the disk would be freed by a loss.
+    public DiskSpace.Claim claimUrgently(String work, long bytes) {
+        return claim(bytes <= urgentBytes() ? Writer.INTERNAL : Writer.BACKGROUND, work, bytes);
+    }
+
+    private DiskSpace.Claim claim(Writer writer, String work, long bytes) {
         try {
-            return space.claim(work, bytes);
+            return space.claim(writer, work, bytes);
         } catch (DiskFull e) {
             throw new Failure(String.valueOf(e.getMessage()), e);
         }

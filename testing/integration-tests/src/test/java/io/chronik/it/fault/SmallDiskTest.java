@@ -102,9 +102,10 @@ class SmallDiskTest {
 
             // Then
             assertThat(small.logLines())
-                    .noneMatch(line -> line.contains("append failed"))
                     .as("only what the new copy has may go")
-                    .noneMatch(line -> line.contains("deleted a quarantined segment early"));
+                    .filteredOn(line ->
+                            line.contains("append failed") || line.contains("deleted a quarantined segment early"))
+                    .isEmpty();
             cluster.node(1).terminate();
             ClusterProcess.await("the copy leads").until(() -> cluster.leaderOf("table", 0) == 2);
             assertThat(table(cluster, "table")).isEqualTo(expected);

@@ -60,7 +60,7 @@ final class SpaceMutants {
                         mutant(
                                 "a segment can be as large as the disk",
                                 "LogSegments",
-                                "|| isTooLargeToCompact(last, batches, settings)",
+                                "|| isTooLargeForDisk(last, batches)",
                                 ""),
                         COMPACTION + "liveKeysOfMoreThanHalfTheDiskAreOverwrittenAgainAndAgain"),
                 Arguments.of(
@@ -90,7 +90,34 @@ final class SpaceMutants {
                         mutant("a deletion is not awaited", "SpaceRelief", "if (isAnyFreeing()) freedMs = nowMs;", ""),
                         OWNER + "nothingElseYieldsWhileFilesAreBeingDeleted"),
                 Arguments.of(
-                        mutant("internal topics have no reserve", "LogSegments", "context.isInternal() || ", ""),
+                        mutant("late blocks cost the trash", "SpaceRelief", " || step.bytes() <= lateBytes", ""),
+                        OWNER + "nothingIsLostForBlocksThatTheFileSystemReportsLate"),
+                Arguments.of(
+                        mutant("late blocks cost held records", "SpaceRelief", " && !mayBeEnough", ""),
+                        OWNER + "nothingIsLostForBlocksThatTheFileSystemReportsLate"),
+                Arguments.of(
+                        mutant("retention is not awaited", "SpaceRelief", "nowMs - retainedMs < LATE_MS || ", ""),
+                        OWNER + "retentionHasTimeToWorkBeforeTheTrashGoes"),
+                Arguments.of(
+                        mutant(
+                                "a restore takes the producers' room",
+                                "ReplicaLoading",
+                                "batches.hasRemaining()",
+                                "false"),
+                        "replication.TieredPartitionTest#aRestoreStopsBeforeProducersDo"),
+                Arguments.of(
+                        mutant(
+                                "the last fetch is a copy",
+                                "Following",
+                                "endOffset < fetched.leaderHighWatermark()",
+                                "true"),
+                        "replication.FollowingPartitionTest#onlyTheLastFetchOfACopyMayTakeTheRoomOfProducers"),
+                Arguments.of(
+                        mutant(
+                                "internal topics have no reserve",
+                                "LogSegments",
+                                "if (context.isInternal()) return Writer.INTERNAL;",
+                                ""),
                         "log.FullDiskTest#internalTopicsAndMarkersAreWrittenWhenRecordsAreNot"),
                 Arguments.of(
                         mutant(

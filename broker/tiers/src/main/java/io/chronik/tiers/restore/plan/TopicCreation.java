@@ -1,5 +1,7 @@
 package io.chronik.tiers.restore.plan;
 
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.Writer;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
@@ -138,10 +140,14 @@ public final class TopicCreation {
         }
         neededBytes.forEach((node, bytes) -> {
             DiskReport disk = disks.get(node);
-            if (disk == null || bytes <= disk.usableBytes()) return;
-            throw new PolicyViolationException("The restore must download " + bytes + " bytes to node " + node
-                    + ", which has " + disk.usableBytes()
-                    + " bytes free. Without --to-time, a topic that is not compacted needs no download.");
+            if (disk == null) return;
+            long roomBytes = Math.max(
+                    0, disk.usableBytes() - new SpaceLimits(disk.totalBytes(), bytes).floorBytes(Writer.BACKGROUND));
+            if (bytes <= roomBytes) return;
+            throw new PolicyViolationException(
+                    "The restore must download " + bytes + " bytes to node " + node
+                            + ", which has " + roomBytes
+                            + " bytes free beside its reserves. Without --to-time, a topic that is not compacted needs no download.");
         });
     }
 }

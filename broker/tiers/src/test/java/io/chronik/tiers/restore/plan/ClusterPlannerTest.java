@@ -261,7 +261,7 @@ class ClusterPlannerTest {
         TopicImage table = topic(source.point().image(), "table");
         TopicPlan plan = new TopicPlanner(source, SETTINGS.effective(CATALOG, cluster(1)), NOW_MS)
                 .plan(table, TopicPlanner.Target.unchanged(table));
-        var disks = Map.of(1, new DiskReport("fs", 1_000, 99, Map.of(), 0));
+        var disks = Map.of(1, new DiskReport("fs", 1_000, 150, Map.of(), 0));
 
         // When, Then
         assertThatThrownBy(() -> TopicCreation.decide(plan, cluster(1), SETTINGS, CATALOG, disks))
