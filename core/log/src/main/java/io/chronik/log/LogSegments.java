@@ -123,7 +123,7 @@ final class LogSegments {
     Segment write(ByteBuffer batches, long endOffset, LogSettings settings, long nowMs) {
         LogServices services = context.services();
         try {
-            services.space().take(writerOf(batches), batches.remaining());
+            services.space().take(writerOf(batches, settings), batches.remaining());
             failedAppends.removeRest(last());
             Segment segment = segmentFor(batches, endOffset, settings, nowMs);
             unsynced.add(segment);
@@ -140,10 +140,11 @@ final class LogSegments {
     }
 
     /// A marker ends a transaction, which may be all that keeps retention or compaction from freeing the disk.
-    private Writer writerOf(ByteBuffer batches) {
+    private Writer writerOf(ByteBuffer batches, LogSettings settings) {
         if (context.isInternal()) return Writer.INTERNAL;
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at))
-            if (!BatchHeader.isControl(batches, at)) return Writer.RECORDS;
+            if (!BatchHeader.isControl(batches, at))
+                return settings.message().takesDeadLetters() ? Writer.DEAD_LETTERS : Writer.RECORDS;
         return Writer.INTERNAL;
     }
 

@@ -8,6 +8,7 @@ import io.chronik.log.PartitionLog.Origin;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogSettings.MessageSettings;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
@@ -18,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.record.TimestampType;
 import org.junit.jupiter.api.Test;
 
 class FullDiskTest {
@@ -63,6 +65,17 @@ class FullDiskTest {
         assertThat(offsets.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.COORDINATOR, 1_000))
                 .isInstanceOf(AppendResult.Appended.class);
         assertThat(orders.appendMarker(new EndMarker(7, (short) 0, 0, true), 0, 0, 1_000))
+                .isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @Test
+    void deadLettersAreWrittenWhenRecordsAreNot() {
+        disk.capacity(32 * MIB);
+        PartitionLog letters = logs.open(LogSettings.defaults()
+                .withMessage(new MessageSettings(MIB, MIB, TimestampType.CREATE_TIME, Long.MAX_VALUE, 0, true)));
+        disk.foreignBytes(32 * MIB - 900_000);
+
+        assertThat(letters.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.CLIENT, 1_000))
                 .isInstanceOf(AppendResult.Appended.class);
     }
 

@@ -49,6 +49,7 @@ public final class TestSettings {
                         message.maxDecompressedBytes(),
                         TimestampType.LOG_APPEND_TIME,
                         message.timestampBeforeMaxMs(),
-                        message.timestampAfterMaxMs()));
+                        message.timestampAfterMaxMs(),
+                        false));
     }
 }

@@ -22,13 +22,16 @@ import io.chronik.tiers.upkeep.CheckSchedule;
 import io.chronik.tiers.upkeep.CopyUpkeep;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -79,6 +82,7 @@ public final class Copier implements AutoCloseable {
     private boolean lacksAccess;
     private boolean isCheckingDisk;
     private boolean isDiskFilling;
+    private Set<Integer> fillingFollowers = Set.of();
     private long hurriedToMs = -1;
     private long warnAtMs = Long.MIN_VALUE;
 
@@ -255,6 +259,7 @@ public final class Copier implements AutoCloseable {
                 lane.nowMs());
         advanceAll();
         checkDisk();
+        checkFollowerDisks();
         lane.after(settings.tickMs(), this::tick);
     }
 
@@ -320,6 +325,24 @@ public final class Copier implements AutoCloseable {
                 }));
     }
 
+    /// A follower can drop only what its leader has uploaded, so its disk too ends a topic's delay of uploads.
+    private void checkFollowerDisks() {
+        Set<Integer> followers = new HashSet<>();
+        for (ReadOnlyReplica partition : led.keySet()) {
+            if (settingsOf(partition.id().topic()).delaysUploads())
+                followers.addAll(partition.view().assignment().replicas());
+        }
+        followers.removeIf(node -> node == nodeId
+                || ports.holds()
+                        .disks()
+                        .usageOf(node)
+                        .filter(uploaded::isFilling)
+                        .isEmpty());
+        if (followers.equals(fillingFollowers)) return;
+        fillingFollowers = followers;
+        led.values().forEach(LedPartition::invalidatePlan);
+    }
+
     // ---- For LedPartition, on the lane ----
 
     int nodeId() {
@@ -355,8 +378,8 @@ public final class Copier implements AutoCloseable {
         return topics.computeIfAbsent(topic, name -> config.topic(configured, name));
     }
 
-    boolean isDiskFilling() {
-        return isDiskFilling;
+    boolean isAnyDiskFilling(List<Integer> replicas) {
+        return isDiskFilling || !Collections.disjoint(fillingFollowers, replicas);
     }
 
     long hurriedToMs() {

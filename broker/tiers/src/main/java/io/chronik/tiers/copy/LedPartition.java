@@ -327,7 +327,7 @@ final class LedPartition {
         if (isReplicated) flags.add(Situation.Flag.REPLICATED);
         if (!health.isFailing() && !view.log().damaged() && copier.mayMerge()) flags.add(Situation.Flag.MAY_MERGE);
         if (wholeCopyFailed) flags.add(Situation.Flag.WHOLE_COPY_FAILED);
-        if (copier.isDiskFilling()) flags.add(Situation.Flag.DISK_FILLING);
+        if (copier.isAnyDiskFilling(view.assignment().replicas())) flags.add(Situation.Flag.DISK_FILLING);
         boolean isInherited =
                 Math.max(RemoteLogs.copiedEnd(log, view.log()), view.log().startOffset()) < inheritedEnd;
         if (isInherited || health.completeMs() < copier.hurriedToMs()) flags.add(Situation.Flag.HURRIED);

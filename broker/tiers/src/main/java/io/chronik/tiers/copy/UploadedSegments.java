@@ -85,9 +85,14 @@ final class UploadedSegments implements SpaceUser {
         return segments.stream().mapToLong(Droppable::sizeBytes).sum();
     }
 
-    /// Returns whether the disk is fuller than the limit.
+    /// Whether a disk is fuller than the limit.
+    boolean isFilling(DiskSpace.Usage usage) {
+        return usage.usableBytes() < spareBytes(usage.totalBytes());
+    }
+
+    /// Returns whether this node's disk [#isFilling].
     boolean check(DiskSpace.Usage usage) {
-        boolean isFilling = usage.usableBytes() < spareBytes(usage.totalBytes());
+        boolean isFilling = isFilling(usage);
         if (usage.totalBytes() > 0)
             rollAbove(Math.max(isFilling ? usage.usableBytes() : usage.totalBytes(), usage.totalBytes() / ACTIVE_SHARE)
                     / ACTIVE_SHARE);

@@ -8,6 +8,8 @@ import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.RemoteLog.OpenTransaction;
 import io.chronik.objectstore.StoreFailure.Kind;
+import io.chronik.partitions.holds.FollowerDisks;
+import io.chronik.replication.Assignment;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentIndex;
 import java.util.List;
@@ -343,6 +345,28 @@ class UploadTest extends CopyingNode {
 
         assertThat(local().startOffset()).isEqualTo(2 * PER_SEGMENT);
         assertThat(partition().view().startOffset()).isZero();
+    }
+
+    @Test
+    void aFollowersFillingDiskEndsTheLag() {
+        // Given
+        lagMs = 1_000_000;
+        log = log.withTiering(new TieringSettings(true, -1, -1));
+        start(1);
+        write(2 * PER_SEGMENT + 1);
+        int epoch = partition().view().leaderEpoch();
+        partition().assign(new Assignment(List.of(SELF, 2), List.of(SELF), SELF, epoch, 1_000, -1));
+        time.advance(5_000);
+        assertThat(holds.disks().requests(SELF)).containsOnlyKeys(2);
+
+        for (long freeBytes : List.of(9_000L, 1_000L)) {
+            // When
+            holds.disks().onResponse(2, new FollowerDisks.Response(10_000, freeBytes, List.of()));
+            time.advance(5_000);
+
+            // Then
+            assertThat(remote().endOffset()).isEqualTo(freeBytes == 9_000 ? 0 : 2 * PER_SEGMENT);
+        }
     }
 
     @Test

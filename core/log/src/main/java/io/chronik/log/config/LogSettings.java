@@ -30,14 +30,20 @@ public record LogSettings(
             int maxDecompressedBytes,
             TimestampType timestampType,
             long timestampBeforeMaxMs,
-            long timestampAfterMaxMs) {
+            long timestampAfterMaxMs,
+            boolean takesDeadLetters) {
         public boolean stampsAppendTime() {
             return timestampType == TimestampType.LOG_APPEND_TIME;
         }
 
         public MessageSettings withMaxBytes(int changed) {
             return new MessageSettings(
-                    changed, maxDecompressedBytes, timestampType, timestampBeforeMaxMs, timestampAfterMaxMs);
+                    changed,
+                    maxDecompressedBytes,
+                    timestampType,
+                    timestampBeforeMaxMs,
+                    timestampAfterMaxMs,
+                    takesDeadLetters);
         }
     }
 
@@ -64,7 +70,8 @@ public record LogSettings(
                 new SegmentSettings(1 << 30, 10 << 20, 4096, WEEK_MS, 0),
                 new RetentionSettings(true, WEEK_MS, -1),
                 new CompactionSettings(false, 0, Long.MAX_VALUE, 0.5, 24 * HOUR_MS),
-                new MessageSettings(1_048_588, 2_147_483_639, TimestampType.CREATE_TIME, Long.MAX_VALUE, HOUR_MS),
+                new MessageSettings(
+                        1_048_588, 2_147_483_639, TimestampType.CREATE_TIME, Long.MAX_VALUE, HOUR_MS, false),
                 new CompressionSettings("producer", -1, 9, 3),
                 Durability.FSYNC,
                 TieringSettings.OFF);

@@ -181,7 +181,8 @@ class BatchValidatorTest {
     void namesTheRecordThatUnfoldsToMoreThanTheTopicAllows(CompressionType type) {
         // Given
         LogSettings settings = LogSettings.defaults()
-                .withMessage(new MessageSettings(1_000_000, 10_000, TimestampType.CREATE_TIME, Long.MAX_VALUE, 0));
+                .withMessage(
+                        new MessageSettings(1_000_000, 10_000, TimestampType.CREATE_TIME, Long.MAX_VALUE, 0, false));
         ByteBuffer sent = OddBatch.at(1)
                 .record(null, new byte[9_000])
                 .record(null, new byte[11_000])

@@ -289,7 +289,8 @@ class TransactionChecksTest {
                         message.maxDecompressedBytes(),
                         message.timestampType(),
                         message.timestampBeforeMaxMs(),
-                        message.timestampAfterMaxMs())));
+                        message.timestampAfterMaxMs(),
+                        false)));
 
         // Then
         assertThat(end(EPOCH, 1, 1)).isInstanceOf(Appended.class);

@@ -33,7 +33,7 @@ class DiskSpaceTest {
         }
 
         // Then
-        assertThat(leftMib).containsExactly(720L, 720L, 138L, 74L, 42L, 16L);
+        assertThat(leftMib).containsExactly(720L, 720L, 138L, 74L, 58L, 42L, 16L);
     }
 
     @Test

@@ -71,7 +71,8 @@ public final class TopicSettings {
                         number("max.decompressed.message.bytes"),
                         TimestampType.forName(text("message.timestamp.type")),
                         longNumber("message.timestamp.before.max.ms"),
-                        longNumber("message.timestamp.after.max.ms")),
+                        longNumber("message.timestamp.after.max.ms"),
+                        takesDeadLetters()),
                 new CompressionSettings(
                         text("compression.type"),
                         number("compression.gzip.level"),
@@ -90,9 +91,11 @@ public final class TopicSettings {
 
     private int maxBatchBytes() {
         int maxBytes = number("max.message.bytes");
-        return Boolean.parseBoolean(text("errors.deadletterqueue.group.enable"))
-                ? withRoomForDeadLetter(maxBytes)
-                : maxBytes;
+        return takesDeadLetters() ? withRoomForDeadLetter(maxBytes) : maxBytes;
+    }
+
+    private boolean takesDeadLetters() {
+        return Boolean.parseBoolean(text("errors.deadletterqueue.group.enable"));
     }
 
     private TieringSettings tiering(RetentionSettings total) {

@@ -53,8 +53,11 @@ public final class FollowerDisks {
     /// @param releasedBytes by the holders on this node, since the response
     private record Disk(long totalBytes, Map<TopicIdPartition, Weight> pressed, AtomicLong releasedBytes, long atMs) {}
 
+    private record Watched(Optional<DiskSpace.Usage> usage, long askedMs) {}
+
     private final Map<Integer, Followed> byLeader = new ConcurrentHashMap<>();
     private final Map<Integer, Disk> shortFollowers = new ConcurrentHashMap<>();
+    private final Map<Integer, Watched> watched = new ConcurrentHashMap<>();
     private final HoldRanking ranking = new HoldRanking();
     private final HoldReport report;
     private final WallClock clock;
@@ -69,7 +72,14 @@ public final class FollowerDisks {
         this.space = space;
     }
 
-    /// What this node has to send now, by follower. There is nothing while nothing is held.
+    /// The last report on that node's disk. The node is asked for as long as this is called.
+    public Optional<DiskSpace.Usage> usageOf(int follower) {
+        return watched.compute(
+                        follower, (_, was) -> new Watched(was == null ? Optional.empty() : was.usage, clock.nowMs()))
+                .usage;
+    }
+
+    /// What this node has to send now, by follower. There is nothing while nothing is held or watched.
     public Map<Integer, Request> requests(int nodeId) {
         byLeader.values().removeIf(followed -> !isRecent(followed.atMs));
         shortFollowers.values().removeIf(known -> !isRecent(known.atMs));
@@ -99,6 +109,8 @@ public final class FollowerDisks {
         for (int follower : List.copyOf(shortFollowers.keySet())) {
             if (held.putIfAbsent(follower, List.of()) == null) shortFollowers.remove(follower);
         }
+        watched.values().removeIf(each -> !isRecent(each.askedMs));
+        for (int follower : watched.keySet()) held.putIfAbsent(follower, List.of());
         Map<Integer, Request> requests = new HashMap<>();
         held.forEach((follower, ranges) -> requests.put(follower, new Request(nodeId, ranges)));
         return requests;
@@ -122,6 +134,8 @@ public final class FollowerDisks {
     }
 
     public void onResponse(int follower, Response response) {
+        var usage = new DiskSpace.Usage(response.usableBytes, response.totalBytes);
+        watched.computeIfPresent(follower, (_, was) -> new Watched(Optional.of(usage), was.askedMs));
         if (hasRoom(response.totalBytes, response.usableBytes) || report.stops().isEmpty()) {
             shortFollowers.remove(follower);
             return;
