@@ -87,10 +87,11 @@ final class IndexSpace implements SpaceUser {
     }
 
     DiskRoom room() {
-        long growthBytes = space.roomBytes(Writer.SEARCH_INDEX);
         SpaceLimits limits = space.limits();
         if (limits.totalBytes() == 0) return DiskRoom.UNLIMITED;
-        long mergeBytes = space.roomBytes(Writer.BACKGROUND) - mergeMarginBytes();
+        long mergeBytes = mergeBytes();
+        // Buffered documents are still written after a pause.
+        long growthBytes = Math.min(space.roomBytes(Writer.SEARCH_INDEX), mergeBytes - limits.reserveBytes());
         long lackingBytes = minGrowthBytes() - growthBytes;
         return new DiskRoom(
                 lackingBytes > 0 ? 0 : growthBytes,
@@ -117,12 +118,13 @@ final class IndexSpace implements SpaceUser {
     /// Makes the merge that has lacked `bytes`, if any, count as waiting.
     void onMergeRefused(long bytes) {
         if (bytes == 0) return;
-        var _ = require(Writer.BACKGROUND, "merging a search index", bytes + mergeMarginBytes());
+        long marginBytes = space.roomBytes(Writer.BACKGROUND) - mergeBytes();
+        var _ = require(Writer.BACKGROUND, "merging a search index", bytes + marginBytes);
     }
 
-    /// A merge must not take the disk to the mark at which its index is deleted.
-    private long mergeMarginBytes() {
-        return 2 * space.limits().reserveBytes();
+    /// An index must not take the disk to a mark for which it is deleted: its own, or that of a later kind.
+    private long mergeBytes() {
+        return space.harmlessBytes() - space.limits().reserveBytes();
     }
 
     /// Why the node has no copy of the index, if it has given that up.

@@ -3,6 +3,9 @@ package io.chronik.search.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.log.space.DiskSpace;
+import io.chronik.log.space.SpaceLimits;
+import io.chronik.log.space.SpaceUse;
+import io.chronik.log.space.SpaceUser;
 import io.chronik.log.space.Writer;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
@@ -81,6 +84,27 @@ class IndexSpaceTest {
         assertThat(space.room().shortage()).get().asString().contains("2 MiB more");
         assertThat(space.room().mergeBytes())
                 .isBetween(1L, freeBytes - disk.limits().lastResortBytes());
+    }
+
+    @Test
+    void anIndexStaysAboveTheMarkOfTheTrash() {
+        disk.relief().register(SpaceUse.TRASH, new SpaceUser() {
+            @Override
+            public long sizeBytes() {
+                return 1;
+            }
+
+            @Override
+            public long minFreeBytes(SpaceLimits limits) {
+                return 20 * MIB;
+            }
+
+            @Override
+            public void free(long bytes) {}
+        });
+
+        assertThat(space.room().mergeBytes()).isEqualTo(9 * MIB);
+        assertThat(space.room().growthBytes()).isEqualTo(8 * MIB);
     }
 
     @Test
