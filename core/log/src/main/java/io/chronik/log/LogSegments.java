@@ -120,10 +120,10 @@ final class LogSegments {
     /// Writes complete batches, with assigned offsets, at the end of the log (`endOffset`). Returns the segment,
     /// whose size and index the caller must then update. Throws `LogFailure` if the write fails; none of the
     /// batches is then part of the log.
-    Segment write(ByteBuffer batches, long endOffset, LogSettings settings, long nowMs) {
+    Segment write(ByteBuffer batches, long endOffset, LogSettings settings, Writer writer, long nowMs) {
         LogServices services = context.services();
         try {
-            services.space().take(writerOf(batches, settings), batches.remaining());
+            services.space().take(writerOf(batches, settings, writer), batches.remaining());
             failedAppends.removeRest(last());
             Segment segment = segmentFor(batches, endOffset, settings, nowMs);
             unsynced.add(segment);
@@ -140,11 +140,11 @@ final class LogSegments {
     }
 
     /// A marker ends a transaction, which may be all that keeps retention or compaction from freeing the disk.
-    private Writer writerOf(ByteBuffer batches, LogSettings settings) {
+    private Writer writerOf(ByteBuffer batches, LogSettings settings, Writer usual) {
         if (context.isInternal()) return Writer.INTERNAL;
         for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at))
             if (!BatchHeader.isControl(batches, at))
-                return settings.message().takesDeadLetters() ? Writer.DEAD_LETTERS : Writer.RECORDS;
+                return settings.message().takesDeadLetters() ? Writer.UNBLOCKING : usual;
         return Writer.INTERNAL;
     }
 

@@ -8,6 +8,7 @@ import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.config.LogSettings;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
+import io.chronik.log.space.Writer;
 import io.chronik.log.sync.SyncTask;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
@@ -68,7 +69,12 @@ public interface PartitionLog extends AutoCloseable {
     /// records is then visible, now or later.
     ///
     /// `source` is the leader's history of these offsets. Its level must pass [LogCompaction#canContinueFrom].
-    FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, long nowMs);
+    /// The batches may take at least the room of `writer`.
+    FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, Writer writer, long nowMs);
+
+    default FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, long nowMs) {
+        return appendAsFollower(records, source, Writer.RECORDS, nowMs);
+    }
 
     /// The same from a leader that has not compacted these batches.
     default FollowerAppend appendAsFollower(MemoryRecords records, long nowMs) {

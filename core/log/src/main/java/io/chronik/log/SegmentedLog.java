@@ -269,7 +269,7 @@ final class SegmentedLog implements PartitionLog {
     }
 
     @Override
-    public FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, long nowMs) {
+    public FollowerAppend appendAsFollower(MemoryRecords records, LogHistory source, Writer writer, long nowMs) {
         checkWritable();
         extent.forgetEmptyEpoch();
         ByteBuffer fetched = records.buffer();
@@ -289,7 +289,7 @@ final class SegmentedLog implements PartitionLog {
         if (batches.hasRemaining()) {
             Invariant.check(compaction.canContinueFrom(source.level()), "a follower would miss tombstones or markers");
             compaction.beforeCopying(source.level());
-            write(batches, null, source.epochs(), nowMs);
+            write(batches, null, source.epochs(), writer, nowMs);
         }
         if (inside) advanceStartOffset(firstToRead);
         return new FollowerAppend.Appended(extent.end());
@@ -311,16 +311,17 @@ final class SegmentedLog implements PartitionLog {
 
     /// Writes complete batches with assigned offsets. Either all of them become visible or none.
     void write(ByteBuffer batches, @Nullable TimeSpan times, long nowMs) {
-        write(batches, times, LeaderEpochHistory.EMPTY, nowMs);
+        write(batches, times, LeaderEpochHistory.EMPTY, Writer.RECORDS, nowMs);
     }
 
-    private void write(ByteBuffer batches, @Nullable TimeSpan times, LeaderEpochHistory gapEpochs, long nowMs) {
+    private void write(
+            ByteBuffer batches, @Nullable TimeSpan times, LeaderEpochHistory gapEpochs, Writer writer, long nowMs) {
         long baseOffset = extent.end();
         long firstOffset = batches.hasRemaining() ? BatchHeader.baseOffset(batches, batches.position()) : baseOffset;
         Invariant.check(
                 firstOffset >= baseOffset, "offset %d would be written after the log end %d", firstOffset, baseOffset);
         compaction.beforeWriting(batches);
-        Segment segment = segments.write(batches, extent.end(), settings, nowMs);
+        Segment segment = segments.write(batches, extent.end(), settings, writer, nowMs);
         int indexIntervalBytes = settings.segment().indexIntervalBytes();
         if (indexMemory != null && indexMemory.isShort()) {
             indexIntervalBytes = IndexMemory.sparse(indexIntervalBytes);

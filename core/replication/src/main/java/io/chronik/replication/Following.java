@@ -9,6 +9,7 @@ import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.epoch.EpochEnd;
 import io.chronik.log.read.LogView;
+import io.chronik.log.space.Writer;
 import io.chronik.replication.fetch.DeadEnd;
 import io.chronik.replication.fetch.Dispute;
 import io.chronik.replication.fetch.FetchPoint;
@@ -302,8 +303,11 @@ final class Following implements ReplicaRole {
     private FollowerAppend append(FetchResult.Records fetched) {
         int sizeBytes = fetched.records().sizeInBytes();
         try {
-            if (sizeBytes > 0 && staysBehind(fetched)) replica.log.requireRoomToCatchUp(sizeBytes);
-            return replica.log.appendAsFollower(fetched.records(), fetched.history(), replica.wallClock.nowMs());
+            boolean isInSync = replica.assignment().isr().contains(replica.self);
+            if (sizeBytes > 0 && !isInSync && staysBehind(fetched)) replica.log.requireRoomToCatchUp(sizeBytes);
+            Writer writer = !isInSync && awaitsMarker() ? Writer.UNBLOCKING : Writer.RECORDS;
+            return replica.log.appendAsFollower(
+                    fetched.records(), fetched.history(), writer, replica.wallClock.nowMs());
         } catch (LogFailure failure) {
             // Retention and compaction, which may free the disk, stop at the high watermark.
             if (failure.diskFull()) leaderHighWatermark = fetched.leaderHighWatermark();
@@ -311,9 +315,16 @@ final class Following implements ReplicaRole {
         }
     }
 
+    /// Whether an open transaction keeps compaction or uploads from freeing the disk. A leader below
+    /// `min.insync.replicas` ends it only once its followers have caught up.
+    private boolean awaitsMarker() {
+        PartitionView view = replica.view();
+        return view.lso().isBlocked()
+                && (view.tiered() || replica.log.compaction().isEnabled());
+    }
+
     /// Whether the replica is out of sync even with these records. The last ones may take the room of any append.
     private boolean staysBehind(FetchResult.Records fetched) {
-        if (replica.assignment().isr().contains(replica.self)) return false;
         long endOffset = 0;
         ByteBuffer batches = fetched.records().buffer();
         for (int at = batches.position();

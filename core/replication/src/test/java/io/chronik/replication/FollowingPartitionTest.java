@@ -18,6 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 /// A partition that follows; its leader is the test.
@@ -282,6 +283,27 @@ class FollowingPartitionTest extends OneReplica {
             // Then
             assertThat(follower.view().log().endOffset()).isEqualTo(highWatermark == 1 ? 1 : 0);
         }
+    }
+
+    @Test
+    void aFollowerWhoseCompactionAwaitsAMarkerRejoinsOnAFullDisk() {
+        // Given
+        disk.capacity(32 << 20);
+        disk.foreignBytes(30 << 20);
+        Partition follower = open(TestSettings.compacted(2_000), 1);
+        follower.assign(led(OTHER, 1, 1, OTHER));
+        MemoryRecords open = Batches.transactional(7, 0, 0, new SimpleRecord(1_000, new byte[1], new byte[1]));
+        open.batches().iterator().next().setPartitionLeaderEpoch(1);
+        follower.onFetched(new FetchResult.Records(peers.lastPoint().fetchId(), open, 1, LogStart.confirmed(0)));
+        syncer.runRound();
+        disk.foreignBytes((32 << 20) - 1_000_000);
+
+        // When
+        follower.onFetched(
+                new FetchResult.Records(peers.lastPoint().fetchId(), fetched(1, 1, "a"), 1, LogStart.confirmed(0)));
+
+        // Then
+        assertThat(follower.view().log().endOffset()).isEqualTo(2);
     }
 
     @Test

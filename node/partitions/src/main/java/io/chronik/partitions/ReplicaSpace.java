@@ -58,8 +58,8 @@ public final class ReplicaSpace {
         List<String> findings = new ArrayList<>();
         String node = "node " + host.nodeId();
         if (space.isFull())
-            findings.add("the disk of " + node + " is full, so its partitions reject writes. Delete a topic, lower a"
-                    + " retention or enlarge the disk; `chronik node disk` shows what takes it");
+            findings.add("the disk of " + node + " is full, so its partitions reject writes. Delete a topic with"
+                    + " --purge, lower a retention or enlarge the disk; `chronik node disk` shows what takes it");
         List<String> partitions = rejecting.get().stream()
                 .flatMap(each -> each.repair().appendFailure().stream()
                         .map(cause -> each.id().topicPartition() + " rejects writes on " + node + ": " + cause))

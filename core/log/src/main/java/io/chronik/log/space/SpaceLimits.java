@@ -37,7 +37,7 @@ public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
         return switch (writer) {
             case COMPACTION -> reserveBytes() / 4;
             case INTERNAL -> compactionBytes() + reserveBytes() / 2;
-            case DEAD_LETTERS -> compactionBytes() + reserveBytes() * 3 / 4;
+            case UNBLOCKING -> compactionBytes() + reserveBytes() * 3 / 4;
             case RECORDS -> compactionBytes() + reserveBytes();
             case BACKGROUND -> compactionBytes() + 2 * reserveBytes();
             case SEARCH_INDEX, CACHE -> withMargin(lowBytes());

@@ -269,7 +269,7 @@ public final class SpaceRelief {
         return switch (writer) {
             case CACHE -> cacheMarkBytes;
             case SEARCH_INDEX -> indexMarkBytes;
-            case COMPACTION, INTERNAL, DEAD_LETTERS, RECORDS, BACKGROUND -> 0;
+            case COMPACTION, INTERNAL, UNBLOCKING, RECORDS, BACKGROUND -> 0;
         };
     }
 }

@@ -7,8 +7,8 @@ public enum Writer {
     COMPACTION,
     /// Internal topics, transaction markers, and the smallest commit of a table.
     INTERNAL,
-    /// Topics for dead letters, because a failed job holds its queue's records until it is written there.
-    DEAD_LETTERS,
+    /// Records without which others cannot go: a dead letter, or what a follower lacks before a transaction's marker.
+    UNBLOCKING,
     /// Producers, links, and followers that are in sync.
     RECORDS,
     /// Work that can wait: a replica that catches up, a repair, a download, temporary files.

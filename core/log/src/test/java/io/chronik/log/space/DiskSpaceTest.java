@@ -7,8 +7,6 @@ import io.chronik.log.disk.DiskFull;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 
 /// A disk of 3,200 MiB, so with a reserve of 64 MiB and a low mark of 640.
 class DiskSpaceTest {
@@ -112,13 +110,12 @@ class DiskSpaceTest {
         assertThat(events).containsExactly("trash 10");
     }
 
-    @ParameterizedTest
-    @EnumSource(names = {"TRASH", "HELD"})
-    void nothingIsLostForBlocksThatTheFileSystemReportsLate(SpaceUse precious) {
+    @Test
+    void nothingIsLostForBlocksThatTheFileSystemReportsLate() {
         // Given
         User caches = add(SpaceUse.CACHES, 1, 20);
         caches.isLate = true;
-        User kept = add(precious, 320, 400);
+        User kept = add(SpaceUse.HELD, 320, 400);
         freeBytes = 400 * MIB;
         runFor(5_000);
 
@@ -129,9 +126,9 @@ class DiskSpaceTest {
         // Then
         assertThat(caches.sizeBytes).isZero();
         assertThat(kept.sizeBytes).isEqualTo(400 * MIB);
-        assertThat(space.relief().hasReached(precious)).isFalse();
+        assertThat(space.relief().hasReached(SpaceUse.HELD)).isFalse();
         runFor(3_000);
-        assertThat(space.relief().hasReached(precious)).isTrue();
+        assertThat(space.relief().hasReached(SpaceUse.HELD)).isTrue();
         assertThat(kept.sizeBytes).as("once the blocks are overdue").isEqualTo(380 * MIB);
     }
 

@@ -134,6 +134,9 @@ final class SpaceMutants {
                                 ""),
                         QUARANTINE + "oldFilesGoAsTheNewCopyPassesThem"),
                 Arguments.of(
+                        mutant("a marker stays out of reach", "Following", "!isInSync && awaitsMarker()", "false"),
+                        "replication.FollowingPartitionTest#aFollowerWhoseCompactionAwaitsAMarkerRejoinsOnAFullDisk"),
+                Arguments.of(
                         mutant("the only copy yields", "QuarantinedReplicas", "mayGo && mayBeOnlyCopy(entry)", "false"),
                         QUARANTINE + "theFilesOfAPartitionWithoutALeaderStay"));
     }

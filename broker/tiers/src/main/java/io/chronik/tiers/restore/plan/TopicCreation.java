@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.plan;
 
+import io.chronik.log.space.DiskSpace;
 import io.chronik.log.space.SpaceLimits;
 import io.chronik.log.space.Writer;
 import io.chronik.metadata.ClusterImage;
@@ -140,14 +141,27 @@ public final class TopicCreation {
         }
         neededBytes.forEach((node, bytes) -> {
             DiskReport disk = disks.get(node);
-            if (disk == null) return;
-            long roomBytes = Math.max(
-                    0, disk.usableBytes() - new SpaceLimits(disk.totalBytes(), bytes).floorBytes(Writer.BACKGROUND));
-            if (bytes <= roomBytes) return;
-            throw new PolicyViolationException(
-                    "The restore must download " + bytes + " bytes to node " + node
-                            + ", which has " + roomBytes
-                            + " bytes free beside its reserves. Without --to-time, a topic that is not compacted needs no download.");
+            if (disk != null) requireRoom(node, new DiskSpace.Usage(disk.usableBytes(), disk.totalBytes()), bytes);
         });
+    }
+
+    /// For a node that is alone, and so sends the controller no [DiskReport].
+    public static void checkSpace(TopicPlan plan, int node, DiskSpace.Usage disk) {
+        requireRoom(
+                node,
+                disk,
+                plan.partitions().stream()
+                        .filter(TopicPlan.Start::isLoading)
+                        .mapToLong(start -> start.log().sizeBytes())
+                        .sum());
+    }
+
+    private static void requireRoom(int node, DiskSpace.Usage disk, long bytes) {
+        long floorBytes = new SpaceLimits(disk.totalBytes(), bytes).floorBytes(Writer.BACKGROUND);
+        long roomBytes = Math.max(0, disk.usableBytes() - floorBytes);
+        if (bytes <= roomBytes || disk.totalBytes() == 0) return;
+        throw new PolicyViolationException("The restore must download " + bytes + " bytes to node " + node
+                + ", which has " + roomBytes + " bytes free beside its reserves."
+                + " Without --to-time, a topic that is not compacted needs no download.");
     }
 }

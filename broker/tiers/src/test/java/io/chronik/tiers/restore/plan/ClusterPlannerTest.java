@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.log.space.DiskSpace;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
@@ -266,6 +267,8 @@ class ClusterPlannerTest {
         // When, Then
         assertThatThrownBy(() -> TopicCreation.decide(plan, cluster(1), SETTINGS, CATALOG, disks))
                 .hasMessageContaining("download 100 bytes to node 1");
+        assertThatThrownBy(() -> TopicCreation.checkSpace(plan, 1, new DiskSpace.Usage(150, 1_000)))
+                .hasMessageContaining("which has 57 bytes free");
     }
 
     private static ClusterImage backup() {
