@@ -14,6 +14,7 @@ import io.chronik.log.cleaner.PurgeLimit;
 import io.chronik.log.cleaner.SegmentCompaction;
 import io.chronik.log.disk.DiskFull;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
 import io.chronik.log.repair.LogPrefix;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.space.ProducerBrake;
@@ -40,8 +41,7 @@ public final class LogCompaction {
     /// The same segments would most likely fail in the same way, and each attempt reads them all.
     private static final long PAUSE_AFTER_VIOLATION_MS = 3_600_000;
 
-    /// A disk that fills has a log compacted when one byte in this many is dirty.
-    public static final int PRESSED_SHARE = 50;
+    private static final int PRESSED_SHARE = 50;
 
     private static final int REPORTED_FAILURES = 3;
 
@@ -123,7 +123,13 @@ public final class LogCompaction {
         isPressed = true;
         // Otherwise a log whose records must stay for now would get a small segment each time.
         Segment last = log.segments.last();
-        if (!isBusy() && last != null && last.sizeBytes() >= log.view().sizeBytes() / PRESSED_SHARE) log.roll();
+        long roomBytes = log.context.services().space().roomBytes(Writer.RECORDS);
+        if (!isBusy() && last != null && last.sizeBytes() >= pressedBytes(log.view(), roomBytes)) log.roll();
+    }
+
+    /// The dirty bytes for which a disk that fills has a log compacted: 2 % of it, or what producers may still write.
+    public static long pressedBytes(LogView log, long roomBytes) {
+        return Math.min(log.sizeBytes() / PRESSED_SHARE, roomBytes);
     }
 
     /// From [#press] until a compaction has ended, or none could begin. Any thread.

@@ -19,7 +19,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class FullDiskTest {
@@ -77,6 +80,22 @@ class FullDiskTest {
 
         assertThat(letters.appendAsLeader(Batches.of(1_000, "value"), 0, Origin.CLIENT, 1_000))
                 .isInstanceOf(AppendResult.Appended.class);
+    }
+
+    @Test
+    void aLogIsCompactedForLessThanTwoPercentOnlyWhenTheDiskIsFull() {
+        disk.capacity(32 * MIB);
+        PartitionLog log = logs.open(TestSettings.compacted(1_500));
+        for (int i = 0; i < 100; i++) {
+            var record = new SimpleRecord(1_000, new byte[1], new byte[1_000]);
+            log.appendAsLeader(MemoryRecords.withRecords(Compression.NONE, record), 0, Origin.CLIENT, 1_000);
+        }
+
+        log.compaction().press();
+        assertThat(log.view().sealedEndOffset()).isEqualTo(99);
+        disk.foreignBytes(31 * MIB);
+        log.compaction().press();
+        assertThat(log.view().sealedEndOffset()).isEqualTo(100);
     }
 
     @Test

@@ -5,6 +5,8 @@ import io.chronik.base.MemoryPool;
 import io.chronik.log.LogStore;
 import io.chronik.log.cleaner.RetentionReach;
 import io.chronik.log.disk.LogFailure;
+import io.chronik.log.read.LogView;
+import io.chronik.log.space.Writer;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.Partition;
@@ -160,8 +162,11 @@ public final class PartitionMaintenance {
     /// retention check, and a busy queue writes hundreds of MB in that time.
     public void deletePrunedSegments() {
         for (Partition partition : shareStates.get()) {
-            long startOffset = partition.view().log().startOffset();
-            if (startOffset > 0) deleteOldSegments(partition, startOffset);
+            LogView log = partition.view().log();
+            // Their segments could otherwise outgrow the reserve.
+            if (log.startOffset() > log.sealedEndOffset() && store.space().roomBytes(Writer.BACKGROUND) < 0)
+                onLane(partition, RETENTION_FAILED, partition.tiering()::roll);
+            if (log.startOffset() > 0) deleteOldSegments(partition, log.startOffset());
         }
     }
 

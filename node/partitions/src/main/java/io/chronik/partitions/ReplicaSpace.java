@@ -48,9 +48,11 @@ public final class ReplicaSpace {
         checks.hurry();
     }
 
-    /// Lets the logs that reject appends finish what a failure has interrupted. Call it every few seconds.
+    /// Lets the logs that reject appends finish what a failure has interrupted, and frees the room that no
+    /// compaction needs any more. Call it every few seconds.
     public void resume() {
         for (Partition partition : rejecting.get()) partition.lane().execute(partition.repair()::resume);
+        if (space.isFull()) space.onLargestCompactedSegment(uncompacted.largestSegmentBytes());
     }
 
     /// Does not block.

@@ -2,6 +2,7 @@ package io.chronik.partitions;
 
 import io.chronik.log.LogCompaction;
 import io.chronik.log.read.LogView;
+import io.chronik.log.segment.SegmentInfo;
 import io.chronik.log.space.DiskSpace;
 import io.chronik.log.space.SpaceLimits;
 import io.chronik.log.space.SpaceUser;
@@ -53,6 +54,15 @@ final class UncompactedRecords implements SpaceUser {
                 .sum();
     }
 
+    long largestSegmentBytes() {
+        return compacted.get().stream()
+                .map(partition -> partition.view().log())
+                .flatMap(log -> log.segmentsFrom(log.startOffset()).stream())
+                .mapToLong(SegmentInfo::sizeBytes)
+                .max()
+                .orElse(0);
+    }
+
     /// Nothing while it is little beside the room that is left, so that a disk which stays this full is not compacted
     /// all the time.
     @Override
@@ -98,6 +108,7 @@ final class UncompactedRecords implements SpaceUser {
     private List<Dirty> dirty() {
         long nowMs = clock.nowMs();
         attempts.values().removeIf(attempt -> Math.abs(nowMs - attempt.atMs) > 2 * MAX_RETRY_MS);
+        long roomBytes = space.roomBytes(Writer.RECORDS);
         List<Dirty> dirty = new ArrayList<>();
         for (Partition partition : compacted.get()) {
             Attempt last = attempts.get(partition);
@@ -105,7 +116,7 @@ final class UncompactedRecords implements SpaceUser {
             boolean isRecent = last != null && !isPressed && Math.abs(nowMs - last.atMs) <= last.retryMs;
             PartitionView view = partition.view();
             long sizeBytes = dirtyBytes(view, last != null && isRecent ? last.endOffset : 0);
-            if (sizeBytes > 0 && (isPressed || sizeBytes >= view.log().sizeBytes() / LogCompaction.PRESSED_SHARE))
+            if (sizeBytes > 0 && (isPressed || sizeBytes >= LogCompaction.pressedBytes(view.log(), roomBytes)))
                 dirty.add(new Dirty(partition, sizeBytes));
         }
         return dirty;

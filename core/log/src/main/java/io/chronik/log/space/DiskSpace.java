@@ -46,6 +46,7 @@ public final class DiskSpace {
     private final AtomicLong compactedSegmentBytes = new AtomicLong();
 
     private volatile long totalBytes = -1;
+    private volatile long tableBytes;
     private volatile long nowMs;
     private volatile long lastRoomBytes = Long.MAX_VALUE;
     private volatile boolean ample = true;
@@ -97,11 +98,12 @@ public final class DiskSpace {
 
     /// As of the last measurement.
     public SpaceLimits limits() {
-        return new SpaceLimits(totalBytes < 0 ? usageOrUnknown().totalBytes : totalBytes, compactedSegmentBytes.get());
+        return new SpaceLimits(
+                totalBytes < 0 ? usageOrUnknown().totalBytes : totalBytes, compactedSegmentBytes.get(), tableBytes);
     }
 
     SpaceLimits limits(Usage usage) {
-        return new SpaceLimits(usage.totalBytes, compactedSegmentBytes.get());
+        return new SpaceLimits(usage.totalBytes, compactedSegmentBytes.get(), tableBytes);
     }
 
     /// What `writer` may write now. It is negative by as much as the disk is below that writer's floor.
@@ -114,8 +116,7 @@ public final class DiskSpace {
         SpaceLimits limits = limits(usage);
         long floorBytes = Math.max(limits.floorBytes(writer), SpaceLimits.withMargin(relief.recentMarkBytes(writer)));
         // A compaction's output is in the room that the others leave for it.
-        if (writer != Writer.COMPACTION)
-            floorBytes -= Math.min(compactingBytes.get() + deletingBytes.get(), limits.compactionBytes());
+        floorBytes -= Math.min(compactingBytes.get() + deletingBytes.get(), limits.workBytes(writer));
         return usage.usableBytes - floorBytes - (writer.leavesClaims() ? claimedBytes.get() : 0);
     }
 
@@ -214,6 +215,16 @@ public final class DiskSpace {
         };
     }
 
+    /// `work` no longer waits, because it has found another way.
+    public void withdraw(String work) {
+        waiting.onGranted(work);
+    }
+
+    /// The sum of the open claims. Does not block.
+    public long claimedBytes() {
+        return claimedBytes.get();
+    }
+
     /// As of the last check. Does not block.
     public List<WaitingWork.Wait> waits() {
         return waiting.all();
@@ -248,6 +259,16 @@ public final class DiskSpace {
     /// From now on, the disk keeps room to compact a segment of this size.
     public void onCompactedSegment(long sizeBytes) {
         if (sizeBytes > compactedSegmentBytes.get()) compactedSegmentBytes.accumulateAndGet(sizeBytes, Math::max);
+    }
+
+    /// Replaces what [#onCompactedSegment] has said, because topics and segments go.
+    public void onLargestCompactedSegment(long sizeBytes) {
+        compactedSegmentBytes.set(sizeBytes);
+    }
+
+    /// From now on, the disk keeps this much room for the jobs of Iceberg tables.
+    public void keepForTables(long bytes) {
+        tableBytes = bytes;
     }
 
     /// A compaction has written `bytes` that will replace other files. Negative when they have, or are deleted.

@@ -4,13 +4,18 @@ package io.chronik.log.space;
 /// fails.
 ///
 /// @param compactedSegmentBytes the largest segment of a compacted log
-public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
+/// @param tableBytes what the largest job of an Iceberg table needs, or 0 without tables
+public record SpaceLimits(long totalBytes, long compactedSegmentBytes, long tableBytes) {
     private static final int RESERVE_SHARE = 32;
     private static final long MAX_RESERVE_BYTES = 64L << 20;
     private static final int LOW_SHARE = 5;
     private static final long MAX_LOW_BYTES = 2L << 30;
     private static final int JOURNAL_SHARE = 6;
     private static final int MARGIN_SHARE = 8;
+
+    public SpaceLimits(long totalBytes, long compactedSegmentBytes) {
+        this(totalBytes, compactedSegmentBytes, 0);
+    }
 
     /// For internal topics, the metadata and checkpoints.
     public long reserveBytes() {
@@ -27,19 +32,25 @@ public record SpaceLimits(long totalBytes, long compactedSegmentBytes) {
         return totalBytes == 0 ? Long.MAX_VALUE : totalBytes / JOURNAL_SHARE;
     }
 
-    /// What is kept free for a compaction's output, beside the reserve.
-    long compactionBytes() {
-        return totalBytes == 0 ? 0 : Math.min(compactedSegmentBytes, maxSegmentBytes());
+    /// What `writer` leaves, beside the reserve, for the work that frees a disk: a compaction's output, or a table's
+    /// job.
+    long workBytes(Writer writer) {
+        long bytes = totalBytes == 0 ? 0 : Math.max(Math.min(compactedSegmentBytes, maxSegmentBytes()), tableBytes);
+        return switch (writer) {
+            case COMPACTION, INTERNAL -> 0;
+            case UNBLOCKING -> bytes / 2;
+            case RECORDS, BACKGROUND, SEARCH_INDEX, CACHE -> bytes;
+        };
     }
 
     /// What `writer` must leave free.
     public long floorBytes(Writer writer) {
         return switch (writer) {
             case COMPACTION -> reserveBytes() / 4;
-            case INTERNAL -> compactionBytes() + reserveBytes() / 2;
-            case UNBLOCKING -> compactionBytes() + reserveBytes() * 3 / 4;
-            case RECORDS -> compactionBytes() + reserveBytes();
-            case BACKGROUND -> compactionBytes() + 2 * reserveBytes();
+            case INTERNAL -> reserveBytes() / 2;
+            case UNBLOCKING -> workBytes(writer) + reserveBytes() * 3 / 4;
+            case RECORDS -> workBytes(writer) + reserveBytes();
+            case BACKGROUND -> workBytes(writer) + 2 * reserveBytes();
             case SEARCH_INDEX, CACHE -> withMargin(lowBytes());
         };
     }

@@ -5,7 +5,7 @@ package io.chronik.log.space;
 public enum Writer {
     /// The output of a compaction, which frees more than it takes.
     COMPACTION,
-    /// Internal topics, transaction markers, and the smallest commit of a table.
+    /// Internal topics, transaction markers, and a table that catches up on a full disk.
     INTERNAL,
     /// Records without which others cannot go: a dead letter, or what a follower lacks before a transaction's marker.
     UNBLOCKING,

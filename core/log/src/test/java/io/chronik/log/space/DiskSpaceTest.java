@@ -31,7 +31,7 @@ class DiskSpaceTest {
         }
 
         // Then
-        assertThat(leftMib).containsExactly(720L, 720L, 138L, 74L, 58L, 42L, 16L);
+        assertThat(leftMib).containsExactly(720L, 720L, 138L, 74L, 53L, 32L, 16L);
     }
 
     @Test
@@ -43,6 +43,20 @@ class DiskSpaceTest {
         space.onCompacting(50 * MIB);
 
         assertThat(space.roomBytes(Writer.RECORDS)).isEqualTo(6 * MIB);
+    }
+
+    @Test
+    void roomThatIsKeptOnlyAfterTheDiskHasFilledLeavesTheInternalTopicsTheirs() {
+        freeBytes = 64 * MIB;
+
+        space.onCompactedSegment(100 * MIB);
+        space.keepForTables(160 * MIB);
+
+        assertThat(space.roomBytes(Writer.INTERNAL)).isEqualTo(32 * MIB);
+        assertThat(space.roomBytes(Writer.RECORDS)).isEqualTo(-160 * MIB);
+        space.keepForTables(0);
+        space.onLargestCompactedSegment(0);
+        assertThat(space.roomBytes(Writer.RECORDS)).isZero();
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.chronik.quorum.controller;
 
 import io.chronik.base.Lane;
 import io.chronik.base.Lazy;
+import io.chronik.log.space.SpaceLimits;
 import io.chronik.metadata.BalancingCommand;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
@@ -19,6 +20,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.common.Uuid;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,11 +65,22 @@ final class BalancerTask {
 
     DrainPlan.Sizes replicaSizes() {
         Map<Integer, DiskReport> reports = disks.get();
-        return (nodeId, topicId, partition) -> {
-            DiskReport report = reports.get(nodeId);
-            if (report == null) return OptionalLong.empty();
-            return OptionalLong.of(
-                    report.largest().getOrDefault(new PartitionKey(topicId, partition), report.otherBytes()));
+        return new DrainPlan.Sizes() {
+            @Override
+            public OptionalLong bytesOf(int nodeId, Uuid topicId, int partition) {
+                DiskReport report = reports.get(nodeId);
+                if (report == null) return OptionalLong.empty();
+                return OptionalLong.of(
+                        report.largest().getOrDefault(new PartitionKey(topicId, partition), report.otherBytes()));
+            }
+
+            @Override
+            public long roomBytes(int nodeId) {
+                DiskReport report = reports.get(nodeId);
+                return report == null
+                        ? Long.MAX_VALUE
+                        : report.usableBytes() - new SpaceLimits(report.totalBytes(), 0).lowBytes();
+            }
         };
     }
 

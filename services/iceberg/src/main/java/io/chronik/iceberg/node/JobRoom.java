@@ -6,7 +6,7 @@ import io.chronik.log.space.DiskSpace;
 import io.chronik.sql.process.TemporaryRoom;
 
 /// The disk space for one job's temporary files. The job sizes its files by [#sizeBytes]. It has no say in the size of
-/// those that it downloads, so each download renews the claim. The smallest job may use the reserve, or a
+/// those that it downloads, so each download renews the claim. The disk keeps room for one job, or a
 /// table could not catch up on a full disk before its hold yields. Not thread-safe.
 final class JobRoom implements AutoCloseable {
     private static final String WORK = "writing Iceberg tables";
@@ -26,6 +26,11 @@ final class JobRoom implements AutoCloseable {
         long minBytes = Math.min(MIN_BYTES, room.urgentBytes());
         sizeBytes = writesRows(job) ? room.pieceBytes(minBytes, MAX_BYTES) : minBytes;
         claim = room.claimUrgently(WORK, sizeBytes);
+    }
+
+    /// What the disk must keep for the tables.
+    static long maxBytes(TemporaryRoom room) {
+        return room.maxPieceBytes(MAX_BYTES);
     }
 
     private static boolean writesRows(Job job) {

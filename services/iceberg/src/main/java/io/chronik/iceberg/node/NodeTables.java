@@ -20,6 +20,7 @@ import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.node.ClusterLeadership;
 import io.chronik.sql.process.EngineProcesses;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +51,9 @@ public final class NodeTables implements AutoCloseable {
     /// By topic id. Changed under this object's monitor.
     private final Map<Uuid, TableTask> tasks = new ConcurrentHashMap<>();
 
+    /// The topics that have a table on any node. Guarded by this object's monitor.
+    private final Set<Uuid> enabled = new HashSet<>();
+
     private volatile boolean isClosed;
 
     public NodeTables(ServiceCluster cluster, BooleanSupplier isServing) {
@@ -72,6 +76,7 @@ public final class NodeTables implements AutoCloseable {
         for (Uuid id : topicIds) {
             Assignment assignment = Assignment.of(image, id).orElse(null);
             if (assignment == null) continue;
+            enabled.add(id);
             if (isClosed || assignment.nodeId() != cluster.nodeId() || tasks.containsKey(id)) continue;
             TableTask task = new TableTask(assignment, node, leaders);
             tasks.put(id, task);
@@ -79,6 +84,9 @@ public final class NodeTables implements AutoCloseable {
                     .name("chronik-iceberg")
                     .start(() -> cluster.node().guard().run(() -> run(id, task)));
         }
+        // Any table may come to this node when its disk is full.
+        enabled.removeIf(id -> Assignment.of(image, id).isEmpty());
+        processes.room().space().keepForTables(enabled.isEmpty() ? 0 : JobRoom.maxBytes(processes.room()));
     }
 
     private void run(Uuid id, TableTask task) {

@@ -30,6 +30,20 @@ class JobRoomTest {
     }
 
     @Test
+    void theLargestFileOfATableIsRewrittenOnADiskThatProducersHaveFilled() {
+        var space = new DiskSpace(() -> new DiskSpace.Usage(26 * MIB, 320 * MIB));
+        var room = new TemporaryRoom(space);
+        space.keepForTables(JobRoom.maxBytes(room));
+        assertThat(space.roomBytes(Writer.RECORDS)).isZero();
+
+        try (var job = new JobRoom(room, new Job.InspectFile(new TableKeys("s3://bucket", "t", ""), "file"))) {
+            job.onCall(new StoreCall.Download("key", "file", 5 * MIB));
+
+            assertThat(space.claimedBytes()).isEqualTo(15 * MIB);
+        }
+    }
+
+    @Test
     void aDownloadThatDoesNotFitWaitsAndLeavesNoClaim() {
         var space = new DiskSpace(() -> new DiskSpace.Usage(50 * MIB, 320 * MIB));
         var job = new Job.InspectFile(new TableKeys("s3://bucket", "t", ""), "file");

@@ -66,7 +66,7 @@ public final class EngineProcess<Q, A> implements AutoCloseable {
                     exceededMemory = true;
                     kill("it used more than " + (limitBytes >> 20) + " MiB of memory (" + EngineProcesses.MEMORY + ")");
                 }
-                if (!isKilled && room.isExhausted() && temporaryBytes() > room.urgentBytes())
+                if (!isKilled && room.isExhausted() && temporaryBytes() > room.toleratedBytes())
                     kill("the node's disk has no more room for its temporary files; free disk space");
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
             }

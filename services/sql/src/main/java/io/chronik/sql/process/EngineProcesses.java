@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import org.apache.kafka.common.utils.Utils;
+import org.jspecify.annotations.Nullable;
 
 /// Starts the children of one node that run DuckDB. Thread-safe.
 public final class EngineProcesses implements AutoCloseable {
@@ -35,7 +36,8 @@ public final class EngineProcesses implements AutoCloseable {
 
     private final String name;
     private final Path directory;
-    private final Path libraryDirectory;
+    private volatile Path libraryDirectory;
+    private volatile @Nullable Path temporaryLibrary;
     private final Path childDirectories;
     private final ChildGroup children;
     private final FeatureGuard guard;
@@ -147,6 +149,26 @@ public final class EngineProcesses implements AutoCloseable {
         return new QueryLimits(threads, memory.engineBytes(), settings.longNumber("chronik.sql.spill.bytes"), false);
     }
 
+    /// A table may need the library to free the disk, so without room it goes to a temporary directory.
+    private void unpack(JarURLConnection packed) throws IOException {
+        try {
+            NativeLibrary.unpack(
+                    packed,
+                    libraryDirectory,
+                    libraryDirectory.startsWith(directory) ? room.space() : DiskSpace.unlimited());
+        } catch (DiskFull full) {
+            Path elsewhere = Files.createTempDirectory("chronik-duckdb");
+            try {
+                NativeLibrary.unpack(packed, elsewhere, DiskSpace.unlimited());
+            } catch (IOException | Failure unusable) {
+                Utils.delete(elsewhere.toFile());
+                throw full;
+            }
+            room.space().withdraw(NativeLibrary.WORK);
+            libraryDirectory = temporaryLibrary = elsewhere;
+        }
+    }
+
     private String prepare() throws IOException {
         claimDirectory();
         try {
@@ -157,10 +179,7 @@ public final class EngineProcesses implements AutoCloseable {
                 Utils.delete(libraryDirectory.resolve(CODECS).toFile());
                 hasCleanedUp = true;
             }
-            NativeLibrary.unpack(
-                    packed,
-                    libraryDirectory,
-                    libraryDirectory.startsWith(directory) ? room.space() : DiskSpace.unlimited());
+            unpack(packed);
             return packed.getJarFileURL().toString();
         } catch (Failure e) {
             throw unavailable(e);
@@ -190,5 +209,7 @@ public final class EngineProcesses implements AutoCloseable {
         List<EngineProcess<?, ?>> all = List.copyOf(running);
         all.forEach(process -> process.kill("the node is shutting down"));
         all.forEach(EngineProcess::close);
+        Path temporary = temporaryLibrary;
+        if (temporary != null) Utils.closeQuietly(() -> Utils.delete(temporary.toFile()), "DuckDB's library");
     }
 }

@@ -18,6 +18,8 @@ import java.util.zip.CRC32;
 
 /// DuckDB's native library. Its driver would unpack the 70 MB at each start of a child, so the node keeps one copy.
 final class NativeLibrary {
+    static final String WORK = "unpacking DuckDB";
+
     private static final String FILE_NAME = System.mapLibraryName("duckdb_java");
 
     private NativeLibrary() {}
@@ -52,7 +54,7 @@ final class NativeLibrary {
         JarEntry entry = packed.getJarEntry();
         if (!Files.isRegularFile(library) || checksum(library) != entry.getCrc()) {
             Path partial = directory.resolve("partial");
-            try (var _ = space.claim(Writer.BACKGROUND, "unpacking DuckDB", entry.getSize());
+            try (var _ = space.claim(Writer.BACKGROUND, WORK, entry.getSize());
                     InputStream in = packed.getInputStream()) {
                 Files.copy(in, partial, StandardCopyOption.REPLACE_EXISTING);
                 Files.move(partial, library, StandardCopyOption.ATOMIC_MOVE);

@@ -12,7 +12,7 @@ public record TemporaryRoom(DiskSpace space) {
     /// Work that can choose the size of its pieces leaves most of the room to others.
     private static final int ROOM_SHARE = 4;
 
-    private static final int DISK_SHARE = 16;
+    private static final int DISK_SHARE = 20;
     private static final int RESERVE_SHARE = 4;
     private static final long MIN_URGENT_BYTES = 1 << 20;
 
@@ -33,15 +33,15 @@ public record TemporaryRoom(DiskSpace space) {
         return claim(Writer.BACKGROUND, work, bytes);
     }
 
-    /// How much the children may take of the reserve.
+    /// How much a child may take of the reserve.
     public long urgentBytes() {
         return Math.max(MIN_URGENT_BYTES, space.limits().reserveBytes() / RESERVE_SHARE);
     }
 
-    /// Like [#claim], but a small piece gets room even on a disk that producers have filled. For work without which
-    /// the disk would be freed by a loss.
+    /// Like [#claim], but it gets the room that is kept for tables, which producers cannot fill.
     public DiskSpace.Claim claimUrgently(String work, long bytes) {
-        return claim(bytes <= urgentBytes() ? Writer.INTERNAL : Writer.BACKGROUND, work, bytes);
+        boolean isKept = bytes <= urgentBytes() + space.limits().tableBytes();
+        return claim(isKept ? Writer.INTERNAL : Writer.BACKGROUND, work, bytes);
     }
 
     private DiskSpace.Claim claim(Writer writer, String work, long bytes) {
@@ -67,5 +67,11 @@ public record TemporaryRoom(DiskSpace space) {
         SpaceLimits limits = space.limits();
         return space.roomBytes(Writer.RECORDS)
                 < limits.floorBytes(Writer.BACKGROUND) - limits.floorBytes(Writer.RECORDS);
+    }
+
+    /// What a child may keep on an exhausted disk: what is claimed, until the internal topics would stop. Ending it for
+    /// little would not help.
+    long toleratedBytes() {
+        return Math.max(MIN_URGENT_BYTES, space.roomBytes(Writer.INTERNAL) > 0 ? space.claimedBytes() : 0);
     }
 }

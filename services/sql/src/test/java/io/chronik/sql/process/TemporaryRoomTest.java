@@ -18,7 +18,7 @@ class TemporaryRoomTest {
     @Test
     void piecesShrinkWithTheDiskAndWithItsRoom() {
         assertThat(room.pieceBytes(MIB, 8 * MIB)).isEqualTo(8 * MIB);
-        assertThat(room.pieceBytes(MIB, 500 * MIB)).isEqualTo(20 * MIB);
+        assertThat(room.pieceBytes(MIB, 500 * MIB)).isEqualTo(16 * MIB);
         freeBytes = 40 * MIB;
         assertThat(room.pieceBytes(MIB, 500 * MIB)).isEqualTo(5 * MIB);
         freeBytes = 0;
@@ -43,6 +43,9 @@ class TemporaryRoomTest {
             assertThat(room.isExhausted()).isFalse();
             freeBytes--;
             assertThat(room.isExhausted()).isTrue();
+            assertThat(room.toleratedBytes()).isEqualTo(10 * MIB);
+            freeBytes = 5 * MIB;
+            assertThat(room.toleratedBytes()).isEqualTo(MIB);
         }
     }
 }

@@ -6,13 +6,15 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.Uuid;
 
 /// Drains a node by reassigning a few of its partitions at a time. Each replica goes to the node with the fewest
-/// replicas, preferably in a rack that has no replica of that partition.
+/// replicas, preferably in a rack that has no replica of that partition, and then on a disk that has room.
 public final class DrainPlan {
     /// Beyond `maxMoves`, further replicas move while all that are moving are smaller than this together.
     private static final long SMALL_MOVES_BYTES = 1L << 30;
@@ -25,10 +27,18 @@ public final class DrainPlan {
     private final ReplicaTargets targets;
     private final Racks racks;
 
+    /// What the running and planned moves bring to each node.
+    private final Map<Integer, Long> arrivingBytes = new HashMap<>();
+
     /// The size of a replica, if its node has reported that.
     @FunctionalInterface
     public interface Sizes {
         OptionalLong bytesOf(int nodeId, Uuid topicId, int partition);
+
+        /// What the node's disk can take before it is short.
+        default long roomBytes(int nodeId) {
+            return Long.MAX_VALUE;
+        }
     }
 
     private DrainPlan(ClusterImage image, Sizes sizes) {
@@ -70,6 +80,7 @@ public final class DrainPlan {
                 if (!topic.partitions().get(index).removing().contains(nodeId)) continue;
                 moving++;
                 movingBytes += bytesOf(topic, index);
+                onMoving(topic.partitions().get(index), knownBytesOf(topic, index));
             }
         }
         for (TopicImage topic : image.topicsOf(nodeId)) {
@@ -77,8 +88,9 @@ public final class DrainPlan {
                 PartitionImage state = topic.partitions().get(index);
                 if (state.moving() || !state.replicas().contains(nodeId)) continue;
                 if (moving >= maxMoves && movingBytes + bytesOf(topic, index) > SMALL_MOVES_BYTES) return moves;
-                Optional<PartitionImage> moved = move(state, nodeId);
+                Optional<PartitionImage> moved = move(state, nodeId, knownBytesOf(topic, index));
                 if (moved.isEmpty()) continue;
+                onMoving(moved.get(), knownBytesOf(topic, index));
                 moves.add(new Command.AssignPartition(topic.id(), index, moved.get()));
                 movingBytes += bytesOf(topic, index);
                 moving++;
@@ -92,6 +104,15 @@ public final class DrainPlan {
         return Math.max(MIN_MOVE_BYTES, sizes.bytesOf(leader, topic.id(), index).orElse(SMALL_MOVES_BYTES));
     }
 
+    private long knownBytesOf(TopicImage topic, int index) {
+        return sizes.bytesOf(topic.partitions().get(index).leader(), topic.id(), index)
+                .orElse(0);
+    }
+
+    private void onMoving(PartitionImage state, long bytes) {
+        for (int node : state.adding()) arrivingBytes.merge(node, bytes, Long::sum);
+    }
+
     /// Whether the move would cost a rack only because a node is down. While the replica works, waiting costs nothing.
     private boolean awaitsRack(PartitionImage state, int from, int to) {
         return state.isr().contains(from)
@@ -101,9 +122,10 @@ public final class DrainPlan {
                         .anyMatch(node -> racks.gain(state.replicas(), from, node.id()) >= 0);
     }
 
-    private Optional<PartitionImage> move(PartitionImage state, int from) {
+    private Optional<PartitionImage> move(PartitionImage state, int from, long bytes) {
         List<Integer> kept = Reassignments.without(state.replicas(), List.of(from));
-        return targets.next(kept, state.replicas())
+        return targets.nextWithRoom(
+                        kept, state.replicas(), to -> bytes + arrivingBytes.getOrDefault(to, 0L) <= sizes.roomBytes(to))
                 .filter(to -> !awaitsRack(state, from, to))
                 .flatMap(to -> {
                     List<Integer> replicas = state.replicas().stream()

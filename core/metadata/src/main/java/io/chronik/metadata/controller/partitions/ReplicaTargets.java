@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 
 /// Chooses the nodes that gain or lose a replica, so that partitions span as many racks as possible and the nodes'
@@ -26,20 +27,27 @@ public final class ReplicaTargets {
 
     /// A node that takes replicas and is none of `excluded`; `kept` are the replicas that stay.
     Optional<Integer> next(List<Integer> kept, Collection<Integer> excluded) {
-        return next(kept, excluded, NodeImage::takesReplicas);
+        return nextWithRoom(kept, excluded, _ -> true);
+    }
+
+    /// The same. Only a rack of its own counts more than that a node `hasRoom`.
+    Optional<Integer> nextWithRoom(List<Integer> kept, Collection<Integer> excluded, IntPredicate hasRoom) {
+        return next(kept, excluded, NodeImage::takesReplicas, hasRoom);
     }
 
     /// For a choice that cannot wait: a node that is down, if no other is left.
     Optional<Integer> nextEvenIfDown(List<Integer> kept) {
-        return next(kept, kept).or(() -> next(kept, kept, node -> !node.draining()));
+        return next(kept, kept).or(() -> next(kept, kept, node -> !node.draining(), _ -> true));
     }
 
-    private Optional<Integer> next(List<Integer> kept, Collection<Integer> excluded, Predicate<NodeImage> eligible) {
+    private Optional<Integer> next(
+            List<Integer> kept, Collection<Integer> excluded, Predicate<NodeImage> eligible, IntPredicate hasRoom) {
         Optional<Integer> target = image.nodes().values().stream()
                 .filter(eligible)
                 .map(NodeImage::id)
                 .filter(node -> !excluded.contains(node))
                 .min(Comparator.<Integer, Boolean>comparing(node -> racks.isShared(kept, node))
+                        .thenComparing(node -> !hasRoom.test(node))
                         .thenComparingLong(this::load)
                         .thenComparingInt(node -> node));
         target.ifPresent(node -> loads.put(node, load(node) + 1));

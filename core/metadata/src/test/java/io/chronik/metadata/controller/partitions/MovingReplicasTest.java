@@ -286,6 +286,28 @@ class MovingReplicasTest {
     }
 
     @Test
+    void aDrainFillsNoDiskWhileAnotherHasRoom() {
+        ClusterImage image = topic(drained(1, image("a", "b", "c", "c")), "orders", 6, List.of(1, 2));
+        DrainPlan.Sizes sizes = new DrainPlan.Sizes() {
+            @Override
+            public OptionalLong bytesOf(int nodeId, Uuid topicId, int partition) {
+                return OptionalLong.of(100);
+            }
+
+            @Override
+            public long roomBytes(int nodeId) {
+                return nodeId == 3 ? 150 : 1_000;
+            }
+        };
+
+        ClusterImage moving = applied(image, DrainPlan.next(image, 10, sizes));
+
+        assertThat(moving.topic(TOPIC).orElseThrow().partitions())
+                .flatExtracting(PartitionImage::adding)
+                .containsExactly(3, 4, 4, 4, 4, 4);
+    }
+
+    @Test
     void smallReplicasAreDrainedByTheirBytes() {
         ClusterImage image = topic(drained(1, image("a", "b", "c", "c")), "orders", 3_000, List.of(1, 2));
         DrainPlan.Sizes medium = (_, _, _) -> OptionalLong.of(8 << 20);
