@@ -171,8 +171,9 @@ public final class DiskSpace {
         Usage usage = usageOrUnknown();
         long leftBytes = roomBytes(Writer.BACKGROUND, usage) - bytes;
         ample = leftBytes >= AMPLE_BYTES;
-        // Grant only half, because other processes write to the disk too.
-        grantedBytes.set(Math.clamp(leftBytes / 2, 0, ASK_AFTER_BYTES));
+        // Other processes write to the disk too, and may fill it before the grant is used up.
+        long maxBytes = usage.totalBytes == 0 ? ASK_AFTER_BYTES : limits(usage).reserveBytes() / 4;
+        grantedBytes.set(Math.clamp(leftBytes / 2, 0, maxBytes));
         if (usage.usableBytes - bytes < relief.highestMarkBytes()) shortage.run();
         long roomBytes = roomBytes(writer, usage);
         if (roomBytes < bytes)

@@ -60,6 +60,18 @@ class DiskSpaceTest {
     }
 
     @Test
+    void aGrantFromBeforeAnotherProgramFilledASmallDiskLeavesMostOfTheReserve() throws DiskFull {
+        DiskSpace small = new DiskSpace(() -> new DiskSpace.Usage(freeBytes, 128 * MIB));
+        freeBytes = 100 * MIB;
+        small.take(Writer.RECORDS, 1);
+
+        freeBytes = 4 * MIB;
+
+        small.take(Writer.RECORDS, MIB);
+        assertThatThrownBy(() -> small.take(Writer.RECORDS, 1)).isInstanceOf(DiskFull.class);
+    }
+
+    @Test
     void claimedRoomGoesToNoOtherWorkUntilItIsClosed() throws DiskFull {
         // Given
         freeBytes = 228 * MIB;
