@@ -23,6 +23,7 @@ final class CommandApplier {
                         .with(image.links().withoutTopic(id))
                         .with(image.trash().without(id))
                         .with(image.tiers().withoutTopic(id))
+                        .with(image.recovery().with(image.recovery().losses().withoutTopic(id)))
                         .withAwaitedGroups(image.awaitedGroups().minus(id));
             case Command.AwaitGroups(Uuid id, AwaitedGroups groups) ->
                 image.withAwaitedGroups(image.awaitedGroups().plus(id, groups));

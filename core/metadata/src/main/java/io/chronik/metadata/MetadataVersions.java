@@ -50,8 +50,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     /// revocations, which it would not enforce.
     public static final short LONG_ABSENCES = 9;
 
-    /// Adds no command, but formats in which a copy of a log has all that its source knew. An older node could not
-    /// read them. Also users whose groups are unknown, to whom it would apply no DENY ACL of a group.
+    /// The record of lost history, and formats in which a copy of a log has all that its source knew. An older node
+    /// could not read them. Also users whose groups are unknown, to whom it would apply no DENY ACL of a group.
     public static final short WHOLE_COPIES = 10;
 
     // A version can bring several features. Code tests the name of its own.
@@ -90,6 +90,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short LOGINS = LONG_ABSENCES;
     public static final short ICEBERG_FORMAT_2 = LONG_ABSENCES;
     public static final short TRASHED_MIRROR_GAPS = WHOLE_COPIES;
+    public static final short LOST_HISTORY = WHOLE_COPIES;
     public static final short UNKNOWN_GROUPS = WHOLE_COPIES;
 
     public static final MetadataVersions OF_THIS_RELEASE =
@@ -101,6 +102,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
         if (Command.hasElr(command)) return ELIGIBLE_LEADERS;
         return switch (command) {
             case Command.AddFormerDirectory _, Command.RemoveFormerDirectory _ -> FORMER_DIRECTORIES;
+            case RecoveryCommand.RecordLoss _ -> LOST_HISTORY;
             case Command.RaftEpoch _ -> RAFT_EPOCHS;
             case Command.AwaitGroups _ -> AWAITED_GROUPS;
             case Command.SetConfig set ->
@@ -215,7 +217,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case LONG_ABSENCES ->
                         "data directories that return, certificates that nodes renew, new Iceberg formats, user groups"
                                 + " and logins";
-                    case WHOLE_COPIES -> "a new format of producer snapshots";
+                    case WHOLE_COPIES -> "a new format of producer snapshots, and the record of lost history";
                     default -> null;
                 });
     }

@@ -32,6 +32,7 @@ final class TrashCommandApplier {
                 withGaps(image, id, LinksImage.EMPTY)
                         .with(trash.without(trashed(trash, id).id()))
                         .with(image.tiers().withoutTopic(id))
+                        .with(image.recovery().with(image.recovery().losses().withoutTopic(id)))
                         .withAwaitedGroups(image.awaitedGroups().minus(id));
             case SetTrashedPartitions set -> image.with(setPartitions(trash, set));
             case DropTrashedReplicas(int node) -> image.with(dropReplicas(trash, node));
@@ -62,6 +63,7 @@ final class TrashCommandApplier {
                         topic.name(), id, delete.deletedMs(), topic.partitions(), new TreeMap<>(configs), link));
         return withGaps(CommandApplier.to(image, new Command.DeleteTopic(id)), id, image.links())
                 .with(image.tiers())
+                .with(image.recovery())
                 .withAwaitedGroups(image.awaitedGroups())
                 .with(append(trash, id, new TopicDeletion(id, topic.name(), delete.deletedMs(), lastEpoch + 1)));
     }
@@ -90,6 +92,7 @@ final class TrashCommandApplier {
                 .withAwaitedGroups(
                         mark == null ? awaited : awaited.minus(topic.id()).plus(restore.restoredId(), mark))
                 .with(image.tiers().moved(topic.id(), restore.restoredId()))
+                .with(image.recovery().with(image.recovery().losses().moved(topic.id(), restore.restoredId())))
                 .with(trash.without(topic.id()).with(restore.restoredId(), trash.deletionsOf(topic.id())));
     }
 

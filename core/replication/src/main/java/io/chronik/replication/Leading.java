@@ -64,6 +64,7 @@ final class Leading implements ReplicaRole {
     private final MirrorLeading mirror;
     private final PendingAcks leaderAcks;
     private final PendingAcks allAcks;
+    private final Optional<UncleanStart> uncleanStart;
 
     /// The log end offset when this epoch started, or after the markers of inherited transactions.
     private long electedEnd;
@@ -76,6 +77,9 @@ final class Leading implements ReplicaRole {
         this.minInSyncReplicas = minInSyncReplicas;
         this.maxLagMs = maxLagMs;
         this.electedEnd = replica.log.view().endOffset();
+        this.uncleanStart = assignment.uncleanEpoch() == assignment.leaderEpoch()
+                ? Optional.of(new UncleanStart(replica.wallClock.nowMs(), replica.highWatermark(), electedEnd))
+                : Optional.empty();
         this.progress = new ReplicaProgress(
                 replica.self, assignment.isr(), required(), replica.highWatermark(), replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
@@ -84,6 +88,10 @@ final class Leading implements ReplicaRole {
         this.allAcks = new PendingAcks(() -> replica.view().highWatermark());
         this.proposer = new IsrProposer(progress, replica.peers::isFenced);
         this.mirror = new MirrorLeading(replica, this);
+    }
+
+    Optional<UncleanStart> uncleanStart() {
+        return uncleanStart;
     }
 
     MirrorLeading mirror() {
@@ -99,7 +107,7 @@ final class Leading implements ReplicaRole {
 
     void begin() {
         Assignment assignment = replica.assignment();
-        if (assignment.uncleanEpoch() == assignment.leaderEpoch()) logUncleanElection();
+        if (uncleanStart.isPresent()) logUncleanElection();
         mirror.abortOpenTransactionsIfPromoted();
         advanceSelf();
         replica.syncIfNeeded();

@@ -29,7 +29,8 @@ public record PartitionView(
         RemotePart remote,
         boolean tiered,
         LogStart localStart,
-        Optional<Dispute> dispute) {
+        Optional<Dispute> dispute,
+        Optional<UncleanStart> uncleanStart) {
     public enum Role {
         LEADING,
         FOLLOWING,
@@ -75,7 +76,8 @@ public record PartitionView(
                 remote,
                 tiered,
                 localStart,
-                dispute);
+                dispute,
+                uncleanStart);
     }
 
     /// The leader epoch to tell a consumer that starts at `offset`. It is -1 for an unseen batch, because a wrong one

@@ -400,7 +400,8 @@ final class ReplicaState {
                 remote,
                 isTiered(),
                 log.start(),
-                role instanceof Following following ? following.dispute() : Optional.empty());
+                role instanceof Following following ? following.dispute() : Optional.empty(),
+                role instanceof Leading leading ? leading.uncleanStart() : Optional.empty());
     }
 
     Set<HighWatermarkListener> listeners() {

@@ -89,6 +89,7 @@ class ReplicationInvariantsTest extends OneReplica {
                         RemotePart.NONE,
                         false,
                         log.start(),
+                        Optional.empty(),
                         Optional.empty()),
                 "the last stable offset 3");
     }

@@ -1,6 +1,7 @@
 package io.chronik.metadata.codec;
 
 import io.chronik.metadata.RecoveryCommand;
+import io.chronik.metadata.recovery.Loss;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
@@ -21,6 +22,16 @@ final class RecoveryFormat {
                 out.number("replicationFactor", replicationFactor);
             }
             case RecoveryCommand.EndRegrowth(Uuid topicId) -> out.uuid("topicId", topicId);
+            case RecoveryCommand.RecordLoss(Loss loss) -> {
+                out.string("cause", loss.cause().name());
+                out.number("number", loss.number());
+                out.number("timeMs", loss.timeMs());
+                out.uuid("topicId", loss.topicId());
+                out.number("partition", loss.partition());
+                out.number("leaderEpoch", loss.leaderEpoch());
+                out.number("fromOffset", loss.fromOffset());
+                out.number("toOffset", loss.toOffset());
+            }
         }
     }
 
@@ -33,6 +44,16 @@ final class RecoveryFormat {
             case "BeginRegrowth" ->
                 new RecoveryCommand.BeginRegrowth(in.uuid("topicId"), in.int32("replicationFactor"));
             case "EndRegrowth" -> new RecoveryCommand.EndRegrowth(in.uuid("topicId"));
+            case "RecordLoss" ->
+                new RecoveryCommand.RecordLoss(new Loss(
+                        Loss.Cause.valueOf(in.string("cause")),
+                        in.int32("number"),
+                        in.number("timeMs"),
+                        in.uuid("topicId"),
+                        in.int32("partition"),
+                        in.int32("leaderEpoch"),
+                        in.number("fromOffset"),
+                        in.number("toOffset")));
             default -> null;
         };
     }

@@ -1,5 +1,5 @@
-/// What the cluster's metadata remembers of its recoveries from a lost majority
-/// (`docs/design/membership.md`).
+/// What the cluster's metadata remembers of lost history (`docs/design/history.md`), and of recoveries from a lost
+/// majority (`docs/design/membership.md`).
 @NullMarked
 package io.chronik.metadata.recovery;
 

@@ -61,6 +61,7 @@ class ReadAheadTest {
                 RemotePart.NONE,
                 false,
                 LogStart.confirmed(0),
+                Optional.empty(),
                 Optional.empty());
     }
 

@@ -45,6 +45,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         StatsHistory stats = new StatsHistory(resources.metrics(), resources.store(), cluster.replicas());
         cluster.sampler().add(stats);
         Extensions.servePeers(cluster.apis(), Tags.PEER_USAGE, request -> NodeUsage.respond(cluster, request));
+        Extensions.servePeers(cluster.apis().stateless(), Tags.PEER_LEADER_LOGS, cluster.logs()::respond);
         MetadataService metadata = joined.metadata();
         node.context()
                 .health()

@@ -10,7 +10,6 @@ import io.chronik.log.read.NotLoaded;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.replication.PartitionView;
@@ -46,10 +45,6 @@ public final class ClusterLeadership implements Leadership {
     public ClusterLeadership(ServiceCluster cluster, BooleanSupplier isServing) {
         this.cluster = cluster;
         this.isServing = isServing;
-    }
-
-    static void respond(ServiceCluster cluster, ClientRequest request) {
-        CALL.respond(request, wanted -> new LeaderLogs(local(cluster, wanted)));
     }
 
     @Override

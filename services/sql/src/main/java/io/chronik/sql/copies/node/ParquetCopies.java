@@ -64,10 +64,6 @@ public final class ParquetCopies {
                         NodeCopies.CACHE_BYTES,
                         () -> NodeCopies.defaultCacheBytes(cluster.replicas().space()));
         Extensions.serve(cluster, Tags.PARQUET_COPIES, () -> new CopiesService(cluster, copies::ifBuilt));
-        Extensions.servePeers(
-                cluster.apis().stateless(),
-                Tags.PEER_LEADER_LOGS,
-                request -> ClusterLeadership.respond(cluster, request));
     }
 
     public void start(ServingNode context) {

@@ -1,0 +1,102 @@
+package io.chronik.api.history;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.recovery.Loss;
+import io.chronik.metadata.recovery.Losses;
+import io.chronik.replication.UncleanStart;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
+
+/// What the leader and the metadata know about a partition's log. It can be sent as JSON.
+///
+/// @param formerIds the ids that the topic had before it was undeleted under another name
+/// @param uncleanEpoch the leader epoch of the last unclean election or recovery, or -1
+/// @param restoredEndOffset where the log ended when it was restored from a backup
+/// @param losses the partition's unclean elections and skips, oldest first
+public record LogFacts(
+        Uuid topicId,
+        String topic,
+        List<Uuid> formerIds,
+        LeaderState leader,
+        int uncleanEpoch,
+        Optional<Long> restoredEndOffset,
+        List<Loss> losses) {
+
+    /// `topic` is from `image`, and has the partition.
+    public static LogFacts of(ClusterImage image, TopicImage topic, LeaderState leader) {
+        PartitionImage partition = topic.partitions().get(leader.partition());
+        return new LogFacts(
+                topic.id(),
+                topic.name(),
+                image.trash().formerIds(topic.id()),
+                leader,
+                partition.uncleanEpoch(),
+                Optional.of(image.tiers().restores().endOffset(topic.id(), leader.partition()))
+                        .filter(end -> end != Long.MAX_VALUE),
+                image.recovery().losses().of(topic.id(), leader.partition()));
+    }
+
+    /// The position of a follower that has the records of this log below `offset`.
+    public LogPosition positionAt(long offset) {
+        return new LogPosition(topicId, leader.partition(), offset, leader.epochAt(offset - 1));
+    }
+
+    /// For a follower that knows only in which leader epoch it has read up to `offset`. As with Kafka's consumers, it
+    /// does not notice an elected replica's records that were never committed before.
+    public LogPosition positionInEpoch(long offset, int leaderEpoch) {
+        int epoch = LogPosition.NO_EPOCH;
+        for (LeaderState.EpochStart start : leader.epochs()) {
+            if (start.epoch() <= leaderEpoch && start.offset() < offset) epoch = start.epoch();
+        }
+        return new LogPosition(topicId, leader.partition(), offset, epoch < 0 ? leaderEpoch : epoch);
+    }
+
+    /// For a follower that knows only when it has stored `offset`.
+    public LogPosition positionAtTime(long offset, long storedMs) {
+        return positionInEpoch(
+                offset,
+                electionsAfter(-1).stream()
+                        .filter(election -> election.timeMs() > storedMs)
+                        .findFirst()
+                        .map(election -> election.leaderEpoch() - 1)
+                        .orElse(leader.leaderEpoch()));
+    }
+
+    /// False if no position that was valid in `leaderEpoch` can have diverged, so that nobody need ask the leader.
+    public static boolean mayHaveDiverged(ClusterImage image, TopicIdPartition id, int leaderEpoch) {
+        PartitionImage now = image.partition(id).orElse(null);
+        return now != null
+                && (now.uncleanEpoch() > leaderEpoch || SharedHistory.isAcrossRestore(leaderEpoch, now.leaderEpoch()));
+    }
+
+    List<Loss> electionsAfter(int leaderEpoch) {
+        Stream<Loss> own = leader.uncleanStart().stream()
+                .map(start -> electionOf(topicId, leader.partition(), leader.leaderEpoch(), start));
+        return Stream.concat(losses.stream(), own)
+                .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION && loss.leaderEpoch() > leaderEpoch)
+                .toList();
+    }
+
+    /// The loss that a leader reports. It has no number yet.
+    public static Loss electionOf(Uuid topicId, int partition, int leaderEpoch, UncleanStart start) {
+        return new Loss(
+                Loss.Cause.UNCLEAN_ELECTION,
+                0,
+                start.timeMs(),
+                topicId,
+                partition,
+                leaderEpoch,
+                start.highWatermark(),
+                start.endOffset());
+    }
+
+    /// What a follower has seen once it has handled its [Fate] in this log.
+    public Seen seen() {
+        return new Seen(topic, leader.startOffset(), leader.purgedEnd(), Losses.count(losses));
+    }
+}
