@@ -88,7 +88,7 @@ final class OwnSettings {
 
     private static boolean isSameValidation(Map<String, String> one, Map<String, String> other) {
         try {
-            return SchemaValidationConfig.of(one).equals(SchemaValidationConfig.of(other));
+            return SchemaValidationConfig.of("", one).equals(SchemaValidationConfig.of("", other));
         } catch (IllegalArgumentException _) {
             return false;
         }

@@ -1,6 +1,7 @@
 package io.chronik.cli.record;
 
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.BoundSubjects;
 import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
@@ -74,12 +75,20 @@ final class EncodingOptions {
         if (!encodesKeys() && !encodesValues()) return new LineEncoder(null, null);
         try (RegistryConnection registry = new RegistryConnection(properties.get())) {
             RegistryClient client = new RegistryClient(registry::send);
-            String ofKeys = Objects.requireNonNullElse(keySubject, RecordPart.KEY.subjectOf(topic));
-            String ofValues = Objects.requireNonNullElse(valueSubject, RecordPart.VALUE.subjectOf(topic));
+            BoundSubjects bound = new BoundSubjects(client, topic);
             return new LineEncoder(
-                    encodesKeys() ? encoder(client, ofKeys, keyVersion, keyMessage) : null,
-                    encodesValues() ? encoder(client, ofValues, valueVersion, valueMessage) : null);
+                    encodesKeys()
+                            ? encoder(client, subject(bound, RecordPart.KEY, keySubject), keyVersion, keyMessage)
+                            : null,
+                    encodesValues()
+                            ? encoder(
+                                    client, subject(bound, RecordPart.VALUE, valueSubject), valueVersion, valueMessage)
+                            : null);
         }
+    }
+
+    private static String subject(BoundSubjects bound, RecordPart part, @Nullable String named) {
+        return named != null ? named : bound.binding(part).topicSubject();
     }
 
     private static RecordEncoder encoder(

@@ -1,13 +1,14 @@
 package io.chronik.cli.schema;
 
 import io.chronik.admin.carrier.RegistryConnection;
-import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
+import io.chronik.base.SchemaBinding;
 import io.chronik.commands.client.ConnectedCommand;
 import io.chronik.protocol.DidYouMean;
 import io.chronik.protocol.Failure;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /// The base class of commands that use the cluster's schema registry. `run` returns the exit code.
@@ -43,7 +44,7 @@ abstract class RegistryCommand extends ConnectedCommand {
         if (client.subjects(true).contains(subject))
             return new Failure("subject " + subject + " is soft-deleted; see `chronik schema list --deleted`", failure);
         List<String> subjects = client.subjects(false);
-        String ofTopic = RecordPart.VALUE.subjectOf(subject);
+        String ofTopic = SchemaBinding.ofValues(subject, Map.of()).topicSubject();
         String suggestion =
                 subjects.contains(ofTopic) ? "; did you mean " + ofTopic + "?" : DidYouMean.among(subjects, subject);
         return new Failure("subject " + subject + " does not exist" + suggestion, failure);

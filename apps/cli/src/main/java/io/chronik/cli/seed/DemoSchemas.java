@@ -1,5 +1,6 @@
 package io.chronik.cli.seed;
 
+import io.chronik.admin.schema.BoundSubjects;
 import io.chronik.admin.schema.RecordEncoder;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
@@ -98,7 +99,8 @@ final class DemoSchemas {
     }
 
     private RecordEncoder register(String topic, SchemaType type, String text) {
-        String subject = RecordPart.VALUE.subjectOf(topic);
+        String subject =
+                new BoundSubjects(client, topic).binding(RecordPart.VALUE).topicSubject();
         SchemaVersion version = client.register(subject, SchemaDefinition.of(type, text, List.of()), false);
         return RecordEncoder.of(client, subject, Integer.toString(version.version()), Optional.empty());
     }

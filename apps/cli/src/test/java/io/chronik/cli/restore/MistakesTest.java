@@ -320,7 +320,7 @@ class MistakesTest {
             await(other.producer(Map.of()).send(new ProducerRecord<>("payments", record)));
             try (RegistryConnection registry = new RegistryConnection(other.properties(Map.of()))) {
                 assertThat(new RegistryClient(registry::send)
-                                .schemaUsedFor(new SchemaId.Id(1), "payments-value")
+                                .schema(new SchemaId.Id(1), "payments-value")
                                 .text())
                         .containsSubsequence("account", "cents");
             }

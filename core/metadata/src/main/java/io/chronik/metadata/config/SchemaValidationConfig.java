@@ -1,5 +1,7 @@
 package io.chronik.metadata.config;
 
+import io.chronik.base.SchemaBinding;
+import io.chronik.base.SchemaBinding.Strategy;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -8,10 +10,8 @@ import java.util.Optional;
 /// and acts on them. They are resolved here, because the controller must reject contradictory ones.
 ///
 /// @param rejects false if invalid records are only counted and logged
-/// @param context the registry's context of the subjects
-public record SchemaValidationConfig(Rule key, Rule value, boolean rejects, String context) {
+public record SchemaValidationConfig(Rule key, Rule value, boolean rejects) {
     private static final String ACTION = "chronik.schema.validation.action";
-    private static final String CONTEXT = "chronik.schema.validation.context";
 
     private static final Names KEY = new Names(
             "chronik.key.schema.validation",
@@ -25,7 +25,7 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects, Stri
             "confluent.value.subject.name.strategy");
 
     /// The validation of either keys or values.
-    public record Rule(Level level, Strategy strategy) {}
+    public record Rule(Level level, SchemaBinding binding) {}
 
     public enum Level {
         OFF,
@@ -35,32 +35,12 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects, Stri
         PAYLOAD
     }
 
-    /// How the subject is named, with the name of Confluent's class for it.
-    public enum Strategy {
-        TOPIC(".TopicNameStrategy"),
-        RECORD(".RecordNameStrategy"),
-        TOPIC_RECORD(".TopicRecordNameStrategy");
-
-        private final String classSuffix;
-
-        Strategy(String classSuffix) {
-            this.classSuffix = classSuffix;
-        }
-
-        private static Strategy parse(String value) {
-            for (Strategy strategy : values()) if (value.endsWith(strategy.classSuffix)) return strategy;
-            return valueOf(constantName(value));
-        }
-    }
-
-    /// `own` are a topic's own configs, each of which is valid.
-    public static SchemaValidationConfig of(Map<String, String> own) {
-        String context = find(own, CONTEXT).orElse(".");
+    /// `own` are the topic's own configs, each of which is valid.
+    public static SchemaValidationConfig of(String topic, Map<String, String> own) {
         return new SchemaValidationConfig(
-                KEY.rule(own),
-                VALUE.rule(own),
-                find(own, ACTION).orElse("reject").equals("reject"),
-                context.startsWith(".") ? context : "." + context);
+                new Rule(KEY.level(own), SchemaBinding.ofKeys(topic, own)),
+                new Rule(VALUE.level(own), SchemaBinding.ofValues(topic, own)),
+                find(own, ACTION).orElse("reject").equals("reject"));
     }
 
     /// Whether the configs `own` switch validation on.
@@ -72,22 +52,14 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects, Stri
     public static Optional<String> problem(Map<String, String> own) {
         return KEY.conflict(own)
                 .or(() -> VALUE.conflict(own))
-                .or(() -> find(own, CONTEXT)
+                .or(() -> find(own, SchemaBinding.CONTEXT)
                         .filter(context -> context.contains(":"))
-                        .map(_ -> "Invalid value for " + CONTEXT + ": write the name without colons, as in .staging"));
+                        .map(_ -> "Invalid value for " + SchemaBinding.CONTEXT
+                                + ": write the name without colons, as in .staging"));
     }
 
     /// The settings of keys or of values, each under Chronik's name and Confluent's.
     private record Names(String level, String confluentLevel, String strategy, String confluentStrategy) {
-        Rule rule(Map<String, String> own) {
-            return new Rule(
-                    level(own),
-                    find(own, strategy)
-                            .or(() -> find(own, confluentStrategy))
-                            .map(Strategy::parse)
-                            .orElse(Strategy.TOPIC));
-        }
-
         Level level(Map<String, String> own) {
             String value = own.get(level);
             if (value != null) return Level.valueOf(constantName(value.strip()));
@@ -99,12 +71,12 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects, Stri
         }
 
         Optional<String> conflict(Map<String, String> own) {
-            Rule rule = rule(own);
-            if (own.containsKey(confluentLevel) && isConfluentOn(own) == (rule.level == Level.OFF)) {
+            if (own.containsKey(confluentLevel) && isConfluentOn(own) == (level(own) == Level.OFF)) {
                 return Optional.of(contradiction(own, level, confluentLevel));
             }
             return find(own, confluentStrategy)
-                    .filter(value -> Strategy.parse(value) != rule.strategy)
+                    .flatMap(theirs ->
+                            find(own, strategy).filter(ours -> Strategy.parse(ours) != Strategy.parse(theirs)))
                     .map(_ -> contradiction(own, strategy, confluentStrategy));
         }
     }

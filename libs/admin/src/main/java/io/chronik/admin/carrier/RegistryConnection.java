@@ -1,14 +1,23 @@
 package io.chronik.admin.carrier;
 
+import io.chronik.base.SchemaBinding;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.JsonObject;
 import io.chronik.protocol.NodeClient;
 import io.chronik.protocol.extension.BootstrapConnection;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.message.DescribeConfigsRequestData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.DescribeConfigsRequest;
+import org.apache.kafka.common.requests.DescribeConfigsResponse;
 
 /// Sends requests to the schema registry of a cluster, through the first bootstrap server that responds. It
 /// connects on first use. Thread-safe; requests are sent one at a time.
@@ -35,10 +44,46 @@ public final class RegistryConnection implements AutoCloseable {
         DescribeClusterRequestData carrier = RegistryCodec.EXTENSION.request(request);
         try {
             boolean isRead = request.method().equals("GET");
-            return responseIn(isRead ? connection.sendToAny(carrier) : connection.sendOnce(carrier));
+            RegistryResponse response =
+                    responseIn(isRead ? connection.sendToAny(carrier) : connection.sendOnce(carrier));
+            if (response.status() != 404) return response;
+            return BindingRequest.topicOf(request).map(this::bindingByConfigs).orElse(response);
         } catch (Failure failure) {
             throw isUnsupported(failure) ? noRegistry() : failure;
         }
+    }
+
+    /// A node of an earlier release does not know the [BindingRequest].
+    private RegistryResponse bindingByConfigs(String topic) {
+        var request = new DescribeConfigsRequestData()
+                .setResources(List.of(new DescribeConfigsRequestData.DescribeConfigsResource()
+                        .setResourceType(ConfigResource.Type.TOPIC.id())
+                        .setResourceName(topic)
+                        .setConfigurationKeys(SchemaBinding.SETTINGS)));
+        var result = connection
+                .sendToSame(new DescribeConfigsRequest.Builder(request), DescribeConfigsResponse.class)
+                .data()
+                .results()
+                .getFirst();
+        if (result.errorCode() == Errors.TOPIC_AUTHORIZATION_FAILED.code()) return bindingWithoutConfigs(topic);
+        if (result.errorCode() != Errors.UNKNOWN_TOPIC_OR_PARTITION.code())
+            NodeClient.check(result.errorCode(), result.errorMessage(), "the settings of the topic " + topic);
+        Map<String, String> own = new HashMap<>();
+        for (var config : result.configs()) {
+            if (config.configSource() == DescribeConfigsResponse.ConfigSource.TOPIC_CONFIG.id())
+                own.put(config.name(), config.value());
+        }
+        return BindingRequest.response(own);
+    }
+
+    private RegistryResponse bindingWithoutConfigs(String topic) {
+        RegistryResponse contexts = send(RegistryRequest.of("GET", "contexts"));
+        if (!contexts.isOk()) return contexts;
+        if (JsonObject.scalars(contexts.body()).size() <= 1) return BindingRequest.response(Map.of());
+        return RegistryResponse.error(
+                403,
+                "the schema context of the topic " + topic + " is unknown: the node at " + connection.address()
+                        + " runs an earlier release, which tells it only with DESCRIBE_CONFIGS on the topic");
     }
 
     private RegistryResponse responseIn(DescribeClusterResponseData carrier) {

@@ -31,6 +31,11 @@ public final class ImpossibleIds {
         misses++;
     }
 
+    /// Has the highest id fetched again, after an import for example.
+    synchronized void forget() {
+        expiresMs = Long.MIN_VALUE;
+    }
+
     /// It may ask the registry.
     public synchronized boolean contains(SchemaId id) {
         if (!(id instanceof SchemaId.Id(int number)) || !MISSES_UNTIL_ASKED.isReachedBy(misses)) return false;

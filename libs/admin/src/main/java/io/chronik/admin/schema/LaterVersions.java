@@ -1,25 +1,25 @@
 package io.chronik.admin.schema;
 
-import io.chronik.protocol.Failure;
 import io.chronik.schemas.FormChange;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.wire.SchemaId;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
-/// Finds the versions by which the records of a schema are resolved: those that follow it in its subject. That is the
-/// subject of one of the three naming strategies. It asks the registry once for each subject and version, so an object
-/// is one view of the registry. Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
+/// Finds the versions by which the records of a topic's schema are resolved: those that follow it in its
+/// [subject][BoundSubjects#usage]. It asks the registry once for each subject and version, so an object is one view of
+/// the registry. Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
 public final class LaterVersions {
     /// The typed form of a schema's records changes only with this, or by [LaterVersions#dependsOnDeleted].
     ///
@@ -27,42 +27,81 @@ public final class LaterVersions {
     public record Basis(String subject, int latestId) {}
 
     /// @param basis empty if later versions cannot matter, or if the schema is in none of the subjects
-    public record Found(List<ParsedSchema> versions, Optional<Basis> basis) {
-        private static final Found NONE = new Found(List.of(), Optional.empty());
+    /// @param digest of the versions
+    public record Found(List<ParsedSchema> versions, Optional<Basis> basis, String digest) {
+        public static final Found NONE = new Found(List.of(), Optional.empty(), SchemaLookup.digest(List.of()));
     }
 
-    private record Parsed(int id, Optional<ParsedSchema> schema) {}
+    private record Parsed(int id, Optional<ParsedSchema> schema, String digest) {}
 
     private final RegistryClient client;
+    private final BoundSubjects subjects;
     private final Optional<Set<Basis>> pinned;
-    private final Function<SchemaSource, ParsedSchema> parser;
     private final Map<String, List<Integer>> numbers = new HashMap<>();
     private final Map<RegistryQueries.Usage, Parsed> parsed = new HashMap<>();
 
-    public LaterVersions(RegistryClient client, Function<SchemaSource, ParsedSchema> parser) {
-        this(client, parser, Optional.empty());
+    public LaterVersions(RegistryClient client, String topic) {
+        this(client, topic, Optional.empty());
     }
 
     /// @param pinned if present, the view is that of these bases, and other subjects have no later versions
-    public LaterVersions(
-            RegistryClient client, Function<SchemaSource, ParsedSchema> parser, Optional<Set<Basis>> pinned) {
+    public LaterVersions(RegistryClient client, String topic, Optional<Set<Basis>> pinned) {
         this.pinned = pinned;
         this.client = client;
-        this.parser = parser;
+        subjects = new BoundSubjects(client, topic);
     }
 
-    public Found of(String topic, RecordPart part, SchemaId id, ParsedSchema schema, List<Integer> messagePath) {
+    public BoundSubjects subjects() {
+        return subjects;
+    }
+
+    public Found of(RecordPart part, SchemaId id, ParsedSchema schema, List<Integer> messagePath) {
         if (schema.type() == SchemaType.JSON) return Found.NONE;
-        Optional<RegistryQueries.Usage> own = usage(topic, part, id, schema.recordName(messagePath));
+        Optional<RegistryQueries.Usage> own = subjects.usage(part, id, schema.recordName(messagePath));
         if (own.isEmpty()) return Found.NONE;
         String subject = own.get().subject();
         List<Integer> live = numbers(subject);
-        List<ParsedSchema> versions = like(
-                schema,
-                subject,
-                live.stream().filter(number -> number > own.get().version()));
+        List<Integer> later =
+                live.stream().filter(number -> number > own.get().version()).toList();
         return new Found(
-                versions, Optional.of(new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id)));
+                like(schema, subject, later.stream()),
+                Optional.of(new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id)),
+                SchemaLookup.digest(later.stream()
+                        .map(number -> version(subject, number).digest)
+                        .toList()));
+    }
+
+    /// The renames in the subject that is named after the topic, and in `others`. Of a Protobuf schema, it covers the
+    /// first message.
+    ///
+    /// @param others the subjects of the [bases][Basis] of the records, for those that are named after records
+    public FieldRenames renames(Collection<String> others) {
+        String own = subjects.target(subjects.binding(RecordPart.VALUE).topicSubject());
+        List<FieldRenames.Version> versions = new ArrayList<>();
+        for (String subject : Stream.concat(others.stream().sorted(), Stream.of(own))
+                .distinct()
+                .toList()) {
+            for (int number : listed(subject, true).reversed()) {
+                version(subject, number)
+                        .schema
+                        .flatMap(schema -> renames(
+                                schema,
+                                like(schema, subject, numbers(subject).stream().filter(n -> n > number))))
+                        .ifPresent(versions::add);
+            }
+        }
+        return new FieldRenames(versions);
+    }
+
+    private static Optional<FieldRenames.Version> renames(ParsedSchema schema, List<ParsedSchema> later) {
+        try {
+            TypedReader alone = schema.typedReader(List.of(), List.of());
+            return Optional.of(new FieldRenames.Version(
+                    alone.dataType(),
+                    schema.typedReader(List.of(), later).changeSince(alone).renames()));
+        } catch (InvalidPayloadException _) {
+            return Optional.empty();
+        }
     }
 
     /// The formats of a subject's versions, by their ids.
@@ -103,21 +142,6 @@ public final class LaterVersions {
         return RegistryCalls.ifFound(() -> client.versions(subject, includeDeleted)).orElse(List.of()).stream()
                 .sorted()
                 .toList();
-    }
-
-    /// The last version with this schema in the subject that a serializer would use for the topic.
-    public Optional<RegistryQueries.Usage> usage(
-            String topic, RecordPart part, SchemaId id, Optional<String> recordName) {
-        List<RegistryQueries.Usage> usages = client.usages(id, part.subjectOf(topic));
-        return Stream.concat(
-                        Stream.of(part.subjectOf(topic)),
-                        recordName.stream().flatMap(name -> Stream.of(topic + "-" + name, name)))
-                .flatMap(subject -> usages.stream()
-                        .filter(usage -> usage.subject().equals(subject)
-                                || usage.subject().endsWith(":" + subject))
-                        .max(Comparator.comparingInt(RegistryQueries.Usage::version))
-                        .stream())
-                .findFirst();
     }
 
     /// Whether the subject's latest version is still the same.
@@ -167,12 +191,8 @@ public final class LaterVersions {
         return parsed.computeIfAbsent(new RegistryQueries.Usage(subject, number), _ -> {
             SchemaVersion version = client.version(subject, Integer.toString(number), true);
             SchemaSource source = client.source(subject, version.definition());
-            try {
-                return new Parsed(version.id(), Optional.of(parser.apply(source)));
-            } catch (Failure invalid) {
-                // No program can read with this version either.
-                return new Parsed(version.id(), Optional.empty());
-            }
+            // No program can read with an invalid version either.
+            return new Parsed(version.id(), ParsedSchemas.ifValid(source), SchemaLookup.digest(source));
         });
     }
 }

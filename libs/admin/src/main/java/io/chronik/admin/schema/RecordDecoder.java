@@ -1,6 +1,5 @@
 package io.chronik.admin.schema;
 
-import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
@@ -10,11 +9,15 @@ import io.chronik.schemas.TypedReader;
 import io.chronik.schemas.connect.ConnectEnvelope;
 import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.schemas.wire.Envelope;
+import io.chronik.schemas.wire.SchemaId;
 import io.chronik.schemas.wire.WireFormat;
 import java.nio.ByteBuffer;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
@@ -30,21 +33,52 @@ public final class RecordDecoder {
     private final SchemaCache cache;
     private final LongSupplier nowMs;
     private final ImpossibleIds impossibleIds;
+    private final Consumer<SchemaLookup> report;
 
     public RecordDecoder(RegistryClient client, SchemaCache cache, LongSupplier nowMs) {
+        this(client, cache, nowMs, new ImpossibleIds(client, nowMs), _ -> {});
+    }
+
+    private RecordDecoder(
+            RegistryClient client,
+            SchemaCache cache,
+            LongSupplier nowMs,
+            ImpossibleIds impossibleIds,
+            Consumer<SchemaLookup> report) {
         this.client = client;
         this.cache = cache;
         this.nowMs = nowMs;
-        impossibleIds = new ImpossibleIds(client, nowMs);
+        this.impossibleIds = impossibleIds;
+        this.report = report;
+    }
+
+    /// A decoder with the same cache that reports, for each key and value, the lookups that its result relies on.
+    /// [SchemaLookups] collects them. Nothing is reported for a result that is due to [#isRegistryUnavailable].
+    public RecordDecoder reportingTo(Consumer<SchemaLookup> lookups) {
+        return this == NONE ? this : new RecordDecoder(client, cache, nowMs, impossibleIds, lookups);
     }
 
     /// @param header the value of the record's last [schema id header][RecordPart#header()], if it has one
     public Decoded decode(String topic, RecordPart part, @Nullable ByteBuffer header, ByteBuffer data) {
-        return decode(topic, part, header, data, RecordDecoder::decode);
+        return decode(topic, part, header, data, (envelope, found) -> decode(envelope, found.schema()));
+    }
+
+    /// A key as SQL sees it. Unlike [#decode], it takes a prefix for one only if it names
+    /// [a schema of keys][BoundSubjects#isKeySchema].
+    public Decoded key(String topic, @Nullable ByteBuffer header, ByteBuffer data) {
+        return decode(topic, RecordPart.KEY, header, data, (envelope, found) -> {
+            try {
+                return header != null || isKeySchema(topic, envelope.id(), found)
+                        ? decode(envelope, found.schema())
+                        : Decoded.PLAIN;
+            } catch (Failure | KafkaException e) {
+                return new Decoded.Undecodable("schema " + envelope.id() + ": " + AdminResults.reason(e));
+            }
+        });
     }
 
     /// Like [#decode], but returns [Decoded.Typed] for a record with a schema, and for an envelope of Kafka Connect.
-    /// A new version of the schema takes effect within 5 s.
+    /// A change in the registry takes effect within 5 s.
     public Decoded typed(String topic, RecordPart part, @Nullable ByteBuffer header, ByteBuffer data) {
         if (this != NONE && header == null && data.hasArray()) {
             int from = data.arrayOffset() + data.position();
@@ -54,7 +88,7 @@ public final class RecordDecoder {
                     : null;
             if (envelope != null) return new Decoded.Typed(envelope.json(), envelope.dataType(), Optional.empty());
         }
-        return decode(topic, part, header, data, (envelope, schema) -> typed(topic, part, envelope, schema));
+        return decode(topic, part, header, data, (envelope, found) -> typed(topic, part, envelope, found));
     }
 
     /// Whether records that were read on this basis still have the same typed form. It asks the registry.
@@ -64,14 +98,35 @@ public final class RecordDecoder {
         return LaterVersions.isCurrent(client, basis);
     }
 
-    private Decoded typed(String topic, RecordPart part, Envelope envelope, ParsedSchema schema) {
-        SchemaCache.Key key = new SchemaCache.Key(part.subjectOf(topic), envelope.id());
+    /// Whether records of the topic that relied on these lookups would still be decoded as they were. It asks the
+    /// registry. If not, the cache is emptied, so that they are decoded by the new answers from now on.
+    ///
+    /// @throws Failure if the registry does not respond
+    public boolean areCurrent(String topic, Collection<SchemaLookup> lookups) {
+        if (SchemaLookups.areCurrent(client, topic, lookups)) return true;
+        cache.clear();
+        impossibleIds.forget();
+        return false;
+    }
+
+    /// See [LaterVersions#renames]. It asks the registry, and is empty if that rejects the requests.
+    ///
+    /// @throws Failure if the registry does not respond
+    public FieldRenames renames(String topic, Collection<String> otherSubjects) {
         try {
-            Envelope.Body body = envelope.body(schema.type());
-            SchemaCache.Message message = new SchemaCache.Message(key, body.messagePath());
-            SchemaCache.Reader reader = cache.reader(message);
-            if (reader == null || nowMs.getAsLong() >= reader.expiresMs())
-                reader = renew(topic, part, message, schema, reader);
+            return new LaterVersions(client, topic).renames(otherSubjects);
+        } catch (Failure e) {
+            if (RegistryError.isOutage(e)) throw e;
+            return FieldRenames.NONE;
+        }
+    }
+
+    private Decoded typed(String topic, RecordPart part, Envelope envelope, SchemaCache.Lookup.Found found) {
+        try {
+            Envelope.Body body = envelope.body(found.schema().type());
+            SchemaCache.Reader reader =
+                    reader(new SchemaCache.Key(topic, part, envelope.id()), found, body.messagePath());
+            report.accept(reader.answer());
             TypedReader typed = reader.typed();
             return new Decoded.Typed(typed.toJson(body.payload()), typed.dataType(), reader.basis());
         } catch (InvalidPayloadException e) {
@@ -82,37 +137,74 @@ public final class RecordDecoder {
         }
     }
 
-    private SchemaCache.Reader renew(
-            String topic,
-            RecordPart part,
-            SchemaCache.Message message,
-            ParsedSchema schema,
-            SchemaCache.@Nullable Reader old)
+    private SchemaCache.Reader reader(SchemaCache.Key key, SchemaCache.Lookup.Found found, List<Integer> path)
             throws InvalidPayloadException {
-        long now = nowMs.getAsLong();
-        if (cache.hasOutage(now)) {
-            if (old != null) return old;
-            throw new Failure("the registry does not respond");
-        }
+        SchemaCache.Tables tables = cache.tables();
+        SchemaCache.Message message = new SchemaCache.Message(key.topic(), found.answer(), path);
+        SchemaCache.Reader old = tables.readers.get(message);
+        if (old != null && nowMs.getAsLong() < old.expiresMs()) return old;
+        SchemaCache.View view = view(tables, key.topic(), old == null);
+        LaterVersions.Found later;
         try {
-            if (old != null && old.basis().filter(this::isCurrent).isPresent())
-                return cache.put(message, old.typed(), old.basis(), now);
-            LaterVersions.Found later = new LaterVersions(client, RegistryClient::parse)
-                    .of(topic, part, message.schema().id(), schema, message.path());
-            return cache.put(message, schema.typedReader(message.path(), later.versions()), later.basis(), now);
-        } catch (Failure | KafkaException e) {
             // A user who may not read the subject has the schema alone.
-            if (!isOutage(e))
-                return cache.put(message, schema.typedReader(message.path(), List.of()), Optional.empty(), now);
-            var _ = cache.onOutage(message.schema(), AdminResults.reason(e), now);
+            later = ask(
+                    view,
+                    versions -> versions.of(key.part(), key.id(), found.schema(), path),
+                    LaterVersions.Found.NONE);
+        } catch (Failure | KafkaException outage) {
             if (old != null) return old;
-            throw e;
+            throw outage;
         }
+        SchemaLookup answer = SchemaLookup.typed(key.part(), key.id(), path, later);
+        TypedReader typed = old != null && old.answer().equals(answer)
+                ? old.typed()
+                : found.schema().typedReader(path, later.versions());
+        SchemaCache.Reader reader = new SchemaCache.Reader(typed, later.basis(), answer, view.expiresMs());
+        tables.readers.put(message, reader, 1);
+        return reader;
     }
 
-    private static boolean isOutage(RuntimeException e) {
-        boolean isDisabled = e instanceof Failure failure && RegistryConnection.isUnsupported(failure);
-        return !isDisabled && RegistryError.of(e).map(RegistryError::status).orElse(503) >= 500;
+    private boolean isKeySchema(String topic, SchemaId id, SchemaCache.Lookup.Found found) {
+        SchemaCache.Tables tables = cache.tables();
+        SchemaCache.Message message = new SchemaCache.Message(topic, found.answer(), List.of());
+        SchemaCache.KeyUse use = tables.keyUses.get(message);
+        if (use == null || nowMs.getAsLong() >= use.expiresMs()) {
+            SchemaCache.View view = view(tables, topic, use == null);
+            try {
+                boolean isKey = ask(view, versions -> versions.subjects().isKeySchema(id, found.schema()), false);
+                use = new SchemaCache.KeyUse(isKey, SchemaLookup.key(id, isKey), view.expiresMs());
+                tables.keyUses.put(message, use, 1);
+            } catch (Failure | KafkaException outage) {
+                if (use == null) throw outage;
+            }
+        }
+        report.accept(use.answer());
+        return use.isKeySchema();
+    }
+
+    /// @param mustBeNew for a schema that is seen for the first time, and may be newer than the last view
+    private SchemaCache.View view(SchemaCache.Tables tables, String topic, boolean mustBeNew) {
+        long now = nowMs.getAsLong();
+        SchemaCache.View view = tables.views.get(topic);
+        if (view == null || mustBeNew || now >= view.expiresMs()) {
+            view = new SchemaCache.View(new LaterVersions(client, topic), now + SchemaCache.TTL_MS);
+            tables.views.put(topic, view, 1);
+        }
+        return view;
+    }
+
+    /// Throws only if the registry does not respond.
+    private <T> T ask(SchemaCache.View view, Function<LaterVersions, T> request, T ifRejected) {
+        if (isRegistryUnavailable()) throw new Failure("the registry does not respond");
+        try {
+            synchronized (view.versions()) {
+                return request.apply(view.versions());
+            }
+        } catch (Failure | KafkaException e) {
+            if (!RegistryError.isOutage(e)) return ifRejected;
+            cache.onOutage(AdminResults.reason(e), nowMs.getAsLong());
+            throw e;
+        }
     }
 
     private Decoded decode(
@@ -120,7 +212,7 @@ public final class RecordDecoder {
             RecordPart part,
             @Nullable ByteBuffer header,
             ByteBuffer data,
-            BiFunction<Envelope, ParsedSchema, Decoded> reader) {
+            BiFunction<Envelope, SchemaCache.Lookup.Found, Decoded> reader) {
         // Registries start at id 1, and every small big-endian long would have id 0.
         if (this == NONE || (header == null && WireFormat.prefixId(data) <= 0)) return Decoded.PLAIN;
         Envelope envelope;
@@ -129,8 +221,14 @@ public final class RecordDecoder {
         } catch (InvalidPayloadException e) {
             return new Decoded.Undecodable(String.valueOf(e.getMessage()));
         }
-        return switch (lookUp(new SchemaCache.Key(part.subjectOf(topic), envelope.id()))) {
-            case SchemaCache.Lookup.Found found -> reader.apply(envelope, found.schema());
+        SchemaCache.Lookup lookup = lookUp(new SchemaCache.Key(topic, part, envelope.id()));
+        if (lookup == null) {
+            String reason = cache.outage(nowMs.getAsLong()).orElse("the registry does not respond");
+            return new Decoded.Undecodable("schema " + envelope.id() + ": " + reason);
+        }
+        report.accept(lookup.answer());
+        return switch (lookup) {
+            case SchemaCache.Lookup.Found found -> reader.apply(envelope, found);
             // Keys are often binary numbers, for which an unknown id is no news.
             case SchemaCache.Lookup.Miss miss
             when miss.isUnknown() && part == RecordPart.KEY && header == null -> Decoded.PLAIN;
@@ -141,7 +239,7 @@ public final class RecordDecoder {
 
     /// Whether the registry has lately failed to respond, so that an undecodable record may be decodable later.
     public boolean isRegistryUnavailable() {
-        return cache.hasOutage(nowMs.getAsLong());
+        return cache.outage(nowMs.getAsLong()).isPresent();
     }
 
     private static Decoded decode(Envelope envelope, ParsedSchema schema) {
@@ -155,30 +253,41 @@ public final class RecordDecoder {
         }
     }
 
-    private SchemaCache.Lookup lookUp(SchemaCache.Key key) {
-        SchemaCache.Lookup lookup = cache.get(key, nowMs.getAsLong());
+    /// Null if the registry does not respond, and never has for this key.
+    private SchemaCache.@Nullable Lookup lookUp(SchemaCache.Key key) {
+        SchemaCache.Tables tables = cache.tables();
+        SchemaCache.Lookup lookup = tables.get(key, nowMs.getAsLong());
         if (lookup != null) return lookup;
-        if (impossibleIds.contains(key.id())) return new SchemaCache.Lookup.Miss("not in the registry", true);
+        // Ids rarely change their meaning, so an expired schema is better than none.
+        if (isRegistryUnavailable()) return tables.evenIfExpired(key);
+        if (impossibleIds.contains(key.id()))
+            return new SchemaCache.Lookup.Miss("not in the registry", true, SchemaLookup.impossible(key.id()));
+        SchemaCache.View view = view(tables, key.topic(), false);
+        BoundSubjects subjects = view.versions().subjects();
         try {
-            lookup = parse(client.source(key.subject(), client.schemaUsedFor(key.id(), key.subject())));
+            lookup = parse(key, subjects.source(key.part(), key.id()));
         } catch (Failure | KafkaException e) {
-            if (isOutage(e)) return cache.onOutage(key, AdminResults.reason(e), nowMs.getAsLong());
+            if (RegistryError.isOutage(e)) {
+                cache.onOutage(AdminResults.reason(e), nowMs.getAsLong());
+                return tables.evenIfExpired(key);
+            }
             impossibleIds.onMiss();
             boolean isUnknown = RegistryError.hasStatus(e, 404);
-            lookup = new SchemaCache.Lookup.Miss(isUnknown ? "not in the registry" : AdminResults.reason(e), isUnknown);
+            lookup = new SchemaCache.Lookup.Miss(
+                    isUnknown ? subjects.absence(key.part()) : AdminResults.reason(e),
+                    isUnknown,
+                    SchemaLookup.missed(key.part(), key.id(), isUnknown));
         }
-        cache.put(key, lookup, nowMs.getAsLong());
+        tables.put(key, lookup, view.expiresMs());
         return lookup;
     }
 
-    private static SchemaCache.Lookup parse(SchemaSource source) {
-        long chars = source.text().length();
-        for (SchemaSource.Dependency dependency : source.dependencies())
-            chars += dependency.text().length();
+    private static SchemaCache.Lookup parse(SchemaCache.Key key, SchemaSource source) {
+        SchemaLookup answer = SchemaLookup.found(key.part(), key.id(), source);
         try {
-            return new SchemaCache.Lookup.Found(RegistryClient.parse(source), chars);
+            return new SchemaCache.Lookup.Found(ParsedSchemas.of(source), ParsedSchemas.chars(source), answer);
         } catch (Failure invalid) {
-            return new SchemaCache.Lookup.Miss(AdminResults.reason(invalid), false);
+            return new SchemaCache.Lookup.Miss(AdminResults.reason(invalid), false, answer);
         }
     }
 }

@@ -76,9 +76,10 @@ public final class RecordEncoders {
     private byte[] encodeById(JsonObject record, RecordPart part, boolean hasIdHeader) {
         JsonObject used = record.object(part.field() + "Schema");
         SchemaId id = idOf(used);
-        String subject = record.find("topic").map(part::subjectOf).orElse("");
+        String topic = record.find("topic").orElse("");
         ParsedSchema schema = byId.computeIfAbsent(
-                new SchemaCache.Key(subject, id), _ -> client.parse(client.schemaUsedFor(id, subject)));
+                new SchemaCache.Key(topic, part, id),
+                _ -> ParsedSchemas.of(new BoundSubjects(client, topic).source(part, id)));
         List<Integer> path = RegistryJson.integers(used.find("messageIndexes").orElse(""));
         byte[] payload =
                 RecordEncoder.payload(RecordEncoder.codec(schema, path), record.text(part.field()), "schema " + id);

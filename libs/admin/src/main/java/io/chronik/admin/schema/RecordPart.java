@@ -24,9 +24,4 @@ public enum RecordPart {
     public String header() {
         return header;
     }
-
-    /// The subject that serializers use by default.
-    public String subjectOf(String topic) {
-        return topic + "-" + field;
-    }
 }

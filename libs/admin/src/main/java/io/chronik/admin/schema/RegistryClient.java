@@ -1,5 +1,6 @@
 package io.chronik.admin.schema;
 
+import io.chronik.admin.carrier.BindingRequest;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.Json;
 import io.chronik.protocol.JsonObject;
@@ -93,10 +94,13 @@ public final class RegistryClient {
                 .toList();
     }
 
-    /// @param subject selects the context of an id; may be empty
+    /// @param subject selects the context; may be empty
     public SchemaDefinition schema(SchemaId id, String subject) {
         RegistryRequest request = switch (id) {
-            case SchemaId.Guid(UUID guid) -> get("schemas", "guids", guid.toString());
+            case SchemaId.Guid(UUID guid) ->
+                Subjects.contextOf(subject).isEmpty()
+                        ? get("schemas", "guids", guid.toString())
+                        : get("contexts", Subjects.contextOf(subject), "schemas", "guids", guid.toString());
             case SchemaId.Id(int number) -> {
                 RegistryRequest byId = get("schemas", "ids", Integer.toString(number));
                 yield subject.isEmpty() ? byId : byId.withParameter("subject", subject);
@@ -105,9 +109,10 @@ public final class RegistryClient {
         return calls.call(request, body -> SchemaDefinition.of(JsonObject.parse(body)));
     }
 
-    /// The schema of a record whose producer may or may not have used `subject`.
-    public SchemaDefinition schemaUsedFor(SchemaId id, String subject) {
-        return RegistryCalls.ifFound(() -> schema(id, subject)).orElseGet(() -> schema(id, ""));
+    /// The topic's settings that its [io.chronik.base.SchemaBinding] follows from.
+    Map<String, String> bindingSettings(String topic) {
+        return RegistryCalls.ifFound(() -> calls.call(BindingRequest.of(topic), BindingRequest::settingsIn))
+                .orElse(Map.of());
     }
 
     /// See [RegistryQueries#usages].

@@ -1,5 +1,6 @@
 package io.chronik.admin.schema;
 
+import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.HttpStatus;
 import io.chronik.protocol.JsonObject;
@@ -30,6 +31,12 @@ public final class RegistryError extends RuntimeException implements HttpStatus 
     /// Whether `failure` was caused by a response with this HTTP status.
     public static boolean hasStatus(Throwable failure, int status) {
         return of(failure).filter(error -> error.status == status).isPresent();
+    }
+
+    /// Whether `failure` says nothing about the request, because a registry exists and has not responded properly.
+    public static boolean isOutage(RuntimeException failure) {
+        boolean isDisabled = failure instanceof Failure known && RegistryConnection.isUnsupported(known);
+        return !isDisabled && of(failure).map(RegistryError::status).orElse(503) >= 500;
     }
 
     static Failure failure(RegistryResponse response) {

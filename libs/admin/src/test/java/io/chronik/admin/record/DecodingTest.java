@@ -32,13 +32,14 @@ class DecodingTest {
     private static final byte[] OPEN_1 = {2, 0};
     private static final UUID GUID = new UUID(1, 2);
 
-    private final RegistryClient client = new RegistryClient(request -> request.path()
-                    .contains("9")
-            ? RegistryResponse.error(40403, "not found")
-            : RegistryResponse.ok(
-                    request.path().contains("versions") || request.path().containsAll(List.of("guids", "ids"))
-                            ? "[]"
-                            : Json.line(Map.of("schema", SCHEMA))));
+    private final RegistryClient client = new RegistryClient(request ->
+            request.path().contains("9") || request.path().contains("subjects")
+                    ? RegistryResponse.error(40403, "not found")
+                    : RegistryResponse.ok(
+                            request.path().contains("versions")
+                                            || request.path().containsAll(List.of("guids", "ids"))
+                                    ? "[]"
+                                    : Json.line(Map.of("schema", SCHEMA))));
     private final Decoding decoding = new Decoding(new RecordDecoder(client, new SchemaCache(), () -> 0), "orders");
     private final Header[] idHeader = {
         new RecordHeader(WireFormat.VALUE_HEADER, WireFormat.header(GUID, SchemaType.AVRO, List.of()))

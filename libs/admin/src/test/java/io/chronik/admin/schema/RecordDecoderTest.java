@@ -3,6 +3,7 @@ package io.chronik.admin.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.carrier.BindingRequest;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryRequest;
@@ -11,6 +12,7 @@ import io.chronik.schemas.wire.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class RecordDecoderTest {
@@ -21,6 +23,7 @@ class RecordDecoderTest {
     private long nowMs;
     private final RecordDecoder decoder = new RecordDecoder(
             new RegistryClient(request -> {
+                if (BindingRequest.topicOf(request).isPresent()) return BindingRequest.response(Map.of());
                 requests.add(request);
                 return registry.send(request);
             }),
@@ -55,7 +58,7 @@ class RecordDecoderTest {
 
         registry = working;
         assertThat(value(7)).isInstanceOf(Decoded.Undecodable.class);
-        nowMs += SchemaCache.MISS_TTL_MS;
+        nowMs += SchemaCache.TTL_MS;
         assertThat(json(value(7))).isEqualTo("21");
     }
 
@@ -85,7 +88,7 @@ class RecordDecoderTest {
     @Test
     void aRegistryThatDoesNotRespondIsLeftAloneAndKnownSchemasKeepWorking() {
         assertThat(json(value(1))).isEqualTo("21");
-        nowMs += SchemaCache.SCHEMA_TTL_MS;
+        nowMs += SchemaCache.TTL_MS;
         registry = _ -> {
             throw new Failure("no response");
         };
@@ -99,7 +102,7 @@ class RecordDecoderTest {
     void aRevokedPermissionTakesEffect() {
         assertThat(json(value(1))).isEqualTo("21");
         registry = _ -> RegistryResponse.error(40301, "denied");
-        nowMs += SchemaCache.SCHEMA_TTL_MS;
+        nowMs += SchemaCache.TTL_MS;
 
         assertThat(value(1)).isEqualTo(new Decoded.Undecodable("schema id 1: denied"));
     }

@@ -14,6 +14,8 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.errors.NetworkException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
+import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.DescribeClusterRequest;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.apache.kafka.common.utils.Utils;
@@ -65,13 +67,15 @@ public final class BootstrapConnection implements AutoCloseable {
     }
 
     private DescribeClusterResponseData sendToFirst(DescribeClusterRequestData request) {
+        return sendToSame(new DescribeClusterRequest.Builder(request), DescribeClusterResponse.class)
+                .data();
+    }
+
+    /// Sends any request to the server that the last one was sent to.
+    public <R extends AbstractResponse> R sendToSame(AbstractRequest.Builder<?> request, Class<R> responseType) {
         NodeClient open = client();
         try {
-            return open.send(
-                            servers.getFirst(),
-                            new DescribeClusterRequest.Builder(request),
-                            DescribeClusterResponse.class)
-                    .data();
+            return open.send(servers.getFirst(), request, responseType);
         } catch (Failure failure) {
             if (failure.getCause() instanceof NetworkException cause) {
                 throw new Failure("the broker at " + address() + " is not responding", cause);

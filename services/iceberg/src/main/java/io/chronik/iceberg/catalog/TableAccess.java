@@ -1,6 +1,7 @@
 package io.chronik.iceberg.catalog;
 
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.BoundSubjects;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
@@ -44,18 +45,19 @@ public record TableAccess(ServiceCluster cluster, Call call) {
         if (ids.isEmpty()) return Optional.empty();
         var sender = new Impersonation(call.principal(), call.request().client().address(), CLIENT_ID);
         try (var connection = new RegistryConnection(cluster.client().clientProperties(sender))) {
-            RegistryClient registry = new RegistryClient(connection::send);
+            var subjects = new BoundSubjects(
+                    new RegistryClient(connection::send), table.source().topic());
             return ids.stream()
-                    .filter(id -> isForbidden(registry, id, table.source().topic()))
+                    .filter(id -> isForbidden(subjects, id))
                     .findFirst()
                     .map(id -> "the subject of the schema with " + id);
         }
     }
 
     /// A schema that was deleted permanently has no subject whose ACLs could apply.
-    private static boolean isForbidden(RegistryClient registry, SchemaId id, String topic) {
+    private static boolean isForbidden(BoundSubjects subjects, SchemaId id) {
         try {
-            var _ = registry.schemaUsedFor(id, RecordPart.VALUE.subjectOf(topic));
+            var _ = subjects.source(RecordPart.VALUE, id);
             return false;
         } catch (Failure e) {
             if (RegistryError.hasStatus(e, 403)) return true;

@@ -1,14 +1,21 @@
 package io.chronik.registry.service;
 
+import io.chronik.admin.carrier.BindingRequest;
 import io.chronik.admin.carrier.RegistryCodec;
 import io.chronik.api.authorization.Caller;
+import io.chronik.api.authorization.ClientSecurity;
+import io.chronik.api.authorization.Permission;
+import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.net.ClientRequest;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
+import org.apache.kafka.common.resource.ResourceType;
 
 /// Serves the registry requests that the CLI and the console send over the Kafka protocol, as the principal of
 /// their connection. Thread-safe.
@@ -18,11 +25,16 @@ public final class CarrierHandler {
     private static final int MAX_PATH_CHARS = 8 << 10;
 
     private static final int MAX_CONCURRENT = 1_000;
+    private static final Permission DESCRIBE_TOPIC = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
 
     private final RegistryService service;
+    private final ClusterMetadata metadata;
+    private final ClientSecurity security;
     private final Semaphore slots = new Semaphore(MAX_CONCURRENT);
 
-    CarrierHandler(RegistryService service) {
+    CarrierHandler(RegistryService service, ClusterMetadata metadata, ClientSecurity security) {
+        this.metadata = metadata;
+        this.security = security;
         this.service = service;
     }
 
@@ -49,11 +61,21 @@ public final class CarrierHandler {
                 return RegistryResponse.error(
                         414, "The request's path is too long: the limit is " + MAX_PATH_CHARS + " characters");
             }
-            return service.handle(decoded, Caller.of(request));
+            Caller caller = Caller.of(request);
+            return BindingRequest.topicOf(decoded)
+                    .map(topic -> binding(topic, caller))
+                    .orElseGet(() -> service.handle(decoded, caller));
         } catch (BufferUnderflowException malformed) {
             return RegistryResponse.error(400, "The request is malformed, or has too many parameters");
         } finally {
             slots.release();
         }
+    }
+
+    private RegistryResponse binding(String topic, Caller caller) {
+        if (!security.permissionsOf(caller).isAllowed(DESCRIBE_TOPIC.on(topic))) {
+            return RegistryResponse.error(403, "Not authorized: this needs DESCRIBE on the topic " + topic + ".");
+        }
+        return BindingRequest.response(metadata.image().configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
     }
 }

@@ -51,7 +51,7 @@ public final class NodeRegistry implements AutoCloseable {
         view = new FollowingView(topic, copy, new CatchUpLoop(leader::catchUp), schemas);
         metrics = new RegistryMetrics(copy);
         service = new RegistryService(api, view, leader, parsers, metrics);
-        carrierHandler = new CarrierHandler(service);
+        carrierHandler = new CarrierHandler(service, cluster.metadata(), cluster.security());
     }
 
     public RegistryView view() {

@@ -53,9 +53,9 @@ final class BatchScan {
     private final ParsedSchemas parsedSchemas;
     private final boolean readsPayloads;
 
-    BatchScan(String topic, SchemaValidationConfig config, ParsedSchemas parsedSchemas) {
-        this.keys = new Requirement(topic, "key", config.key(), config.context());
-        this.values = new Requirement(topic, "value", config.value(), config.context());
+    BatchScan(SchemaValidationConfig config, ParsedSchemas parsedSchemas) {
+        this.keys = Requirement.of(config.key());
+        this.values = Requirement.of(config.value());
         this.parsedSchemas = parsedSchemas;
         this.readsPayloads =
                 config.key().level() == Level.PAYLOAD || config.value().level() == Level.PAYLOAD;

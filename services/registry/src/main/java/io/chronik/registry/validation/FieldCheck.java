@@ -1,9 +1,9 @@
 package io.chronik.registry.validation;
 
+import io.chronik.base.SchemaBinding.Strategy;
 import io.chronik.log.batch.RecordReader.Field;
 import io.chronik.metadata.config.SchemaValidationConfig.Level;
 import io.chronik.metadata.config.SchemaValidationConfig.Rule;
-import io.chronik.metadata.config.SchemaValidationConfig.Strategy;
 import io.chronik.registry.api.ParsedSchemas;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
@@ -30,21 +30,29 @@ final class FieldCheck {
     /// What a topic requires of its keys or values.
     ///
     /// @param part `key` or `value`
-    record Requirement(String topic, String part, Rule rule, String context) {
-        String topicSubject() {
-            return topic + "-" + part;
+    /// @param scope the subject or the context in which ids are looked up
+    record Requirement(Rule rule, String part, SubjectName scope) {
+        static Requirement of(Rule rule) {
+            return new Requirement(
+                    rule,
+                    rule.binding().part(),
+                    SubjectName.parse(rule.binding().scopeOfIds()));
+        }
+
+        boolean isByTopic() {
+            return rule.binding().strategy() == Strategy.TOPIC;
         }
 
         /// Whether schemas must be parsed, and their codecs run. Neither belongs on an event loop.
         boolean needsParsedSchema() {
-            return rule.level() == Level.PAYLOAD || (rule.level() == Level.ID && rule.strategy() != Strategy.TOPIC);
+            return rule.level() == Level.PAYLOAD || (rule.level() == Level.ID && !isByTopic());
         }
 
         /// Whether an event loop can afford the check.
         boolean isQuick(RegistryState state) {
             if (rule.level() == Level.OFF) return true;
             if (needsParsedSchema()) return false;
-            SubjectName subject = state.resolveAlias(new SubjectName(context, topicSubject()));
+            SubjectName subject = state.resolveAlias(scope);
             return state.subject(subject).versions().size() <= MAX_QUICK_VERSIONS;
         }
     }
@@ -140,13 +148,7 @@ final class FieldCheck {
 
     /// An alias can lead to another context, which has ids of its own.
     private String contextOfIds() {
-        return required.rule.strategy() == Strategy.TOPIC
-                ? subject(required.topicSubject()).context()
-                : required.context;
-    }
-
-    private SubjectName subject(String name) {
-        return state.resolveAlias(new SubjectName(required.context, name));
+        return state.resolveAlias(required.scope).context();
     }
 
     private String about(SchemaId id) {
@@ -169,7 +171,7 @@ final class FieldCheck {
         @Nullable
         Violation check(Envelope envelope, boolean truncated) throws InvalidPayloadException, InvalidSchemaException {
             // The subject comes first, so that a schema of another topic is not parsed.
-            boolean byTopic = required.rule.strategy() == Strategy.TOPIC;
+            boolean byTopic = required.isByTopic();
             List<Integer> path = byTopic ? List.of() : body(envelope).messagePath();
             if (!path.equals(registeredPath)) {
                 Violation violation = checkSubject(path);
@@ -192,17 +194,15 @@ final class FieldCheck {
         }
 
         private @Nullable Violation checkSubject(List<Integer> messagePath) throws InvalidSchemaException {
-            Optional<String> name = switch (required.rule.strategy()) {
-                case TOPIC -> Optional.of(required.topicSubject());
-                case RECORD -> parsed().recordName(messagePath);
-                case TOPIC_RECORD -> parsed().recordName(messagePath).map(record -> required.topic + "-" + record);
-            };
+            Optional<String> name = required.rule
+                    .binding()
+                    .subject(required.isByTopic() ? Optional.empty() : parsed().recordName(messagePath));
             if (name.isEmpty()) {
                 return new Violation(
                         FailureReason.WRONG_SUBJECT,
                         () -> about(id) + "has no record name, which the topic's subject name strategy needs.");
             }
-            SubjectName subject = subject(name.get());
+            SubjectName subject = state.resolveAlias(SubjectName.parse(name.get()));
             return isIn(state.subject(subject))
                     ? null
                     : new Violation(

@@ -57,7 +57,7 @@ public final class SchemaValidation implements BatchCheck.Source, ImageListener,
     private Entry entry(String topic, Map<String, String> configs, @Nullable Entry old) {
         ValidationReport report = old == null ? new ValidationReport(topic) : old.report;
         TopicValidator validator =
-                new TopicValidator(topic, SchemaValidationConfig.of(configs), registry.get(), threads.get(), report);
+                new TopicValidator(SchemaValidationConfig.of(topic, configs), registry.get(), threads.get(), report);
         return new Entry(configs, validator, report);
     }
 

@@ -48,13 +48,9 @@ final class TopicValidator implements BatchCheck {
     private final ValidationReport report;
 
     TopicValidator(
-            String topic,
-            SchemaValidationConfig config,
-            RegistryView registry,
-            ValidationThreads threads,
-            ValidationReport report) {
+            SchemaValidationConfig config, RegistryView registry, ValidationThreads threads, ValidationReport report) {
         this.rejects = config.rejects();
-        this.scan = new BatchScan(topic, config, registry.parsedSchemas());
+        this.scan = new BatchScan(config, registry.parsedSchemas());
         this.registry = registry;
         this.threads = threads;
         this.report = report;

@@ -209,7 +209,7 @@ class SchemaValidationTest {
         // Given
         Map<String, String> settings = Map.of(VALUES, "id");
         configure(settings);
-        BatchScan scan = new BatchScan("orders", SchemaValidationConfig.of(settings), registry.parsedSchemas());
+        BatchScan scan = new BatchScan(SchemaValidationConfig.of("orders", settings), registry.parsedSchemas());
         ByteBuffer batch = batch(value(id, PAYLOAD));
         assertThat(scan.passesQuickly(batch, registry.catchUp().join())).isTrue();
 

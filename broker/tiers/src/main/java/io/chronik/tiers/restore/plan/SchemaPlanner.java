@@ -5,6 +5,7 @@ import io.chronik.admin.schema.Subjects;
 import io.chronik.admin.schema.migration.Change;
 import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
+import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.config.SchemaValidationConfig;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +37,7 @@ public final class SchemaPlanner {
         this.backup = backup;
         this.existing = existing;
         this.existingById = existing.versions().stream().collect(Collectors.groupingBy(SchemaVersion::id));
-        this.validation = SchemaValidationConfig.of(topic.configs());
+        this.validation = SchemaValidationConfig.of(topic.origin().name(), topic.configs());
     }
 
     /// @throws InvalidRequestException if a subject of the new name gives one of the ids another meaning
@@ -89,7 +90,8 @@ public final class SchemaPlanner {
         return byContext.isEmpty()
                 ? List.of()
                 : byContext.getOrDefault(
-                        ":" + validation.context() + ":", byContext.firstEntry().getValue());
+                        ":" + validation.value().binding().context() + ":",
+                        byContext.firstEntry().getValue());
     }
 
     private boolean isOwn(String subject) {
@@ -98,7 +100,7 @@ public final class SchemaPlanner {
         return subject.startsWith(prefix)
                 && subject.indexOf('-', prefix.length()) < 0
                 && Stream.of(validation.key(), validation.value())
-                        .anyMatch(rule -> rule.strategy() == SchemaValidationConfig.Strategy.TOPIC_RECORD);
+                        .anyMatch(rule -> rule.binding().strategy() == SchemaBinding.Strategy.TOPIC_RECORD);
     }
 
     private List<String> otherMeanings() {

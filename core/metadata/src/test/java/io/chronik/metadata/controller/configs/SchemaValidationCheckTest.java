@@ -4,13 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.base.SchemaBinding;
+import io.chronik.base.SchemaBinding.Strategy;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.metadata.config.SchemaValidationConfig.Level;
 import io.chronik.metadata.config.SchemaValidationConfig.Rule;
-import io.chronik.metadata.config.SchemaValidationConfig.Strategy;
 import java.util.Map;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
@@ -37,12 +38,11 @@ class SchemaValidationCheckTest {
 
         SchemaValidationCheck.check(FINALIZED, Map.of(), own);
 
-        assertThat(SchemaValidationConfig.of(own))
+        assertThat(SchemaValidationConfig.of("t", own))
                 .isEqualTo(new SchemaValidationConfig(
-                        new Rule(Level.ID, Strategy.TOPIC_RECORD),
-                        new Rule(Level.PAYLOAD, Strategy.RECORD),
-                        true,
-                        ".staging"));
+                        new Rule(Level.ID, new SchemaBinding(".staging", "t", "key", Strategy.TOPIC_RECORD)),
+                        new Rule(Level.PAYLOAD, new SchemaBinding(".staging", "t", "value", Strategy.RECORD)),
+                        true));
     }
 
     @ParameterizedTest

@@ -1,13 +1,16 @@
 package io.chronik.sql.table.scan;
 
-import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.admin.schema.BoundSubjects;
 import io.chronik.admin.schema.ImpossibleIds;
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.admin.schema.ParsedSchemas;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
+import io.chronik.admin.schema.SchemaLookup;
+import io.chronik.admin.schema.SchemaLookups;
 import io.chronik.base.BoundedCache;
 import io.chronik.base.Cap;
 import io.chronik.protocol.AdminResults;
@@ -24,7 +27,6 @@ import io.chronik.sql.table.columns.ValueSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -44,13 +46,6 @@ public final class TopicSchemas {
 
     private static final Lookup UNKNOWN = new Lookup(null, "it is not in the registry");
 
-    private static final Cap MAX_CACHED_CHARS = Cap.of("sql.schemas.chars", 4 << 20, 1);
-
-    /// Shared by the queries of a process, which fetch the text with their own permissions. Guarded by itself.
-    private static final Map<SchemaSource, ParsedSchema> PARSED = new HashMap<>();
-
-    private static long cachedChars;
-
     /// A key or value that names a schema.
     record Payload(SchemaId id, ParsedSchema schema, Envelope.Body body) {
         /// As `chronik consume` shows it.
@@ -68,17 +63,21 @@ public final class TopicSchemas {
     private final LogReads reads;
     private final String topic;
     private final RegistryClient registry;
+    private final BoundSubjects subjects;
+    private final SchemaLookups reliedOn = new SchemaLookups(List.of());
     private final Map<RecordPart, Map<SchemaId, Lookup>> lookups =
             Map.of(RecordPart.KEY, new ConcurrentHashMap<>(), RecordPart.VALUE, new ConcurrentHashMap<>());
     private final Map<Message, Reader> readers = new ConcurrentHashMap<>();
     private final Map<SchemaId, Boolean> keySchemas = new ConcurrentHashMap<>();
     private final Set<LaterVersions.Basis> bases = ConcurrentHashMap.newKeySet();
     private final Map<LaterVersions.Basis, Boolean> checkedBases = new ConcurrentHashMap<>();
+    private final Map<SchemaLookup, Boolean> checkedLookups = new ConcurrentHashMap<>();
 
     // Guarded by this object's monitor.
     private final BoundedCache<Map.Entry<RecordPart, SchemaId>, Lookup> misses = new BoundedCache<>(MAX_MISSES);
     private final ImpossibleIds impossibleIds;
     private final LaterVersions laterVersions;
+    private final SchemaLookups.Check check;
 
     private volatile boolean wasDenied;
     private volatile @Nullable Boolean hasKeySubject;
@@ -93,7 +92,9 @@ public final class TopicSchemas {
         this.topic = topic;
         registry = reads.call(TopicSource::registry);
         impossibleIds = new ImpossibleIds(registry, System::currentTimeMillis);
-        laterVersions = new LaterVersions(registry, TopicSchemas::parse, pinned);
+        laterVersions = new LaterVersions(registry, topic, pinned);
+        subjects = laterVersions.subjects();
+        check = new SchemaLookups.Check(laterVersions);
     }
 
     /// Whether the principal was denied a schema.
@@ -117,19 +118,14 @@ public final class TopicSchemas {
         return new Payload(envelope.id(), schema, envelope.body(schema.type()));
     }
 
-    /// Keys are often binary numbers, which can look like a prefix. So a subject for keys must exist, or the schema
-    /// must be registered under its record's name.
     private boolean isKeySchema(SchemaId id) throws InvalidPayloadException {
-        if (hasKeySubject()) return true;
+        Boolean isKey = keySchemas.get(id);
+        if (isKey != null) return isKey;
         ParsedSchema schema = schema(RecordPart.KEY, id);
-        Boolean isRegistered = keySchemas.get(id);
-        if (isRegistered == null) {
-            isRegistered = ask(() -> laterVersions.usage(topic, RecordPart.KEY, id, schema.recordName(List.of())))
-                    .flatMap(usage -> usage)
-                    .isPresent();
-            keySchemas.put(id, isRegistered);
-        }
-        return isRegistered;
+        isKey = ask(() -> subjects.isKeySchema(id, schema)).orElse(false);
+        reliedOn.add(SchemaLookup.key(id, isKey));
+        keySchemas.put(id, isKey);
+        return isKey;
     }
 
     /// The reader of values, which stays the same during the query.
@@ -138,8 +134,8 @@ public final class TopicSchemas {
         Reader reader = readers.get(message);
         if (reader != null) return reader;
         ParsedSchema schema = schema(RecordPart.VALUE, id);
-        Optional<LaterVersions.Found> later =
-                ask(() -> laterVersions.of(topic, RecordPart.VALUE, id, schema, messagePath));
+        Optional<LaterVersions.Found> later = ask(() -> laterVersions.of(RecordPart.VALUE, id, schema, messagePath));
+        reliedOn.add(SchemaLookup.typed(RecordPart.VALUE, id, messagePath, later.orElse(LaterVersions.Found.NONE)));
         later.flatMap(LaterVersions.Found::basis).ifPresent(bases::add);
         TypedReader typed = schema.typedReader(
                 messagePath, later.map(LaterVersions.Found::versions).orElse(List.of()));
@@ -157,6 +153,17 @@ public final class TopicSchemas {
         return bases.stream()
                 .sorted(Comparator.comparing(LaterVersions.Basis::subject))
                 .toList();
+    }
+
+    /// All that the keys and values that were read depend on.
+    public List<SchemaLookup> lookups() {
+        return reliedOn.all();
+    }
+
+    /// Whether the principal gets the same answer.
+    public boolean isCurrent(SchemaLookup lookup) {
+        return checkedLookups.computeIfAbsent(
+                lookup, _ -> ask(() -> check.isCurrent(lookup)).orElse(false));
     }
 
     /// Whether the principal may read the subject, and it resolves records as it did on this basis.
@@ -202,11 +209,10 @@ public final class TopicSchemas {
         return lookup.schema();
     }
 
-    /// The newest schema of the subject that serializers use by default.
+    /// The newest schema of the subject that is named after the topic.
     Optional<SchemaId> latestId(RecordPart part) {
         try {
-            return reads.call(source -> source.registry().findLatest(part.subjectOf(topic)))
-                    .map(version -> new SchemaId.Id(version.id()));
+            return reads.call(_ -> subjects.latest(part)).map(version -> new SchemaId.Id(version.id()));
         } catch (Failure | KafkaException e) {
             failIfOutage(e);
             return Optional.empty();
@@ -226,7 +232,10 @@ public final class TopicSchemas {
         Lookup lookup = known.get(id);
         if (lookup == null) lookup = misses.get(Map.entry(part, id));
         if (lookup != null) return lookup;
-        if (reads.call(_ -> impossibleIds.contains(id))) return UNKNOWN;
+        if (reads.call(_ -> impossibleIds.contains(id))) {
+            reliedOn.add(SchemaLookup.impossible(id));
+            return UNKNOWN;
+        }
         lookup = fetch(part, id);
         if (lookup.schema() != null) known.put(id, lookup);
         else {
@@ -237,44 +246,27 @@ public final class TopicSchemas {
     }
 
     private Lookup fetch(RecordPart part, SchemaId id) {
-        String subject = part.subjectOf(topic);
         SchemaSource text;
         try {
-            text = reads.call(source ->
-                    source.registry().source(subject, source.registry().schemaUsedFor(id, subject)));
+            text = reads.call(_ -> subjects.source(part, id));
         } catch (Failure | KafkaException e) {
             failIfOutage(e);
             // A key that only looks like a prefix can name any schema.
             wasDenied |= isDenial(e) && (part == RecordPart.VALUE || hasKeySubject());
-            return RegistryError.hasStatus(e, 404) ? UNKNOWN : new Lookup(null, AdminResults.reason(e));
+            boolean isUnknown = RegistryError.hasStatus(e, 404);
+            reliedOn.add(SchemaLookup.missed(part, id, isUnknown));
+            return new Lookup(null, isUnknown ? "it is " + subjects.absence(part) : AdminResults.reason(e));
         }
+        reliedOn.add(SchemaLookup.found(part, id, text));
         try {
-            return new Lookup(parse(text), "");
+            return new Lookup(ParsedSchemas.of(text), "");
         } catch (Failure invalid) {
             return new Lookup(null, AdminResults.reason(invalid));
         }
     }
 
     private void failIfOutage(RuntimeException e) {
-        if (e instanceof Failure failure && RegistryConnection.isUnsupported(failure)) return;
-        if (RegistryError.of(e).filter(error -> error.status() < 500).isEmpty())
+        if (RegistryError.isOutage(e))
             throw new Failure("Cannot read the schemas of the topic " + topic + ": " + AdminResults.reason(e), e);
-    }
-
-    private static ParsedSchema parse(SchemaSource source) {
-        synchronized (PARSED) {
-            ParsedSchema schema = PARSED.get(source);
-            if (schema != null) return schema;
-            schema = RegistryClient.parse(source);
-            if (MAX_CACHED_CHARS.isReachedBy(cachedChars)) {
-                PARSED.clear();
-                cachedChars = 0;
-            }
-            cachedChars += source.text().length();
-            source.dependencies()
-                    .forEach(dependency -> cachedChars += dependency.text().length());
-            PARSED.put(source, schema);
-            return schema;
-        }
     }
 }

@@ -1,0 +1,109 @@
+package io.chronik.base;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/// Where the schema registry has the schemas of a topic's keys, or of its values. It follows from the topic's settings,
+/// and nothing else derives a subject from a topic's name. Any of the subjects can be an alias, which the registry
+/// resolves.
+///
+/// @param context starts with a dot
+/// @param baseName what the subjects are named after: the topic's name, unless [#BASE_NAME] is set
+/// @param part `key` or `value`
+public record SchemaBinding(String context, String baseName, String part, Strategy strategy) {
+    public static final String CONTEXT = "chronik.schema.validation.context";
+    public static final String BASE_NAME = "chronik.schema.subject.base";
+    public static final String DEFAULT_CONTEXT = ".";
+
+    /// The topic settings that a binding follows from.
+    public static final List<String> SETTINGS = List.of(
+            CONTEXT,
+            BASE_NAME,
+            "chronik.key.subject.name.strategy",
+            "confluent.key.subject.name.strategy",
+            "chronik.value.subject.name.strategy",
+            "confluent.value.subject.name.strategy");
+
+    /// How the subject is named, with the name of Confluent's class for it.
+    public enum Strategy {
+        TOPIC(".TopicNameStrategy"),
+        RECORD(".RecordNameStrategy"),
+        TOPIC_RECORD(".TopicRecordNameStrategy");
+
+        private final String classSuffix;
+
+        Strategy(String classSuffix) {
+            this.classSuffix = classSuffix;
+        }
+
+        /// Takes a valid value of Chronik's setting or of Confluent's.
+        public static Strategy parse(String value) {
+            for (Strategy strategy : values()) if (value.endsWith(strategy.classSuffix)) return strategy;
+            return valueOf(value.toUpperCase(Locale.ROOT).replace('-', '_'));
+        }
+    }
+
+    /// @param settings the topic's configs, each of which is valid
+    public static SchemaBinding ofKeys(String topic, Map<String, String> settings) {
+        return of(topic, "key", settings);
+    }
+
+    /// @param settings the topic's configs, each of which is valid
+    public static SchemaBinding ofValues(String topic, Map<String, String> settings) {
+        return of(topic, "value", settings);
+    }
+
+    private static SchemaBinding of(String topic, String part, Map<String, String> settings) {
+        String context = find(settings, CONTEXT).orElse(DEFAULT_CONTEXT);
+        return new SchemaBinding(
+                context.startsWith(".") ? context : "." + context,
+                find(settings, BASE_NAME).orElse(topic),
+                part,
+                find(settings, "chronik." + part + ".subject.name.strategy")
+                        .or(() -> find(settings, "confluent." + part + ".subject.name.strategy"))
+                        .map(Strategy::parse)
+                        .orElse(Strategy.TOPIC));
+    }
+
+    private static Optional<String> find(Map<String, String> settings, String name) {
+        return Optional.ofNullable(settings.get(name)).map(String::strip).filter(value -> !value.isEmpty());
+    }
+
+    /// The subject of [Strategy#TOPIC]. Like all subjects here, it has the prefix of a context other than the default.
+    public String topicSubject() {
+        return qualified(baseName + "-" + part);
+    }
+
+    /// The subject that a valid record's schema is registered under. Empty if that needs a name and it has none.
+    public Optional<String> subject(Optional<String> recordName) {
+        return subject(strategy, recordName);
+    }
+
+    private Optional<String> subject(Strategy by, Optional<String> recordName) {
+        return switch (by) {
+            case TOPIC -> Optional.of(topicSubject());
+            case RECORD -> recordName.map(this::qualified);
+            case TOPIC_RECORD -> recordName.map(name -> qualified(baseName + "-" + name));
+        };
+    }
+
+    /// The subjects in which readers look for a schema, in order. Without validation, a producer can use any strategy.
+    public List<String> subjectsToRead(Optional<String> recordName) {
+        return Stream.of(strategy, Strategy.TOPIC, Strategy.TOPIC_RECORD, Strategy.RECORD)
+                .flatMap(by -> subject(by, recordName).stream())
+                .distinct()
+                .toList();
+    }
+
+    /// The subject or the context to look up an id in. A subject's alias can lead to a context with ids of its own.
+    public String scopeOfIds() {
+        return strategy == Strategy.TOPIC ? topicSubject() : ":" + context + ":";
+    }
+
+    private String qualified(String name) {
+        return context.equals(DEFAULT_CONTEXT) ? name : ":" + context + ":" + name;
+    }
+}
