@@ -28,7 +28,7 @@ final class IcebergMetrics {
                 "chronik_iceberg_error_records", "Records that were written with a reason in `_error`.", "topic");
         var missed = families.gauge(
                 "chronik_iceberg_missed_offsets",
-                "Offsets that were deleted or compacted before the table had them.",
+                "Offsets that were deleted, compacted or skipped before the table had them.",
                 "topic");
         var failures = families.counter(
                 "chronik_iceberg_failures", "Failed attempts to write or maintain the table.", "topic");

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.cache.CachedTable;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.state.LogOrigin;
@@ -12,7 +13,6 @@ import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryResponse;
-import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.copies.query.IcebergFiles;
 import io.chronik.sql.copies.query.QueryCopies;
@@ -159,7 +159,7 @@ class QueriedTableTest {
         t.topics.create("t", 2);
         produce(1, 4, 5);
         var epochs = t.epochs;
-        t.epochs = List.of(epochs.getFirst(), new LeaderLog.EpochStart(1, 1));
+        t.epochs = List.of(epochs.getFirst(), new EpochStart(1, 1));
         assertUses(0, ROWS);
 
         t.epochs = epochs;

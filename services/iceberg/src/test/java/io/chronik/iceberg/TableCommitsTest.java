@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.catalog.StoreCatalog;
 import io.chronik.iceberg.commit.Committer;
 import io.chronik.iceberg.state.Head;
@@ -13,7 +14,7 @@ import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
-import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -132,7 +133,7 @@ class TableCommitsTest {
         t.commit("{'n':1}", "{'n':2}");
         SourceTopic first = t.topic;
 
-        t.epochs = List.of(new LeaderLog.EpochStart(0, 0), new LeaderLog.EpochStart(1, 1));
+        t.epochs = List.of(new EpochStart(0, 0), new EpochStart(1, 1));
         assertThatThrownBy(t::round).isInstanceOf(TableStopped.class).hasMessageContaining("truncated");
         t.epochs = t.epochs.subList(0, 1);
 
@@ -167,7 +168,7 @@ class TableCommitsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aPartitionsFirstRecordsAreMissedOnlyIfItIsYoungerThanTheTable(boolean isAdded) {
-        var first = new LeaderLog(0, 0, 0, 0, 0, 0, -1, t.epochs);
+        var first = LeaderLogs.of(0, 0, 0, 0, 0, -1, t.epochs);
         t.committer.round(
                 new SourceTopic("t", t.topic.id(), isAdded ? 1 : 2, false, true),
                 TableSettings.of("t", Map.of()),

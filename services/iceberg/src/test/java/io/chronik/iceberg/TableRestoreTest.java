@@ -3,12 +3,13 @@ package io.chronik.iceberg;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.ResumePlan;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
-import io.chronik.sql.copies.plan.LeaderLog;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,7 @@ class TableRestoreTest {
     }
 
     private List<String> resume(long endOffset, Map<Integer, Long> offsets) {
-        var log = new LeaderLog(0, t.epochs.getLast().epoch(), 0, endOffset, endOffset, 0, t.cleanEndOffset, t.epochs);
+        var log = t.logOf(new OffsetRange(0, 0, endOffset));
         return t.committer.resume(
                 TableSettings.of("t", t.settings),
                 t.version().state().source(),
@@ -91,7 +92,7 @@ class TableRestoreTest {
         assertThat(t.version().state().format()).isOne();
         t.allowsFormat2 = true;
         restore("first", "second", 1);
-        t.epochs = List.of(new LeaderLog.EpochStart(RecoveryPlanner.EPOCH_SKIP, 1));
+        t.epochs = List.of(new EpochStart(RecoveryPlanner.EPOCH_SKIP, 1));
         commit(3, 4);
         commit(5);
         assertRows(1, 2, 3, 4, 5);
@@ -131,7 +132,7 @@ class TableRestoreTest {
     void aTruncatedOrRecreatedTopicIsResumed() {
         commit(1, 2);
         t.topics.create("t", 2);
-        t.epochs = List.of(new LeaderLog.EpochStart(0, 0), new LeaderLog.EpochStart(1, 1));
+        t.epochs = List.of(new EpochStart(0, 0), new EpochStart(1, 1));
         assertThatThrownBy(() -> commit(1, 3, 4)).hasMessageContaining("iceberg resume");
         assertThat(resume(3, Map.of())).singleElement().asString().contains("continues at 1");
         t.round();
@@ -145,10 +146,22 @@ class TableRestoreTest {
     }
 
     @Test
+    void aTopicThatIsUndeletedUnderAnotherNameAndThenItsOwnContinuesItsTable() {
+        commit(1, 2);
+        t.formerIds = List.of(t.topic.id());
+        t.topic = t.topics.create("t", 2);
+
+        commit(1, 2, 3);
+        commit(4);
+
+        assertRows(1, 2, 3, 4);
+    }
+
+    @Test
     void aClusterThatKeepsItsIdStopsATableThatHasMissedARestore() {
         commit(1, 2, 3);
         restore("first", "first", 1, 4);
-        t.epochs = List.of(new LeaderLog.EpochStart(2 * RecoveryPlanner.EPOCH_SKIP, 2));
+        t.epochs = List.of(new EpochStart(2 * RecoveryPlanner.EPOCH_SKIP, 2));
 
         assertThatThrownBy(() -> commit(5)).hasMessageContaining("iceberg resume");
     }
@@ -168,14 +181,14 @@ class TableRestoreTest {
         commit(1, 2, 3);
         if (hasTableSeenIt) {
             t.topics.create("t", 2);
-            t.epochs = List.of(new LeaderLog.EpochStart(0, 0), new LeaderLog.EpochStart(1, 1));
+            t.epochs = List.of(new EpochStart(0, 0), new EpochStart(1, 1));
             assertThatThrownBy(() -> commit(1, 4)).hasMessageContaining("iceberg resume");
         } else {
             completeMs = Long.MAX_VALUE;
         }
 
         restore("first", "second", 1, 4);
-        t.epochs = List.of(new LeaderLog.EpochStart(RecoveryPlanner.EPOCH_SKIP, 2));
+        t.epochs = List.of(new EpochStart(RecoveryPlanner.EPOCH_SKIP, 2));
 
         assertThatThrownBy(() -> commit(5)).hasMessageContaining("iceberg resume");
         resume(3, Map.of(0, 1L));

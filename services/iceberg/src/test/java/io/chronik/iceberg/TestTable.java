@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.call.Write;
@@ -22,6 +23,7 @@ import io.chronik.iceberg.state.TableVersion;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.replication.WallClock;
 import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
 import io.chronik.sql.protocol.QueryLimits;
 import java.io.IOException;
 import java.net.URL;
@@ -49,8 +51,10 @@ final class TestTable implements CommitContext, AutoCloseable {
     final Map<String, String> settings = new HashMap<>();
     final Committer committer = new Committer(this);
     SourceTopic topic = topics.create("t", 2);
-    List<LeaderLog.EpochStart> epochs = List.of(new LeaderLog.EpochStart(0, 0));
+    List<EpochStart> epochs = List.of(new EpochStart(0, 0));
     long cleanEndOffset = -1;
+    List<OffsetRange> skips = List.of();
+    List<Uuid> formerIds = List.of();
     String clusterId = "first";
     Optional<LogOrigin.Restore> restore = Optional.empty();
     long retentionAheadMs;
@@ -95,17 +99,16 @@ final class TestTable implements CommitContext, AutoCloseable {
 
     Map<Integer, LeaderLog> logs() {
         return topics.ranges(topic, topic.partitions()).stream()
-                .collect(Collectors.toMap(
-                        OffsetRange::partition,
-                        range -> new LeaderLog(
-                                range.partition(),
-                                0,
-                                range.start(),
-                                range.end(),
-                                range.end(),
-                                0,
-                                cleanEndOffset,
-                                epochs)));
+                .collect(Collectors.toMap(OffsetRange::partition, this::logOf));
+    }
+
+    LeaderLog logOf(OffsetRange range) {
+        LeaderLog log =
+                LeaderLogs.of(range.partition(), range.start(), range.end(), range.end(), 0, cleanEndOffset, epochs);
+        for (OffsetRange skip : skips)
+            if (skip.partition() == range.partition()) log = LeaderLogs.skipping(log, skip.start(), skip.end());
+        log = LeaderLogs.restoredTo(log, restore.map(known -> known.endOffsets().get(range.partition())));
+        return LeaderLogs.ofTopic(log, topic.id(), formerIds);
     }
 
     TableVersion version() {

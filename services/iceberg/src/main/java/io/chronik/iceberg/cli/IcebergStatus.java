@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Show the state, size and lag of Iceberg tables.",
             "LAG counts the committed offsets that a table lacks, ERRORS the records that were written with an _error,"
-                    + " and MISSED the offsets that were deleted or compacted before the table had them."
+                    + " and MISSED the offsets that were deleted, compacted or skipped before the table had them."
         },
         footer = {"", "Examples:", "  chronik iceberg status", "  chronik iceberg status orders -o json"})
 final class IcebergStatus extends ConnectedCommand {

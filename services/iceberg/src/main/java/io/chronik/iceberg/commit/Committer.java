@@ -54,7 +54,7 @@ public final class Committer {
         return inSession(settings.table(), sourceOf(topic, settings), table -> {
             TableVersion before = table.open(settings);
             version = before;
-            requireSameLog(before.state(), topic);
+            requireSameLog(before.state(), topic, logs);
             // First, so that rounds which keep failing do not fill the store.
             if (++roundsSinceSweep >= ROUNDS_PER_SWEEP) sweep(table, settings);
             return new Round(table, settings, before, logs.get()).run(topic);
@@ -73,8 +73,9 @@ public final class Committer {
                 TableKeys.location(node.catalog().store().url(), settings.table()));
     }
 
-    private void requireSameLog(TableState state, SourceTopic topic) {
-        if (!state.topicId().equals(topic.id()))
+    private void requireSameLog(TableState state, SourceTopic topic, Supplier<Map<Integer, LeaderLog>> logs) {
+        if (!state.topicId().equals(topic.id())
+                && !state.isOfTopic(topic.id(), logs.get().values()))
             throw TableStopped.resumable(
                     "the topic was created again or restored, and the table has the records of the earlier one (topic id "
                             + state.topicId() + ")");

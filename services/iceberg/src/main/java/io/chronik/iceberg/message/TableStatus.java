@@ -9,7 +9,7 @@ import java.util.Optional;
 /// @param location the URL of its directory; empty until it exists
 /// @param lagOffsets committed offsets that the table lacks; empty while that is unknown
 /// @param errorRecords records that were written with a reason in the column `_error`
-/// @param missedOffsets offsets that were deleted or compacted before the table had them
+/// @param missedOffsets offsets that were deleted, compacted or skipped before the table had them
 /// @param problem why it is failing or stopped, as a clause
 /// @param notes sentences about the table's contents
 public record TableStatus(

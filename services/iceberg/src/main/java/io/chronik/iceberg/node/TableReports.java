@@ -143,7 +143,7 @@ final class TableReports {
 
     static String missed(Progress progress) {
         return progress.missedOffsets()
-                + " offsets were deleted or compacted before the table had them, most recently at "
+                + " offsets were deleted, compacted or skipped before the table had them, most recently at "
                 + Instant.ofEpochMilli(progress.missedMs()) + ".";
     }
 }

@@ -1,15 +1,19 @@
 package io.chronik.iceberg.state;
 
+import io.chronik.api.history.Fate;
+import io.chronik.api.history.LogPosition;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.sql.copies.plan.LeaderLog;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /// How far a table has a partition, and what identifies the log that it was read from.
 ///
 /// @param originOffset the last offset below the high watermark then. Markers up to there decided the transactions.
 /// @param originEpoch the leader epoch of that offset, or -1
 /// @param last the last record that was read. A restored log can repeat offsets and epochs with other records.
-/// @param compactedEnd below this offset, compaction preceded the table or has been counted
+/// @param compactedEnd below this offset, compaction and skips preceded the table or have been counted
 public record Position(
         long endOffset, long originOffset, int originEpoch, Optional<Fingerprint> last, long compactedEnd) {
     /// Of a partition that is younger than the table, which needs all its records.
@@ -26,19 +30,26 @@ public record Position(
         return new Position(log.startOffset(), -1, -1, Optional.empty(), log.highWatermark());
     }
 
-    /// Whether the log has lost records that the table has. What replaces them has a later epoch, while compaction can
-    /// make an offset seem to have an earlier one.
+    /// Whether the log has lost records that the table has. A restored copy of the data directories can be shorter
+    /// within the same leader epoch, which [Fate] takes for an outdated response.
     public boolean isAheadOf(LeaderLog log) {
-        return originOffset >= log.highWatermark() || isReplacedIn(log);
+        return originOffset >= log.highWatermark() || divergenceIn(log).isPresent();
     }
 
-    private boolean isReplacedIn(LeaderLog log) {
-        return originEpoch >= 0 && log.epochAt(originOffset) > originEpoch;
+    /// The offset from which the log has other records, if the leader epochs show one.
+    OptionalLong divergenceIn(LeaderLog log) {
+        if (isDiverged() || originEpoch == LogPosition.NO_EPOCH) return OptionalLong.empty();
+        return switch (log.fateOf(originOffset + 1, originEpoch, endOffset, 0)) {
+            // A table keeps its rows whatever the log removes.
+            case Fate.Continues _, Fate.Removed _, Fate.Renamed _ -> OptionalLong.empty();
+            case Fate.Diverged(LogPosition at) -> OptionalLong.of(at.offset());
+            case Fate.OtherTopic _ -> OptionalLong.of(log.startOffset());
+        };
     }
 
     /// Remembers a truncation that the leader epochs show, because a restore hides them.
     Position noting(LeaderLog log) {
-        return !isStopped() && isReplacedIn(log)
+        return !isStopped() && divergenceIn(log).isPresent()
                 ? new Position(endOffset, TRUNCATED, originEpoch, last, compactedEnd)
                 : this;
     }
@@ -71,15 +82,36 @@ public record Position(
     /// Whether exactly one restore lies between this position and the log, judging by the leader epochs that each
     /// skips.
     boolean isOneRestoreBefore(LeaderLog log, long restoredEnd) {
-        int epoch = log.epochAt(restoredEnd) < 0 ? log.leaderEpoch() : log.epochAt(restoredEnd);
+        int known = log.facts().leader().epochAt(restoredEnd);
+        int epoch = known == LogPosition.NO_EPOCH ? log.leaderEpoch() : known;
         return restoredEnd >= log.startOffset()
                 && Math.round((double) (epoch - originEpoch) / RecoveryPlanner.EPOCH_SKIP) == 1;
     }
 
-    /// How many offsets were deleted or compacted before the table had them.
+    /// How many offsets were deleted, compacted or skipped before the table had them.
     public long missedIn(LeaderLog log) {
         long start = Math.max(endOffset, log.startOffset());
-        return start - endOffset + Math.max(0, log.cleanEndOffset() - Math.max(start, compactedEnd));
+        long compacted = Math.max(0, log.cleanEndOffset() - Math.max(start, compactedEnd));
+        long skipped = unreadSkips(log).stream()
+                .mapToLong(skip -> skip.toOffset() - skip.fromOffset())
+                .sum();
+        return start - endOffset + compacted + skipped;
+    }
+
+    private List<Fate.Range> unreadSkips(LeaderLog log) {
+        return skipsIn(log, Math.max(Math.max(endOffset, compactedEnd), log.cleanEndOffset()));
+    }
+
+    /// The damaged ranges that the log has given up, from `startOffset` on.
+    static List<Fate.Range> skipsIn(LeaderLog log, long startOffset) {
+        return switch (log.fateOf(log.highWatermark(), LogPosition.NO_EPOCH, startOffset, 0)) {
+            case Fate.Removed removed -> removed.skipped();
+            case Fate.Continues _, Fate.Diverged _, Fate.Renamed _, Fate.OtherTopic _ -> List.of();
+        };
+    }
+
+    static long endOf(List<Fate.Range> skips) {
+        return skips.stream().mapToLong(Fate.Range::toOffset).max().orElse(0);
     }
 
     /// The position once those have been counted.
@@ -91,7 +123,7 @@ public record Position(
                         originOffset,
                         originEpoch,
                         last,
-                        Math.max(compactedEnd, log.cleanEndOffset()));
+                        Math.max(Math.max(compactedEnd, log.cleanEndOffset()), endOf(unreadSkips(log))));
     }
 
     public long lagIn(LeaderLog log) {
@@ -99,7 +131,8 @@ public record Position(
     }
 
     public Position advanced(LeaderLog log, long newEndOffset, Optional<Fingerprint> newLast) {
-        long origin = log.highWatermark() - 1;
-        return new Position(newEndOffset, origin, log.epochAt(origin), newLast.or(() -> last), compactedEnd);
+        LogPosition origin = log.facts().positionAt(log.highWatermark());
+        return new Position(
+                newEndOffset, origin.offset() - 1, origin.leaderEpoch(), newLast.or(() -> last), compactedEnd);
     }
 }

@@ -100,11 +100,14 @@ public record Progress(
     /// The offsets for which an append table has exactly the committed records of this log. It can be empty.
     public OffsetRange exactRangeIn(LeaderLog log) {
         Position position = of(log);
+        // An older state of the log, as a restore brings back, can have an earlier epoch at the origin.
         boolean isSameLog = log.cleanEndOffset() < 0
-                && position.originOffset() < log.highWatermark()
-                && log.epochAt(position.originOffset()) == position.originEpoch();
+                && !position.isAheadOf(log)
+                && log.facts().leader().epochAt(position.originOffset()) >= position.originEpoch();
+        // The table keeps the rows of skipped records, and of transactions that a skip has aborted.
+        long skipsEnd = Position.endOf(Position.skipsIn(log, 0));
         return new OffsetRange(log.partition(), 0, isSameLog ? position.endOffset() : 0)
-                .from(Math.max(log.startOffset(), exactStart(log.partition(), position)));
+                .from(Math.max(Math.max(log.startOffset(), skipsEnd), exactStart(log.partition(), position)));
     }
 
     private long exactStart(int partition, Position position) {
@@ -135,7 +138,7 @@ public record Progress(
             if (needsAll && missed > 0)
                 throw TableStopped.resumable(
                         "records of partition " + log.partition() + " from offset " + position.endOffset()
-                                + " on were deleted or compacted before the table had them, so it may lack updates and deletes");
+                                + " on were deleted, compacted or skipped before the table had them, so it may lack updates and deletes");
             next.put(log.partition(), position.skippingMissed(log));
             // Another replica can still have the records that this one has compacted or deleted.
             long missedEnd =

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 
 /// Where a stopped table continues. In doubt, it repeats records rather than skip any. Pure.
@@ -18,7 +19,7 @@ public record ResumePlan(Progress progress, List<String> effects) {
     /// @param chosen the operator's offsets, by partition
     public static ResumePlan of(
             TableState state, LogOrigin origin, Collection<LeaderLog> logs, Map<Integer, Long> chosen, long nowMs) {
-        boolean isNewTopic = !state.topicId().equals(origin.topicId());
+        boolean isNewTopic = !state.isOfTopic(origin.topicId(), logs);
         Progress before = isNewTopic
                 ? state.progress().with(Lineage.of(origin, Map.of()))
                 : state.progress().in(origin, logs);
@@ -41,7 +42,7 @@ public record ResumePlan(Progress progress, List<String> effects) {
             if (state.source().isLatest() && position.missedIn(log) > 0)
                 effects.add(
                         "Partition " + log.partition() + " continues although " + position.missedIn(log)
-                                + " offsets were deleted or compacted. Rows that they updated or deleted may stay as they are.");
+                                + " offsets were deleted, compacted or skipped. Rows that they updated or deleted may stay as they are.");
         }
         if (!unused.isEmpty())
             throw new Failure("the partitions " + unused.keySet()
@@ -66,15 +67,12 @@ public record ResumePlan(Progress progress, List<String> effects) {
     }
 
     private static Restart afterTruncation(Position position, LeaderLog log) {
-        if (position.isDiverged() || position.originEpoch() < 0 || log.leaderEpoch() <= position.originEpoch())
+        OptionalLong divergence = position.divergenceIn(log);
+        if (divergence.isEmpty())
             return new Restart(
                     log.startOffset(),
                     "the start of the log, because it is unknown where the records begin to differ. Records that the table already has are written again, unless you set --offset");
-        long end = log.epochs().stream()
-                .filter(start -> start.epoch() > position.originEpoch())
-                .mapToLong(LeaderLog.EpochStart::offset)
-                .findFirst()
-                .orElse(log.highWatermark());
+        long end = divergence.getAsLong();
         return new Restart(
                 Math.min(position.endOffset(), end), "because the leader epochs show a truncation at " + end);
     }

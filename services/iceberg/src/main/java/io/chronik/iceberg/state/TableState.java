@@ -1,6 +1,10 @@
 package io.chronik.iceberg.state;
 
+import io.chronik.api.history.Fate;
+import io.chronik.api.history.LogPosition;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.sql.copies.plan.LeaderLog;
+import java.util.Collection;
 import org.apache.kafka.common.Uuid;
 
 /// What a table records about itself, in a property that changes together with its snapshot.
@@ -70,6 +74,18 @@ public record TableState(int format, Source source, long commit, long records, P
     /// Of the topic that its positions refer to.
     public Uuid topicId() {
         return progress.lineage().map(Lineage::topicId).orElse(source.topicId());
+    }
+
+    /// Whether its positions refer to this topic, which may have been undeleted under other names and ids since.
+    public boolean isOfTopic(Uuid presentId, Collection<LeaderLog> logs) {
+        return topicId().equals(presentId) || logs.stream().anyMatch(this::isOfTopicOf);
+    }
+
+    private boolean isOfTopicOf(LeaderLog log) {
+        return switch (Fate.of(new LogPosition(topicId(), log.partition(), 0, LogPosition.NO_EPOCH), log.facts())) {
+            case Fate.Continues _, Fate.Diverged _, Fate.Removed _, Fate.Renamed _ -> true;
+            case Fate.OtherTopic _ -> false;
+        };
     }
 
     /// Whether its positions refer to this log, and not to one before a restore or a deletion.

@@ -42,7 +42,7 @@ const COLUMNS = [
 const Problems = ({ table, state, problem, missedOffsets }) => [
   problem && Notice(state === "stopped" ? "bad" : "warn", oneLine(`${table} is ${state}: ${problem}`)),
   missedOffsets > 0 &&
-    Notice("warn", `${table} lacks ${some(missedOffsets, "offset")} that the topic had already deleted or compacted.`),
+    Notice("warn", `${table} lacks ${some(missedOffsets, "offset")} that the topic had already removed.`),
 ];
 
 function Connection({ table }) {

@@ -3,9 +3,11 @@ package io.chronik.iceberg.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,8 +25,8 @@ class ProgressTest {
     }
 
     private static LeaderLog log(int partition, long startOffset, long endOffset, long cleanEndOffset, int epoch) {
-        List<LeaderLog.EpochStart> epochs = List.of(new LeaderLog.EpochStart(epoch, 0));
-        return new LeaderLog(partition, epoch, startOffset, endOffset, endOffset, endOffset, cleanEndOffset, epochs);
+        List<EpochStart> epochs = List.of(new EpochStart(epoch, 0));
+        return LeaderLogs.of(partition, startOffset, endOffset, endOffset, endOffset, cleanEndOffset, epochs);
     }
 
     @Test
@@ -54,7 +56,7 @@ class ProgressTest {
     void aTableThatNeedsAllRecordsStopsAtAMissedOne() {
         assertThat(AT_TEN.following(List.of(log(0, 10, 20)), true, NOW_MS)).isEqualTo(AT_TEN);
         assertThatThrownBy(() -> AT_TEN.following(List.of(log(0, 11, 20)), true, NOW_MS))
-                .hasMessageContaining("from offset 10 on were deleted or compacted");
+                .hasMessageContaining("from offset 10 on were deleted, compacted or skipped");
     }
 
     @Test
@@ -62,6 +64,35 @@ class ProgressTest {
         for (LeaderLog log : List.of(log(0, 0, 9), log(0, 0, 20, -1, 2)))
             assertThatThrownBy(() -> AT_TEN.following(List.of(log), false, NOW_MS))
                     .hasMessageContaining("the table is ahead of the log");
+    }
+
+    @Test
+    void aRestoredLogContinuesATableOnlyUpToItsRestoredEnd() {
+        LeaderLog log = LeaderLogs.restoredTo(log(0, 0, 50, -1, 10_000), Optional.of(10L));
+
+        assertThat(new Position(10, 9, 0, Optional.empty(), 0).isAheadOf(log)).isFalse();
+        assertThat(new Position(11, 10, 0, Optional.empty(), 0).isAheadOf(log)).isTrue();
+    }
+
+    @Test
+    void skippedRecordsCountOnceAsMissedUnlessTheTableHasThem() {
+        List<LeaderLog> logs = List.of(LeaderLogs.skipping(log(0, 0, 20), 8, 13));
+
+        Progress next = AT_TEN.following(logs, false, NOW_MS);
+
+        assertThat(next.missedOffsets()).isEqualTo(3);
+        assertThat(next.following(logs, true, NOW_MS + 1)).isEqualTo(next);
+        assertThatThrownBy(() -> AT_TEN.following(logs, true, NOW_MS)).hasMessageContaining("skipped");
+    }
+
+    @Test
+    void queriesGetNoRowsFromBeforeASkip() {
+        Progress exact =
+                new Progress(AT_TEN.positions(), 0, 0, Optional.empty(), Optional.empty(), Optional.of(Map.of(0, 0L)));
+
+        assertThat(exact.exactRangeIn(log(0, 0, 20)).start()).isZero();
+        assertThat(exact.exactRangeIn(LeaderLogs.skipping(log(0, 0, 20), 3, 5)).start())
+                .isEqualTo(5);
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class BucketPlanner {
         long end = 0;
         for (CopyFile object : objects) {
             // An overlap comes from an upload that completed after its node had lost the leadership.
-            if (!log.continues(object) || object.start() < end) wrong.add(object);
+            if (!log.hasRecordsOf(object) || object.start() < end) wrong.add(object);
             else end = object.end();
         }
         return wrong;

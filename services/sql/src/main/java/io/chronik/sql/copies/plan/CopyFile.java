@@ -16,7 +16,7 @@ public record CopyFile(
     private static final String VERSION = "v2";
 
     private static final Pattern NAME = Pattern.compile("(\\d{19})-(\\d{19})-" + VERSION
-            + "-(\\d+)-(\\d+)-([0-9a-f]+)-([0-9a-f]+)-(\\d+)-(\\d+)-(\\d+)-([0-9a-f]+)\\.parquet");
+            + "-(\\d+)-(\\d+)-([0-9a-f]+)-([0-9a-f]+)-(\\d+)-(\\d+)-(\\d+)-([0-9a-f]+)(?:-l(\\d+))?\\.parquet");
 
     /// Empty unless `name` is exactly what [#name] returns for some file.
     public static Optional<CopyFile> parse(String name) {
@@ -29,7 +29,8 @@ public record CopyFile(
                     new Origin(
                             Long.parseLong(parts.group(3)),
                             Integer.parseInt(parts.group(4)) - 1,
-                            Long.parseUnsignedLong(parts.group(5), 16)),
+                            Long.parseUnsignedLong(parts.group(5), 16),
+                            parts.group(11) == null ? 0 : Integer.parseInt(parts.group(11))),
                     Long.parseUnsignedLong(parts.group(6), 16),
                     Long.parseLong(parts.group(7)),
                     Long.parseLong(parts.group(8)),
@@ -41,10 +42,11 @@ public record CopyFile(
         }
     }
 
+    /// Losses are recorded from metadata version 10 on, so no earlier release meets a name with their count.
     public String name() {
         return String.format(
                 Locale.ROOT,
-                "%019d-%019d-%s-%d-%d-%x-%x-%d-%d-%d-%x.parquet",
+                "%019d-%019d-%s-%d-%d-%x-%x-%d-%d-%d-%x%s.parquet",
                 start,
                 end,
                 VERSION,
@@ -55,7 +57,8 @@ public record CopyFile(
                 records,
                 logBytes,
                 sizeBytes,
-                crc32c);
+                crc32c,
+                origin.lossCount() == 0 ? "" : "-l" + origin.lossCount());
     }
 
     public boolean overlaps(long otherStart, long otherEnd) {

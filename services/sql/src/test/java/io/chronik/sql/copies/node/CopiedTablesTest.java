@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.host.files.FileHarm;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.space.DiskSpace;
@@ -14,6 +15,7 @@ import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.ParquetSql;
 import io.chronik.sql.copies.disk.TopicFiles;
 import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
 import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.copies.query.IcebergFiles;
 import io.chronik.sql.copies.query.QueryCopies;
@@ -80,12 +82,12 @@ class CopiedTablesTest {
         Leadership leadership = new Leadership() {
             @Override
             public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
-                var epochs = List.of(new LeaderLog.EpochStart(0, 0));
+                var epochs = List.of(new EpochStart(0, 0));
                 return topics.ranges(topic, partitions).stream()
                         .collect(Collectors.toMap(
                                 OffsetRange::partition,
-                                all -> new LeaderLog(
-                                        all.partition(), 0, all.start(), all.end(), all.end(), all.end(), -1, epochs)));
+                                all -> LeaderLogs.of(
+                                        all.partition(), all.start(), all.end(), all.end(), all.end(), -1, epochs)));
             }
 
             @Override

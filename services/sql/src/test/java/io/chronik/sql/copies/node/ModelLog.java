@@ -2,11 +2,14 @@ package io.chronik.sql.copies.node;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.history.Fate;
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.child.WrittenFile;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.FileContents;
 import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
 import io.chronik.sql.table.ColumnFacts;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.TableColumn;
@@ -30,13 +33,14 @@ final class ModelLog implements CopyWriter {
     /// The committed records, as `key=value`, by offset.
     private final NavigableMap<Long, String> records = new TreeMap<>();
 
-    private final List<LeaderLog.EpochStart> epochs = new ArrayList<>(List.of(new LeaderLog.EpochStart(0, 0)));
+    private final List<EpochStart> epochs = new ArrayList<>(List.of(new EpochStart(0, 0)));
     private final long[] cleanEnds = new long[3];
     /// A replica that was filled from a compacted leader lacks records although it has not compacted them itself.
     private final long[] receivedEnds = new long[3];
     /// The offset of each committed transaction's record, by the offset of its marker.
     private final NavigableMap<Long, Long> transactions = new TreeMap<>();
 
+    private final List<Fate.Range> skips = new ArrayList<>();
     private final boolean isCompacted;
     private long openOffset = -1;
     private long start;
@@ -93,7 +97,7 @@ final class ModelLog implements CopyWriter {
         }
         int epoch = epochs.getLast().epoch() + 1;
         epochs.removeIf(each -> each.offset() >= end);
-        epochs.add(new LeaderLog.EpochStart(epoch, end));
+        epochs.add(new EpochStart(epoch, end));
     }
 
     /// An unclean election. A transaction that loses its marker is aborted.
@@ -109,16 +113,20 @@ final class ModelLog implements CopyWriter {
         elect();
     }
 
+    /// Gives up a damaged offset. If that has a marker, its transaction is aborted.
+    void skip() {
+        if (start >= stable()) return;
+        long offset = random.nextLong(start, stable());
+        records.remove(offset);
+        Optional.ofNullable(transactions.remove(offset)).ifPresent(records::remove);
+        skips.add(new Fate.Range(offset, offset + 1));
+    }
+
     LeaderLog state() {
-        return new LeaderLog(
-                0,
-                epochs.getLast().epoch(),
-                start,
-                stable(),
-                end,
-                sealedEnd,
-                isCompacted ? cleanEnds[leader] : -1,
-                List.copyOf(epochs));
+        LeaderLog log = LeaderLogs.of(
+                0, start, stable(), end, sealedEnd, isCompacted ? cleanEnds[leader] : -1, List.copyOf(epochs));
+        for (Fate.Range skip : skips) log = LeaderLogs.skipping(log, skip.fromOffset(), skip.toOffset());
+        return log;
     }
 
     /// What a consumer gets from the leader, as `offset key=value`.

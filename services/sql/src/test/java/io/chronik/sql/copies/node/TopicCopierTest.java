@@ -339,7 +339,7 @@ class TopicCopierTest {
     }
 
     private void changeLog() {
-        switch (random.nextInt(14)) {
+        switch (random.nextInt(15)) {
             case 0 -> log.truncate();
             case 1 -> log.elect();
             case 2 -> log.deleteRecords();
@@ -347,6 +347,7 @@ class TopicCopierTest {
             case 5, 6 -> log.roll();
             case 7, 8 -> log.beginOrCommit();
             case 9 -> log.layout++;
+            case 10 -> log.skip();
             default -> log.append();
         }
     }

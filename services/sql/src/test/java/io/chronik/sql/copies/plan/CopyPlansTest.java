@@ -2,6 +2,7 @@ package io.chronik.sql.copies.plan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.api.history.LeaderState.EpochStart;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -89,14 +90,14 @@ class CopyPlansTest {
     }
 
     private static CopyFile sized(long start, long sizeBytes) {
-        return new CopyFile(start, start + 10, new Origin(0, 0, 0), 0, 10, 0, sizeBytes, 0);
+        return new CopyFile(start, start + 10, new Origin(0, 0, 0, 0), 0, 10, 0, sizeBytes, 0);
     }
 
     private static CopyFile file(long layout) {
-        return new CopyFile(5, 9, new Origin(11, 2, 0), layout, 4, 900, 800, -2);
+        return new CopyFile(5, 9, new Origin(11, 2, 0, 0), layout, 4, 900, 800, -2);
     }
 
     private static LeaderLog log(long sealedEnd, long end) {
-        return new LeaderLog(0, 0, 0, end, end, sealedEnd, -1, List.of(new LeaderLog.EpochStart(0, 0)));
+        return LeaderLogs.of(0, 0, end, end, sealedEnd, -1, List.of(new EpochStart(0, 0)));
     }
 }
