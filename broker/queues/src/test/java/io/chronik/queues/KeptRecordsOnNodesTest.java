@@ -135,7 +135,8 @@ class KeptRecordsOnNodesTest {
         set(ConfigResource.Type.GROUP, "jobs", "chronik.share.key.order.enable", "true");
         set(ConfigResource.Type.TOPIC, "dlq.jobs", Destination.ENABLE, "true");
         long failedMs = System.currentTimeMillis() - HOUR_MS;
-        var letter = new DeadLetter(new TopicPartition("jobs", 0), 7, "jobs", 1, "", failedMs, OLD_MS, true, 0);
+        var letter = new DeadLetter(
+                new TopicPartition("jobs", 0), 7, "jobs", 1, "", failedMs, OLD_MS, true, 0, Optional.empty());
         produce("dlq.jobs", 0, "k", letter.headersAfter(new Header[0]));
         redriveFirstLetter(dead);
         set(ConfigResource.Type.TOPIC, "dlq.jobs", "retention.ms", "1");

@@ -30,6 +30,7 @@ public final class Tags {
     public static final int IDENTITY = 30_280;
     public static final int DISK_STATUS = 30_310;
     public static final int COSTS = 30_314;
+    public static final int LOSSES = 30_330;
 
     // Requests between nodes, in DescribeCluster on the internal listener.
     public static final int PEER_REGISTRY = 30_042;
@@ -70,6 +71,7 @@ public final class Tags {
     public static final int DECIDE_LOADED = 30_088;
     public static final int DECIDE_RESTORE = 30_089;
     public static final int DECIDE_IDENTITY = 30_281;
+    public static final int DECIDE_LOSS = 30_331;
 
     // Additions to Kafka's own messages and records.
     public static final int REQUESTER = 30_017;
@@ -81,6 +83,7 @@ public final class Tags {
     public static final int SHARE_STAMP = 30_073;
     public static final int SHARE_EXTENSION = 30_074;
     public static final int SHARE_REPLACED_EPOCH = 30_076;
+    public static final int SHARE_HISTORY = 30_077;
     public static final int PRODUCER_STATE = 30_095;
     public static final int CLEAN_EPOCH = 30_120;
     public static final int LOG_ENDS = 30_121;

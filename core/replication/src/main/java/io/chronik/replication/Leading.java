@@ -19,6 +19,7 @@ import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FollowerPosition;
 import io.chronik.replication.isr.IsrProposal;
 import io.chronik.replication.isr.IsrProposalResult;
+import io.chronik.replication.isr.UncleanStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongConsumer;

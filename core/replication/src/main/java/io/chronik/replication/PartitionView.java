@@ -7,6 +7,7 @@ import io.chronik.log.checkpoint.LogStart;
 import io.chronik.log.producer.LastStableOffset;
 import io.chronik.log.read.LogView;
 import io.chronik.replication.fetch.Dispute;
+import io.chronik.replication.isr.UncleanStart;
 import java.util.Optional;
 import java.util.OptionalLong;
 

@@ -25,15 +25,15 @@ public final class DeadLetters implements Outbox.Factory {
     }
 
     @Override
-    public Outbox open(String groupId, TopicIdPartition source, Lane lane, Outbox.Listener listener) {
-        return openForRedriven(groupId, source, source, lane, listener);
+    public Outbox open(String groupId, TopicIdPartition source, int leaderEpoch, Lane lane, Outbox.Listener listener) {
+        return new PartitionOutbox(this, new Letters(groupId, source, leaderEpoch, source), lane, listener);
     }
 
     /// An outbox for redriven records of `source` that have failed again. Its offsets are those of their earlier
     /// dead letters in `storedIn`.
     public Outbox openForRedriven(
             String groupId, TopicIdPartition source, TopicIdPartition storedIn, Lane lane, Outbox.Listener listener) {
-        return new PartitionOutbox(this, new Letters(groupId, source, storedIn), lane, listener);
+        return new PartitionOutbox(this, new Letters(groupId, source, -1, storedIn), lane, listener);
     }
 
     public DeadLetterReport report() {

@@ -5,6 +5,7 @@ import io.chronik.queues.deadletter.DeadOffsets.Dead;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -18,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the dead letters of one share partition. Immutable.
 ///
+/// @param leaderEpoch of `source`. A redriven record keeps that of its first failure.
 /// @param storedIn where the failed records are: `source`, or for redriven ones a partition of a dead-letter topic
-record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedIn) {
+record Letters(String groupId, TopicIdPartition source, int leaderEpoch, TopicIdPartition storedIn) {
     private static final int HIGH_ZSTD_LEVEL = 12;
 
     /// @param covered the first of the requested records; once `records` are durable, these are done
@@ -85,6 +87,7 @@ record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedI
         Header[] headers = stored == null ? Record.EMPTY_HEADERS : stored.headers();
         boolean isCopy = copies && stored != null;
         int redriveCount = 0;
+        Optional<DeadLetter.Origin> origin = Optional.of(new DeadLetter.Origin(source.topicId(), leaderEpoch));
         if (isOfRedriven()) {
             DeadLetter earlier = stored == null ? null : DeadLetter.of(stored).orElse(null);
             if (stored == null || earlier == null) return null;
@@ -93,6 +96,7 @@ record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedI
             headers = DeadLetter.originalHeaders(stored);
             isCopy &= earlier.isCopy();
             redriveCount = earlier.redriveCount() + 1;
+            origin = earlier.origin();
         }
         DeadLetter letter = new DeadLetter(
                 source.topicPartition(),
@@ -103,7 +107,8 @@ record Letters(String groupId, TopicIdPartition source, TopicIdPartition storedI
                 nowMs,
                 timestampMs,
                 isCopy,
-                redriveCount);
+                redriveCount,
+                origin);
         return stored != null && isCopy
                 ? new SimpleRecord(timestampMs, stored.key(), stored.value(), letter.headersAfter(headers))
                 : new SimpleRecord(nowMs, (ByteBuffer) null, null, letter.headersAfter(Record.EMPTY_HEADERS));

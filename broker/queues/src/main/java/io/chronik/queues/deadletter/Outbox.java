@@ -26,6 +26,6 @@ public interface Outbox {
 
     /// Thread-safe.
     interface Factory {
-        Outbox open(String groupId, TopicIdPartition source, Lane lane, Listener listener);
+        Outbox open(String groupId, TopicIdPartition source, int leaderEpoch, Lane lane, Listener listener);
     }
 }

@@ -1,5 +1,8 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.api.history.Fate;
+import io.chronik.api.history.LogFacts;
+import io.chronik.api.history.LogPosition;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.protocol.deadletter.DeadLetter;
@@ -104,13 +107,18 @@ final class ContentReader {
                 Math.max(-1, original.timestamp()), original.key(), original.value(), original.headers());
     }
 
-    /// Returns false if `stored` is not a dead letter of this share partition. Clients name the offsets to redrive,
-    /// so that is checked here.
+    /// Returns false if `stored` is not a dead letter of this share partition, or its job is lost. Clients name the
+    /// offsets to redrive, so that is checked here.
     private boolean onLetter(RedrivenRecord record, Record stored) {
         DeadLetter letter = DeadLetter.of(stored).orElse(null);
         if (letter == null
                 || !letter.group().equals(groupId)
                 || !letter.source().equals(source.topicPartition())) return false;
+        if (!letter.isCopy()) {
+            LogFacts log = node.sources().apply(source).orElse(null);
+            if (log == null) return true; // The next leader reads it.
+            if (!isStillAtItsOffset(letter, log)) return false;
+        }
         window.onLetterRead(record, letter.offset(), lane.nowMs());
         record.isReadFromSource = !letter.isCopy();
         if (letter.isCopy()) {
@@ -120,6 +128,23 @@ final class ContentReader {
                             letter.timestampMs(), stored.key(), stored.value(), DeadLetter.originalHeaders(stored)));
         }
         return true;
+    }
+
+    private static boolean isStillAtItsOffset(DeadLetter letter, LogFacts log) {
+        long endOffset = letter.offset() + 1;
+        LogPosition position = letter.origin()
+                .map(origin ->
+                        log.positionInEpoch(endOffset, origin.leaderEpoch()).in(origin.topicId()))
+                .orElseGet(() -> log.positionAtTime(endOffset, letter.failedMs()));
+        return isInLog(position, log);
+    }
+
+    private static boolean isInLog(LogPosition position, LogFacts log) {
+        return switch (Fate.of(position, log)) {
+            case Fate.Continues _ -> true;
+            case Fate.Renamed renamed -> isInLog(position.in(renamed.topicId()), log);
+            case Fate.Diverged _, Fate.Removed _, Fate.OtherTopic _ -> false;
+        };
     }
 
     /// A record that can never be read, or whose topic is in the trash, must not hold up those behind it.

@@ -6,12 +6,12 @@ import io.chronik.queues.redrive.LedgerRequest.Candidate;
 import io.chronik.queues.redrive.LedgerRequest.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Set;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.apache.kafka.common.Uuid;
@@ -36,39 +36,94 @@ final class Ledger {
     private final Map<QueueId, NavigableMap<LetterId, LedgerPage>> queues = new LinkedHashMap<>();
     private long heapBytes;
 
-    Decision decide(LedgerRequest.Return request) {
+    /// No page of the request's partition may be [in doubt][#isInDoubt].
+    Decision decide(LedgerRequest.Return request, LetterLogs logs) {
         Draft draft = new Draft();
         List<Outcome> outcomes = new ArrayList<>();
-        Set<QueueId> touched = new LinkedHashSet<>();
+        Map<QueueId, List<QueueId>> namesakes = new HashMap<>();
+        List<Uuid> formerIds = logs.formerIds(request.logStart());
         int returned = 0;
         for (Candidate candidate : request.candidates()) {
             if (returned == request.limit()) break;
             int state = candidate.isDuplicate() ? LetterState.FINISHED : LetterState.RETURNED;
-            if (draft.stateOf(candidate.queue(), candidate.letter()) != LetterState.NOT_RETURNED) {
+            if (wasReturned(
+                    draft, candidate, namesakes.computeIfAbsent(candidate.queue(), this::namesakesOf), formerIds)) {
                 outcomes.add(Outcome.RETURNED_BEFORE);
                 continue;
             }
             draft.raise(candidate.queue(), candidate.letter(), state);
-            touched.add(candidate.queue());
             outcomes.add(candidate.isDuplicate() ? Outcome.DUPLICATE : Outcome.RETURNED);
             if (!candidate.isDuplicate()) returned++;
         }
         List<Change> changes = new ArrayList<>();
         if (!request.dryRun()) {
-            changes.addAll(finishedBefore(touched, request.logStart()));
-            changes.addAll(draft.changes(-1));
+            changes.addAll(finishedBefore(request.logStart(), formerIds));
+            changes.addAll(draft.changes(LedgerPage.NO_EPOCH, logs.leaderEpoch(request.logStart())));
         }
         return new Decision(changes, new LedgerResponse.Returned(outcomes));
     }
 
+    /// A letter names its source topic only by name, so its job may have been finished in an earlier topic of that
+    /// name.
+    private static boolean wasReturned(
+            Draft draft, Candidate candidate, List<QueueId> namesakes, List<Uuid> formerIds) {
+        for (LetterId letter : candidate.letter().withFormer(formerIds)) {
+            if (draft.stateOf(candidate.queue(), letter) != LetterState.NOT_RETURNED) return true;
+            for (QueueId other : namesakes) if (draft.stateOf(other, letter) == LetterState.FINISHED) return true;
+        }
+        return false;
+    }
+
+    /// The same group and partition in other topics.
+    private List<QueueId> namesakesOf(QueueId queue) {
+        return queues.keySet().stream()
+                .filter(other -> other.partition() == queue.partition()
+                        && other.groupId().equals(queue.groupId())
+                        && !other.equals(queue))
+                .toList();
+    }
+
+    /// Whether the dead-letter partition of `letter` may have lost letters that the ledger knows.
+    boolean isInDoubt(LetterId letter, LetterLogs logs) {
+        for (LetterId id : letter.withFormer(logs.formerIds(letter))) {
+            for (var pages : queues.values()) {
+                for (var page : pages.subMap(id.at(0), id.at(Long.MAX_VALUE)).entrySet())
+                    if (logs.isInDoubt(page.getKey(), page.getValue())) return true;
+            }
+        }
+        return false;
+    }
+
+    /// Rewrites some of the pages whose dead-letter partitions have lost letters, because new letters get their
+    /// offsets.
+    List<Change> follow(LetterLogs logs) {
+        return rewritten((_, start, page) -> logs.followed(start, page));
+    }
+
+    private interface Rewrite {
+        /// Empty if the page stays.
+        Optional<LedgerPage> of(QueueId queue, LetterId start, LedgerPage page);
+    }
+
+    private List<Change> rewritten(Rewrite rewrite) {
+        List<Change> changes = new ArrayList<>();
+        queues.forEach((queue, pages) -> pages.forEach((start, page) -> {
+            if (MAX_PAGES.isReachedBy(changes.size())) return;
+            rewrite.of(queue, start, page)
+                    .ifPresent(next -> changes.add(new Change(queue, start, next.usedCount() == 0 ? null : next)));
+        }));
+        return changes;
+    }
+
     /// Deletes the finished pages whose dead letters have all left their topic.
-    private List<Change> finishedBefore(Set<QueueId> touched, LetterId logStart) {
+    private List<Change> finishedBefore(LetterId logStart, List<Uuid> formerIds) {
         List<Change> deletions = new ArrayList<>();
-        for (QueueId queue : touched) {
-            pagesOf(queue).subMap(logStart.at(0), LedgerPage.startOf(logStart)).forEach((start, page) -> {
-                if (page.unfinishedCount() == 0 && !MAX_PAGES.isReachedBy(deletions.size()))
-                    deletions.add(new Change(queue, start, null));
-            });
+        for (LetterId first : logStart.withFormer(formerIds)) {
+            queues.forEach((queue, pages) -> pages.subMap(first.at(0), LedgerPage.startOf(first))
+                    .forEach((start, page) -> {
+                        if (page.unfinishedCount() == 0 && !MAX_PAGES.isReachedBy(deletions.size()))
+                            deletions.add(new Change(queue, start, null));
+                    }));
         }
         return deletions;
     }
@@ -101,7 +156,9 @@ final class Ledger {
                 if (LetterState.isUnfinished(states[i])) taken.add(new Entry(start.at(start.offset() + i), states[i]));
             }
         }
-        return new Decision(draft.changes(request.leaderEpoch()), new LedgerResponse.Exchanged(taken, unfinished));
+        return new Decision(
+                draft.changes(request.leaderEpoch(), LedgerPage.NO_EPOCH),
+                new LedgerResponse.Exchanged(taken, unfinished));
     }
 
     /// The first unfinished letter of each dead-letter partition that has one.
@@ -118,17 +175,14 @@ final class Ledger {
         return List.copyOf(byPartition.values());
     }
 
-    /// Deletes some of the pages whose source or dead-letter topic is gone.
-    List<Change> withoutTopics(Predicate<Uuid> isGone) {
-        List<Change> deletions = new ArrayList<>();
-        queues.forEach((queue, pages) -> {
-            for (LetterId start : pages.keySet()) {
-                if (!MAX_PAGES.isReachedBy(deletions.size())
-                        && (isGone.test(queue.topicId()) || isGone.test(start.topicId())))
-                    deletions.add(new Change(queue, start, null));
-            }
-        });
-        return deletions;
+    /// Deletes some of the pages whose dead-letter topic is gone. Where the source topic is gone, the finished letters
+    /// stay finished, and the others can be returned to a new topic of its name.
+    List<Change> withoutTopics(Predicate<Uuid> isSourceGone, Predicate<Uuid> areLettersGone) {
+        return rewritten((queue, start, page) -> areLettersGone.test(start.topicId())
+                ? Optional.of(LedgerPage.EMPTY)
+                : Optional.of(page)
+                        .filter(_ -> page.unfinishedCount() > 0 && isSourceGone.test(queue.topicId()))
+                        .map(LedgerPage::finished));
     }
 
     /// How much the heap would grow by `changes`.
@@ -188,12 +242,15 @@ final class Ledger {
             return pagesOf(key.queue()).getOrDefault(key.start(), LedgerPage.EMPTY);
         }
 
-        List<Change> changes(int leaderEpoch) {
+        List<Change> changes(int leaderEpoch, int letterEpoch) {
             List<Change> changes = new ArrayList<>();
             edited.forEach((key, states) -> changes.add(new Change(
                     key.queue(),
                     key.start(),
-                    LedgerPage.of(states, Math.max(leaderEpoch, stored(key).leaderEpoch())))));
+                    LedgerPage.of(
+                            states,
+                            Math.max(leaderEpoch, stored(key).leaderEpoch()),
+                            Math.max(letterEpoch, stored(key).letterEpoch())))));
             return changes;
         }
     }

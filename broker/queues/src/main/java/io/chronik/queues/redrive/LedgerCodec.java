@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
 ///
 ///     key:   version int16 | source topic id | partition int32 | dead-letter topic id | partition int32
 ///            | first offset int64 | group id as UTF-8
-///     value: version int16 | leader epoch int32 | runs
+///     value: version int16 | leader epoch int32 | from version 1: letter epoch int32 | runs
 final class LedgerCodec {
     private static final short VERSION = 0;
+    private static final short WITH_LETTER_EPOCH = 1;
     private static final int FIXED_KEY_BYTES = 2 + 16 + 4 + 16 + 4 + 8;
 
     private LedgerCodec() {}
@@ -26,29 +27,32 @@ final class LedgerCodec {
         put(key, change.start().topicId()).putInt(change.start().partition());
         key.putLong(change.start().offset()).put(group);
         LedgerPage page = change.page();
-        byte[] value = page == null
-                ? null
-                : ByteBuffer.allocate(2 + 4 + page.sizeBytes())
-                        .putShort(VERSION)
-                        .putInt(page.leaderEpoch())
-                        .put(page.runs())
-                        .array();
-        return new SimpleRecord(nowMs, key.array(), value);
+        return new SimpleRecord(nowMs, key.array(), page == null ? null : encode(page));
+    }
+
+    private static byte[] encode(LedgerPage page) {
+        boolean hasEpoch = page.letterEpoch() != LedgerPage.NO_EPOCH;
+        ByteBuffer value = ByteBuffer.allocate(2 + (hasEpoch ? 8 : 4) + page.sizeBytes())
+                .putShort(hasEpoch ? WITH_LETTER_EPOCH : VERSION)
+                .putInt(page.leaderEpoch());
+        if (hasEpoch) value.putInt(page.letterEpoch());
+        return value.put(page.runs()).array();
     }
 
     /// @throws IllegalArgumentException if the record is malformed, or of a later release
     static Ledger.Change decode(@Nullable ByteBuffer key, @Nullable ByteBuffer value) {
         if (key == null) throw new IllegalArgumentException("a record has no key");
         try {
-            checkVersion(key);
+            var _ = version(key, VERSION);
             Uuid topicId = new Uuid(key.getLong(), key.getLong());
             int partition = key.getInt();
             LetterId start = new LetterId(new Uuid(key.getLong(), key.getLong()), key.getInt(), key.getLong());
             QueueId queue = new QueueId(new String(rest(key), UTF_8), topicId, partition);
             if (value == null) return new Ledger.Change(queue, start, null);
-            checkVersion(value);
+            short version = version(value, WITH_LETTER_EPOCH);
             int leaderEpoch = value.getInt();
-            return new Ledger.Change(queue, start, new LedgerPage(rest(value), leaderEpoch));
+            int letterEpoch = version == VERSION ? LedgerPage.NO_EPOCH : value.getInt();
+            return new Ledger.Change(queue, start, new LedgerPage(rest(value), leaderEpoch, letterEpoch));
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a record is truncated", e);
         }
@@ -58,9 +62,11 @@ final class LedgerCodec {
         return target.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
     }
 
-    private static void checkVersion(ByteBuffer in) {
+    private static short version(ByteBuffer in, short newest) {
         short version = in.getShort();
-        if (version != VERSION) throw new IllegalArgumentException("a record has the unknown version " + version);
+        if (version < 0 || version > newest)
+            throw new IllegalArgumentException("a record has the unknown version " + version);
+        return version;
     }
 
     private static byte[] rest(ByteBuffer in) {

@@ -7,16 +7,18 @@ import java.util.Arrays;
 /// They are kept as runs: a byte with the length less one, then the state. Immutable.
 final class LedgerPage {
     static final int LETTERS = 1_024;
-    static final LedgerPage EMPTY = of(new int[LETTERS], -1);
+    static final int NO_EPOCH = -1;
+    static final LedgerPage EMPTY = of(new int[LETTERS], NO_EPOCH, NO_EPOCH);
 
     private static final int MAX_RUN = 256;
 
     private final byte[] runs;
     private final int leaderEpoch;
+    private final int letterEpoch;
     private final int unfinishedCount;
 
     /// @throws IllegalArgumentException if `runs` do not add up to a page
-    LedgerPage(byte[] runs, int leaderEpoch) {
+    LedgerPage(byte[] runs, int leaderEpoch, int letterEpoch) {
         int total = 0;
         int unfinished = 0;
         for (int at = 0; at + 1 < runs.length; at += 2) {
@@ -28,10 +30,11 @@ final class LedgerPage {
             throw new IllegalArgumentException("a page has " + total + " states in " + runs.length + " bytes");
         this.runs = runs.clone();
         this.leaderEpoch = leaderEpoch;
+        this.letterEpoch = letterEpoch;
         this.unfinishedCount = unfinished;
     }
 
-    static LedgerPage of(int[] states, int leaderEpoch) {
+    static LedgerPage of(int[] states, int leaderEpoch, int letterEpoch) {
         ByteArrayOutputStream runs = new ByteArrayOutputStream();
         int from = 0;
         for (int end = 1; end <= LETTERS; end++) {
@@ -40,7 +43,7 @@ final class LedgerPage {
             runs.write(states[from]);
             from = end;
         }
-        return new LedgerPage(runs.toByteArray(), leaderEpoch);
+        return new LedgerPage(runs.toByteArray(), leaderEpoch, letterEpoch);
     }
 
     /// The first position of the page that holds `letter`.
@@ -74,6 +77,36 @@ final class LedgerPage {
     /// The newest epoch of the source partition whose leader has taken or changed letters of this page.
     int leaderEpoch() {
         return leaderEpoch;
+    }
+
+    /// A leader epoch of the dead-letter partition in which the page's offsets had these letters, or [#NO_EPOCH].
+    int letterEpoch() {
+        return letterEpoch;
+    }
+
+    /// The index after the last letter that was returned.
+    int usedCount() {
+        int[] states = states();
+        int count = LETTERS;
+        while (count > 0 && states[count - 1] == LetterState.NOT_RETURNED) count--;
+        return count;
+    }
+
+    /// The page with only its first `count` states.
+    LedgerPage before(int count, int newLetterEpoch) {
+        int[] states = states();
+        Arrays.fill(states, count, LETTERS, LetterState.NOT_RETURNED);
+        return of(states, leaderEpoch, newLetterEpoch);
+    }
+
+    /// The page with only its finished letters.
+    LedgerPage finished() {
+        return of(
+                Arrays.stream(states())
+                        .map(state -> LetterState.isUnfinished(state) ? LetterState.NOT_RETURNED : state)
+                        .toArray(),
+                leaderEpoch,
+                letterEpoch);
     }
 
     /// For a page that has an unfinished letter.

@@ -15,12 +15,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.errors.KafkaStorageException;
+import org.apache.kafka.common.errors.LeaderNotAvailableException;
 import org.apache.kafka.common.errors.NotLeaderOrFollowerException;
 import org.apache.kafka.common.errors.TimeoutException;
 import org.apache.kafka.common.protocol.Errors;
@@ -45,20 +46,28 @@ final class LedgerStore {
     }
 
     private final Supplier<Optional<ReplicaWriter>> replica;
+    private final Supplier<LetterLogs> logs;
     private final MemoryPool memory;
     private final WallClock clock;
     private final ReentrantLock lock = new ReentrantLock(true);
     private @Nullable Loaded loaded;
 
-    LedgerStore(Supplier<Optional<ReplicaWriter>> replica, MemoryPool memory, WallClock clock) {
+    /// The metadata index up to which the ledger has followed its dead-letter topics.
+    private long followedIndex = -1;
+
+    LedgerStore(
+            Supplier<Optional<ReplicaWriter>> replica, Supplier<LetterLogs> logs, MemoryPool memory, WallClock clock) {
         this.replica = replica;
+        this.logs = logs;
         this.memory = memory;
         this.clock = clock;
     }
 
     LedgerResponse handle(LedgerRequest.Return request) {
-        return run(ledger -> {
-            Ledger.Decision decision = ledger.decide(request);
+        return run((ledger, letters) -> {
+            if (ledger.isInDoubt(request.logStart(), letters))
+                throw new LeaderNotAvailableException("The leader of the dead-letter partition does not respond.");
+            Ledger.Decision decision = ledger.decide(request, letters);
             long growthBytes = ledger.growthBytes(decision.changes());
             if (growthBytes > 0 && !memory.fits(growthBytes)) throw memory.reject("this redrive", growthBytes);
             return decision;
@@ -66,35 +75,46 @@ final class LedgerStore {
     }
 
     LedgerResponse handle(LedgerRequest.Exchange request) {
-        return run(ledger -> ledger.decide(request));
+        return run((ledger, _) -> ledger.decide(request));
     }
 
     LedgerResponse unfinished() {
-        return run(ledger -> new Ledger.Decision(List.of(), new LedgerResponse.Unfinished(ledger.firstUnfinished())));
+        return run(
+                (ledger, _) -> new Ledger.Decision(List.of(), new LedgerResponse.Unfinished(ledger.firstUnfinished())));
     }
 
     /// Frees the ledger if this node no longer leads it, and otherwise forgets deleted topics.
-    void sweep(Predicate<Uuid> isGone) {
+    void sweep(Predicate<Uuid> isSourceGone, Predicate<Uuid> areLettersGone) {
         lock();
         try {
             Loaded now = loaded;
-            if (now != null && now.isCurrent()) commit(now, now.ledger().withoutTopics(isGone));
+            if (now != null && now.isCurrent()) commit(now, now.ledger().withoutTopics(isSourceGone, areLettersGone));
             else unload();
         } finally {
             lock.unlock();
         }
     }
 
-    private LedgerResponse run(Function<Ledger, Ledger.Decision> decider) {
+    private LedgerResponse run(BiFunction<Ledger, LetterLogs, Ledger.Decision> decider) {
         lock();
         try {
             Loaded now = current();
-            Ledger.Decision decision = decider.apply(now.ledger());
+            LetterLogs letters = logs.get();
+            follow(now, letters);
+            Ledger.Decision decision = decider.apply(now.ledger(), letters);
             commit(now, decision.changes());
             return decision.response();
         } finally {
             lock.unlock();
         }
+    }
+
+    private void follow(Loaded now, LetterLogs letters) {
+        if (letters.image().appliedIndex() == followedIndex) return;
+        for (var changes = now.ledger().follow(letters);
+                !changes.isEmpty();
+                changes = now.ledger().follow(letters)) commit(now, changes);
+        if (letters.hasAllAnswers()) followedIndex = letters.image().appliedIndex();
     }
 
     private void lock() {
@@ -161,6 +181,7 @@ final class LedgerStore {
     private void unload() {
         if (loaded != null) memory.add(-loaded.ledger().heapBytes());
         loaded = null;
+        followedIndex = -1;
     }
 
     private static NotLeaderOrFollowerException notLeader() {

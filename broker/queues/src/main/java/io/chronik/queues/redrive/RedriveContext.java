@@ -1,22 +1,23 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.queues.deadletter.DeadLetters;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
 
 /// What the redrive queues of a node share.
 ///
-/// @param topicNames empty for a topic that is deleted, and not in the trash
+/// @param partitions where a letter is now; empty if its topic is deleted, and not in the trash
+/// @param sources the facts of a partition that this node leads
 record RedriveContext(
         LedgerClient ledger,
         DeadLetters deadLetters,
-        Function<Uuid, Optional<String>> topicNames,
+        Function<LetterId, Optional<TopicIdPartition>> partitions,
+        Function<TopicIdPartition, Optional<LogFacts>> sources,
         RedriveReport report) {
+
     Optional<TopicIdPartition> partitionOf(LetterId letter) {
-        return topicNames
-                .apply(letter.topicId())
-                .map(name -> new TopicIdPartition(letter.topicId(), letter.partition(), name));
+        return partitions.apply(letter);
     }
 }

@@ -21,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -94,7 +95,9 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         if (candidates.isEmpty()) return new RedriveResponse(List.of());
         var asked = new LedgerRequest.Return(candidates, logStart, request.limit(), request.dryRun());
         if (request.dryRun() && !ledger.exists())
-            return outcomesOf(new Ledger().decide(asked).response());
+            return outcomesOf(new Ledger()
+                    .decide(asked, new LetterLogs(image, _ -> Optional.empty()))
+                    .response());
         await(ledger.create());
         RedriveResponse response = outcomesOf(await(ledger.send(asked)));
         if (request.dryRun()) return response;

@@ -3,16 +3,19 @@ package io.chronik.queues.redrive;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.api.extension.ExtensionService;
+import io.chronik.api.history.LogFacts;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashImage;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.net.ClientRequest;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.server.feature.ClusterContext;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -39,22 +42,33 @@ public final class Redrives implements Redriven.Factory {
         this.topic = new LedgerTopic(cluster, this::handle);
         this.store = new LedgerStore(
                 topic::replica,
+                () -> new LetterLogs(
+                        cluster.metadata().image(),
+                        id -> Optional.ofNullable(cluster.logs()
+                                .facts(id.topicId(), List.of(id.partition()))
+                                .get(id.partition()))),
                 cluster.memory().pool(MemoryKind.GROUPS),
                 cluster.node().clock());
         this.context = new RedriveContext(
                 topic,
                 deadLetters,
-                id -> nameOf(id, cluster.metadata().image()),
+                letter -> partitionOf(letter, cluster.metadata().image()),
+                id -> cluster.replicas()
+                        .readOnly(id)
+                        .flatMap(replica ->
+                                LogFacts.ofLocalLog(cluster.metadata().image(), replica)),
                 new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
         cluster.node().lanes().every(SWEEP_MS, () -> {
             if (topic.exists()) Thread.startVirtualThread(this::sweep);
         });
     }
 
-    private static Optional<String> nameOf(Uuid topicId, ClusterImage image) {
+    private static Optional<TopicIdPartition> partitionOf(LetterId letter, ClusterImage image) {
+        Uuid topicId = image.trash().currentId(letter.topicId());
         return image.topic(topicId)
                 .map(TopicImage::name)
-                .or(() -> image.trash().topic(topicId).map(TrashedTopic::name));
+                .or(() -> image.trash().topic(topicId).map(TrashedTopic::name))
+                .map(name -> new TopicIdPartition(topicId, letter.partition(), name));
     }
 
     @Override
@@ -91,9 +105,13 @@ public final class Redrives implements Redriven.Factory {
         return topic.send(new LedgerRequest.FindUnfinished())
                 .toCompletableFuture()
                 .thenApply(response -> {
+                    TrashImage trash = cluster.metadata().image().trash();
                     Map<LetterId, Long> offsets = new HashMap<>();
                     for (LetterId letter : ((LedgerResponse.Unfinished) response).letters())
-                        offsets.put(letter.at(0), letter.offset());
+                        offsets.merge(
+                                new LetterId(trash.currentId(letter.topicId()), letter.partition(), 0),
+                                letter.offset(),
+                                Math::min);
                     return id -> offsets.getOrDefault(new LetterId(id.topicId(), id.partition(), 0), Long.MAX_VALUE);
                 });
     }
@@ -118,12 +136,16 @@ public final class Redrives implements Redriven.Factory {
         };
     }
 
+    private static boolean isGone(Uuid id, ClusterImage image) {
+        return image.topic(id).isEmpty() && image.trash().topic(id).isEmpty();
+    }
+
     /// The image is read for each topic, so that it is not older than the pages.
     private void sweep() {
         try {
-            store.sweep(id -> {
+            store.sweep(id -> isGone(id, cluster.metadata().image()), id -> {
                 ClusterImage image = cluster.metadata().image();
-                return image.topic(id).isEmpty() && image.trash().topic(id).isEmpty();
+                return isGone(image.trash().currentId(id), image);
             });
         } catch (ApiException busy) {
             // The next sweep tries again.

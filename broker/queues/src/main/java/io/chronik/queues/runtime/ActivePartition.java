@@ -193,7 +193,12 @@ final class ActivePartition {
             outbox = leadership
                     .context()
                     .deadLetters()
-                    .open(leadership.groupId(), leadership.replica().id(), leadership.lane(), this::onCopied);
+                    .open(
+                            leadership.groupId(),
+                            leadership.replica().id(),
+                            leadership.leaderEpoch(),
+                            leadership.lane(),
+                            this::onCopied);
         }
         return outbox;
     }

@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.log.disk.LogFailure;
@@ -12,6 +13,7 @@ import io.chronik.replication.PartitionView;
 import java.time.Duration;
 import java.time.format.DateTimeParseException;
 import java.util.Locale;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
@@ -47,8 +49,14 @@ final class StateLoader {
     }
 
     void start() {
+        Optional<LogFacts> log = LogFacts.ofLocalLog(context.partitions().image(), leadership.replica())
+                .filter(facts -> facts.leader().leaderEpoch() == leadership.leaderEpoch());
+        if (log.isEmpty()) {
+            onLane(() -> listener.onLoadFailed(SharePartitionLeader.NOT_LEADER));
+            return;
+        }
         var _ = context.store()
-                .read(leadership.key(), leadership.leaderEpoch())
+                .read(leadership.key(), leadership.leaderEpoch(), log)
                 .whenComplete(
                         (read, failure) -> onLane(failure == null ? () -> resolve(read) : () -> onFailed(failure)));
     }

@@ -1,9 +1,11 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredRange;
 import io.chronik.queues.partition.stored.StoredState;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -29,17 +31,19 @@ final class LeaderStore implements StateStore {
     }
 
     @Override
-    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
         long number = sequence.incrementAndGet();
         return client.call(
                         StateApi.READ,
                         key,
                         PATIENCE_MS,
-                        epoch -> StateTags.withStamp(
-                                new ReadShareGroupStateRequestData.PartitionData()
-                                        .setPartition(key.partition())
-                                        .setLeaderEpoch(leaderEpoch),
-                                new CallOrder.Stamp(epoch, number)))
+                        epoch -> StateTags.withFacts(
+                                StateTags.withStamp(
+                                        new ReadShareGroupStateRequestData.PartitionData()
+                                                .setPartition(key.partition())
+                                                .setLeaderEpoch(leaderEpoch),
+                                        new CallOrder.Stamp(epoch, number)),
+                                log))
                 .thenApply(LeaderStore::readOf);
     }
 

@@ -86,8 +86,7 @@ final class Pruning {
         long nowMs = time.milliseconds();
         return states.keys().stream()
                 .filter(wanted)
-                .map(key ->
-                        StateRecords.snapshot(key, requireNonNull(states.stateOf(key)), states.extensionOf(key), nowMs))
+                .map(key -> states.snapshot(key, nowMs))
                 .toList();
     }
 }

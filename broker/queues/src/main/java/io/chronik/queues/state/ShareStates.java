@@ -1,5 +1,6 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
@@ -10,6 +11,7 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.internals.Topic;
@@ -59,8 +61,8 @@ public final class ShareStates implements StateStore {
     }
 
     @Override
-    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
-        return service.get().store().read(key, leaderEpoch);
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
+        return service.get().store().read(key, leaderEpoch, log);
     }
 
     @Override

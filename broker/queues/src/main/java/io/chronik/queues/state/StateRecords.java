@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.queues.partition.stored.StateExtension;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.apache.kafka.common.utils.Time;
@@ -28,14 +29,14 @@ import org.slf4j.Logger;
 import org.slf4j.helpers.NOPLogger;
 
 /// The share partitions in one partition of the state topic, as its records describe them. Kafka's shard holds
-/// Kafka's part. This adds the extension, and where in the log each share partition's state begins.
+/// Kafka's part. This adds the extension, the [ReadHistory], and where in the log each share partition's state begins.
 ///
 /// All of it is rolled back together when a write fails. Used by one thread at a time.
 final class StateRecords {
     private static final int RANGE_BYTES = 40;
 
     /// @param snapshotOffset no record before it is needed for this share partition
-    private record Entry(long snapshotOffset, StateExtension extension, long heapBytes) {}
+    private record Entry(long snapshotOffset, StateExtension extension, ReadHistory history, long heapBytes) {}
 
     private final ShareCoordinatorShard library;
     private final TimelineHashMap<SharePartitionKey, Entry> entries;
@@ -83,26 +84,27 @@ final class StateRecords {
     void replay(long offset, CoordinatorRecord record) {
         ApiMessage value = record.value() == null ? null : record.value().message();
         StateExtension extension = value == null ? StateExtension.NONE : StateTags.extensionOf(value);
+        Optional<ReadHistory> history = value == null ? Optional.empty() : StateTags.historyOf(value);
         library.replay(offset, -1, (short) -1, record);
         endOffset.set(offset + 1);
         if (record.key() instanceof ShareSnapshotKey stored) {
             SharePartitionKey key =
                     SharePartitionKey.getInstance(stored.groupId(), stored.topicId(), stored.partition());
             if (value == null) uncount(entries.remove(key));
-            else put(key, offset, extension);
+            else put(key, offset, extension, history.orElse(ReadHistory.NONE));
         } else if (record.key() instanceof ShareUpdateKey stored) {
             SharePartitionKey key =
                     SharePartitionKey.getInstance(stored.groupId(), stored.topicId(), stored.partition());
             // Without an entry, the snapshot before this update has been pruned, and a later one follows.
             Entry entry = entries.get(key);
             if (entry != null)
-                put(key, entry.snapshotOffset(), entry.extension().merge(extension));
+                put(key, entry.snapshotOffset(), entry.extension().merge(extension), history.orElse(entry.history()));
         }
     }
 
-    private void put(SharePartitionKey key, long snapshotOffset, StateExtension extension) {
+    private void put(SharePartitionKey key, long snapshotOffset, StateExtension extension, ReadHistory history) {
         long rangeCount = requireNonNull(stateOf(key)).stateBatches().size();
-        Entry entry = new Entry(snapshotOffset, extension, RANGE_BYTES * rangeCount + extension.heapBytes());
+        Entry entry = new Entry(snapshotOffset, extension, history, RANGE_BYTES * rangeCount + extension.heapBytes());
         uncount(entries.put(key, entry));
         heapBytes.set(heapBytes.get() + entry.heapBytes());
     }
@@ -135,6 +137,11 @@ final class StateRecords {
         return entry == null ? StateExtension.NONE : entry.extension();
     }
 
+    ReadHistory historyOf(SharePartitionKey key) {
+        Entry entry = entries.get(key);
+        return entry == null ? ReadHistory.NONE : entry.history();
+    }
+
     /// `key` must be one of [#keys()].
     long snapshotOffsetOf(SharePartitionKey key) {
         return requireNonNull(entries.get(key)).snapshotOffset();
@@ -152,18 +159,25 @@ final class StateRecords {
         return first;
     }
 
-    /// A record that replaces all earlier ones of `key`, with `state` as the next snapshot.
-    static CoordinatorRecord snapshot(
-            SharePartitionKey key, ShareGroupOffset state, StateExtension extension, long nowMs) {
+    /// A record that replaces all earlier ones of `key`, and changes nothing.
+    CoordinatorRecord snapshot(SharePartitionKey key, long nowMs) {
+        return snapshot(key, requireNonNull(stateOf(key)), Long.MAX_VALUE, historyOf(key), nowMs);
+    }
+
+    /// The same with `state` and `history`, and without the offsets from `endOffset` on.
+    CoordinatorRecord snapshot(
+            SharePartitionKey key, ShareGroupOffset state, long endOffset, ReadHistory history, long nowMs) {
         CoordinatorRecord record = ShareCoordinatorRecordHelpers.newShareSnapshotRecord(
                 key.groupId(),
                 key.topicId(),
                 key.partition(),
-                state.builderSupplier()
+                StateCut.before(state, endOffset)
+                        .builderSupplier()
                         .setSnapshotEpoch(state.snapshotEpoch() + 1)
                         .setWriteTimestamp(nowMs)
                         .build());
-        StateTags.withExtension(record.value().message(), extension);
+        StateTags.withExtension(record.value().message(), extensionOf(key).before(endOffset));
+        StateTags.withHistory(record.value().message(), history);
         return record;
     }
 }

@@ -2,10 +2,13 @@ package io.chronik.queues.state;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.base.MemoryPool;
+import io.chronik.metadata.recovery.Losses;
 import io.chronik.queues.partition.stored.StateExtension;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
@@ -30,30 +33,42 @@ import org.apache.kafka.coordinator.share.ShareCoordinatorRecordHelpers;
 import org.apache.kafka.coordinator.share.ShareGroupOffset;
 import org.apache.kafka.coordinator.share.generated.ShareSnapshotKey;
 import org.apache.kafka.server.share.SharePartitionKey;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The operations on one partition of the state topic. Kafka's shard decides them. This class adds the extension to
 /// its records and results, and checks the [CallOrder] of the leaders' calls. An operation that throws changes
 /// nothing.
 final class StateShard implements CoordinatorShard<CoordinatorRecord> {
+    private static final Logger LOG = LoggerFactory.getLogger(StateShard.class);
+
     private final StateRecords states;
     private final CallOrder order;
     private final KnownTopics topics;
     private final Pruning pruning;
     private final Time time;
     private final MemoryPool memory;
+    private final Runnable onLoaded;
     /// A load that is abandoned may replay records after [#onUnloaded], so only a loaded shard is counted.
     private boolean loaded;
 
     private long countedBytes;
 
     StateShard(
-            StateRecords states, CallOrder order, KnownTopics topics, Pruning pruning, Time time, MemoryPool memory) {
+            StateRecords states,
+            CallOrder order,
+            KnownTopics topics,
+            Pruning pruning,
+            Time time,
+            MemoryPool memory,
+            Runnable onLoaded) {
         this.states = states;
         this.order = order;
         this.topics = topics;
         this.pruning = pruning;
         this.time = time;
         this.memory = memory;
+        this.onLoaded = onLoaded;
     }
 
     @Override
@@ -61,6 +76,7 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
         states.library().onLoaded(topics);
         loaded = true;
         countMemory();
+        onLoaded.run();
     }
 
     @Override
@@ -114,19 +130,56 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
         var read = resultOf(
                 StateApi.READ, states.library().readStateAndMaybeUpdateLeaderEpoch(StateApi.READ.data(key, request)));
         if (read.response().errorCode() != Errors.NONE.code()) return read;
-        StateExtension extension = states.extensionOf(key);
-        StateTags.withExtension(read.response(), extension);
         ShareGroupOffset state = requireNonNull(states.stateOf(key));
-        if (read.records().isEmpty() && state.leaderEpoch() < request.leaderEpoch()) {
-            // After a reset, only the memory of Kafka's shard has the leader epoch. The next coordinator needs it too.
-            ShareGroupOffset fenced = state.builderSupplier()
-                    .setLeaderEpoch(request.leaderEpoch())
-                    .build();
-            return new CoordinatorResult<>(
-                    List.of(StateRecords.snapshot(key, fenced, extension, time.milliseconds())), read.response());
+        Optional<LogFacts> log =
+                StateTags.factsOf(request).filter(facts -> facts.topicId().equals(key.topicId()));
+        ReadHistory before = states.historyOf(key);
+        ReadHistory history = log.map(facts -> ReadHistory.of(facts.leader())).orElse(before);
+        long validEnd =
+                log.map(facts -> StateCut.validEnd(state, before, facts)).orElse(Long.MAX_VALUE);
+        boolean isCut = validEnd < StateCut.reachedOffset(state);
+        var response = isCut
+                ? rangesOf(StateCut.before(state, validEnd))
+                        .setPartition(key.partition())
+                        .setStateEpoch(read.response().stateEpoch())
+                : read.response();
+        StateExtension extension = states.extensionOf(key);
+        StateTags.withExtension(response, isCut ? extension.before(validEnd) : extension);
+        if (!isCut && !read.records().isEmpty()) {
+            extend(key, read.records(), StateExtension.NONE, Optional.of(history));
+            return read;
         }
-        extend(key, read.records(), StateExtension.NONE);
-        return read;
+        // After a reset, only the memory of Kafka's shard has the leader epoch. The next coordinator needs it too.
+        if (!isCut && state.leaderEpoch() >= request.leaderEpoch() && history.leaderEpoch() == before.leaderEpoch())
+            return read;
+        ShareGroupOffset fenced = state.builderSupplier()
+                .setLeaderEpoch(Math.max(state.leaderEpoch(), request.leaderEpoch()))
+                .build();
+        return new CoordinatorResult<>(List.of(cut(key, fenced, isCut ? validEnd : Long.MAX_VALUE, history)), response);
+    }
+
+    /// Cuts the states that are ahead of an unclean election, and that no leader has read since.
+    List<CoordinatorRecord> rewind(Losses losses) {
+        List<CoordinatorRecord> snapshots = new ArrayList<>();
+        for (SharePartitionKey key : states.keys()) {
+            ShareGroupOffset state = requireNonNull(states.stateOf(key));
+            ReadHistory history = states.historyOf(key);
+            long validEnd = StateCut.validEnd(state, history, losses.of(key.topicId(), key.partition()));
+            if (validEnd < StateCut.reachedOffset(state)) snapshots.add(cut(key, state, validEnd, history));
+        }
+        return snapshots;
+    }
+
+    private CoordinatorRecord cut(SharePartitionKey key, ShareGroupOffset state, long endOffset, ReadHistory history) {
+        if (endOffset < StateCut.reachedOffset(state))
+            LOG.atWarn()
+                    .addKeyValue("group", key.groupId())
+                    .addKeyValue("topicId", key.topicId())
+                    .addKeyValue("partition", key.partition())
+                    .addKeyValue("fromOffset", StateCut.reachedOffset(state))
+                    .addKeyValue("toOffset", endOffset)
+                    .log("moved a share group back, because its partition has lost records");
+        return states.snapshot(key, state, endOffset, history, time.milliseconds());
     }
 
     CoordinatorResult<WriteShareGroupStateResponseData.PartitionResult, CoordinatorRecord> write(
@@ -141,7 +194,7 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
             order.onWrite(key, request.leaderEpoch(), stamp);
         });
         var decided = states.library().writeState(StateApi.WRITE.data(key, request));
-        extend(key, decided.records(), change);
+        extend(key, decided.records(), change, Optional.empty());
         pruning.onWrite();
         return resultOf(StateApi.WRITE, decided);
     }
@@ -188,11 +241,14 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
     }
 
     /// Kafka's shard writes an update or, now and then, a snapshot in its place.
-    private void extend(SharePartitionKey key, List<CoordinatorRecord> records, StateExtension change) {
+    private void extend(
+            SharePartitionKey key, List<CoordinatorRecord> records, StateExtension change, Optional<ReadHistory> read) {
         for (CoordinatorRecord record : records) {
             boolean whole = record.key() instanceof ShareSnapshotKey;
             StateTags.withExtension(
                     record.value().message(), whole ? states.extensionOf(key).merge(change) : change);
+            StateTags.withHistory(
+                    record.value().message(), read.orElse(whole ? states.historyOf(key) : ReadHistory.NONE));
         }
     }
 

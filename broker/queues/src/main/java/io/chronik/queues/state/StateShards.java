@@ -8,6 +8,7 @@ import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.RuntimeThreads;
 import io.chronik.coordinators.ShardPorts;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.recovery.Losses;
 import io.chronik.net.response.ErrorResponses;
 import io.chronik.partitions.coordinator.Coordinators;
 import java.time.Duration;
@@ -58,6 +59,7 @@ final class StateShards implements CoordinatorShards {
     /// By partition. It outlives a shard that the runtime loads again within a leader epoch.
     private final Map<Integer, CallOrder> orders = new ConcurrentHashMap<>();
     private volatile int cachedBufferBytes;
+    private volatile Losses losses = Losses.NONE;
 
     StateShards(
             int nodeId,
@@ -103,7 +105,7 @@ final class StateShards implements CoordinatorShards {
         Pruning pruning = new Pruning(
                 states, ports.time(), settings.library().shareCoordinatorColdPartitionSnapshotIntervalMs(), onGrown);
         CallOrder order = requireNonNull(orders.get(partition.partition()));
-        return new StateShard(states, order, topics, pruning, ports.time(), memory);
+        return new StateShard(states, order, topics, pruning, ports.time(), memory, () -> rewind(partition));
     }
 
     /// The partition of the state topic that holds `key`.
@@ -168,6 +170,13 @@ final class StateShards implements CoordinatorShards {
                                 _ -> write(partition, shard -> shard.pruning().coldSnapshots())));
     }
 
+    /// A failure leaves it to the next load, or to the partition's leader.
+    private void rewind(TopicPartition partition) {
+        Losses known = losses;
+        if (known.byTopic().isEmpty()) return;
+        var _ = write(partition, shard -> shard.rewind(known));
+    }
+
     private CompletableFuture<Void> write(
             TopicPartition partition, Function<StateShard, List<CoordinatorRecord>> records) {
         return schedule(partition, shard -> new CoordinatorResult<>(records.apply(shard), false));
@@ -207,8 +216,12 @@ final class StateShards implements CoordinatorShards {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An image shares what has not changed.
     public void onImage(ClusterImage image) {
         cachedBufferBytes = settings.cachedBufferBytes(image, nodeId);
+        if (image.recovery().losses() == losses) return;
+        losses = image.recovery().losses();
+        runtime.activeCoordinators().forEach(this::rewind);
     }
 
     @Override

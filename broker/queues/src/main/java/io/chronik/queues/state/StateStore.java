@@ -1,7 +1,9 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredState;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.server.share.SharePartitionKey;
@@ -26,8 +28,9 @@ public interface StateStore {
     /// @param stateEpoch rises with each reset of the offsets
     record Read(int stateEpoch, StoredState state) {}
 
-    /// Returns the committed state, and fences the leaders before `leaderEpoch`.
-    CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch);
+    /// Returns the committed state, and fences the leaders before `leaderEpoch`. What the state says about records that
+    /// `log` has lost is dropped first.
+    CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log);
 
     /// The committed state, for any replica. It fences nobody.
     ///

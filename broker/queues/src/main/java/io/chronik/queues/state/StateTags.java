@@ -1,7 +1,10 @@
 package io.chronik.queues.state;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.base.Tags;
 import io.chronik.net.peer.TaggedFields;
+import io.chronik.protocol.extension.MalformedMessage;
+import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.queues.partition.stored.StateExtension;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -27,6 +30,9 @@ final class StateTags {
     /// In a summary's request, an offset as an int64. If the state starts below it, the result has this field too,
     /// with all that a read would return, in version 0.
     private static final int PEEK = Tags.SHARE_PEEK;
+
+    /// In a leader's read, its [LogFacts] as JSON. In a record, an encoded [ReadHistory].
+    private static final int HISTORY = Tags.SHARE_HISTORY;
 
     private static final int STAMP_BYTES = Integer.BYTES + Long.BYTES;
 
@@ -72,6 +78,29 @@ final class StateTags {
         } catch (IllegalArgumentException e) {
             throw new InvalidRequestException(
                     "The extension of a share partition's state is unreadable: " + e.getMessage(), e);
+        }
+    }
+
+    /// This comes after [#withExtension].
+    static <M extends Message> M withHistory(M record, ReadHistory history) {
+        return history.equals(ReadHistory.NONE) ? record : TaggedFields.add(record, HISTORY, history.encode());
+    }
+
+    static Optional<ReadHistory> historyOf(Message record) {
+        return TaggedFields.find(record, HISTORY).map(ReadHistory::decode);
+    }
+
+    static <M extends Message> M withFacts(M read, Optional<LogFacts> log) {
+        log.ifPresent(facts -> TaggedFields.add(read, HISTORY, RecordCodec.write(LogFacts.class, facts)));
+        return read;
+    }
+
+    /// Empty for a request of a client, or of an older release.
+    static Optional<LogFacts> factsOf(Message read) {
+        try {
+            return field(read, HISTORY).map(json -> RecordCodec.readResponse(LogFacts.class, json));
+        } catch (MalformedMessage e) {
+            throw new InvalidRequestException("The state of the leader's log is unreadable: " + e.getMessage(), e);
         }
     }
 

@@ -2,8 +2,6 @@ package io.chronik.queues.state;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.queues.partition.stored.StateExtension;
-import io.chronik.queues.partition.stored.StoredRange;
 import io.chronik.server.recovery.InternalFormats;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +18,6 @@ import org.apache.kafka.coordinator.share.ShareCoordinatorRecordSerde;
 import org.apache.kafka.coordinator.share.ShareGroupOffset;
 import org.apache.kafka.coordinator.share.metrics.ShareCoordinatorMetrics;
 import org.apache.kafka.server.share.SharePartitionKey;
-import org.apache.kafka.server.share.persister.PersisterStateBatch;
 import org.apache.kafka.timeline.SnapshotRegistry;
 
 /// The states in `__share_group_state`, for a recovery of stopped nodes. A partition that has lost its last records
@@ -35,20 +32,9 @@ public final class StoredShareStates implements InternalFormats.ShareStates {
         for (SharePartitionKey key : states.keys()) {
             ShareGroupOffset state = requireNonNull(states.stateOf(key));
             long endOffset = endOffsets.applyAsLong(key.topicId(), key.partition());
-            long reached = state.stateBatches().isEmpty()
-                    ? state.startOffset()
-                    : state.stateBatches().getLast().lastOffset() + 1;
+            long reached = StateCut.reachedOffset(state);
             if (reached <= endOffset) continue;
-            StateExtension extension = states.extensionOf(key);
-            // An extension cannot be cut, and the ranges call its records finished. So both go, and everything from
-            // the start offset on is delivered again.
-            boolean restarts = !extension.schedules().isEmpty()
-                    || !extension.listed().isEmpty()
-                    || !extension.backlogs().isEmpty();
-            CoordinatorRecord snapshot = restarts
-                    ? StateRecords.snapshot(
-                            key, cutOff(state, Math.min(state.startOffset(), endOffset)), StateExtension.NONE, nowMs)
-                    : StateRecords.snapshot(key, cutOff(state, endOffset), extension, nowMs);
+            CoordinatorRecord snapshot = states.snapshot(key, state, endOffset, states.historyOf(key), nowMs);
             var stored = new SimpleRecord(serde.serializeKey(snapshot), serde.serializeValue(snapshot));
             rewinds.add(new Rewind(key.groupId(), key.topicId(), key.partition(), reached, stored));
         }
@@ -70,26 +56,5 @@ public final class StoredShareStates implements InternalFormats.ShareStates {
             }
         }
         return states;
-    }
-
-    private static ShareGroupOffset cutOff(ShareGroupOffset state, long endOffset) {
-        List<PersisterStateBatch> kept = state.stateBatches().stream()
-                .filter(range -> range.firstOffset() < endOffset)
-                .map(range -> new PersisterStateBatch(
-                        range.firstOffset(),
-                        Math.min(range.lastOffset(), endOffset - 1),
-                        range.deliveryState(),
-                        range.deliveryCount()))
-                .toList();
-        long finished = kept.stream()
-                .filter(range -> range.deliveryState() == StoredRange.ACKNOWLEDGED
-                        || range.deliveryState() == StoredRange.ARCHIVED)
-                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
-                .sum();
-        return state.builderSupplier()
-                .setStartOffset(Math.min(state.startOffset(), endOffset))
-                .setStateBatches(kept)
-                .setDeliveryCompleteCount((int) Math.min(finished, Integer.MAX_VALUE))
-                .build();
     }
 }

@@ -118,7 +118,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
                 new PartitionLookup(() -> image, id -> Optional.of(replicas.get(id.partition()))),
                 (_, _, _) -> config,
                 store,
-                (_, _, _, listener) -> new RecordedOutbox(listener),
+                (_, _, _, _, listener) -> new RecordedOutbox(listener),
                 (_, _, _, _, _, _, _) -> new NothingRedriven(),
                 memory,
                 IDLE_MS));

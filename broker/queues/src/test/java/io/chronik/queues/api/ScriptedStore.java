@@ -2,6 +2,7 @@ package io.chronik.queues.api;
 
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.queues.partition.MemoryStore;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.state.StateStore;
@@ -10,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -60,7 +62,7 @@ final class ScriptedStore implements StateStore {
     }
 
     @Override
-    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
         reads++;
         return call(() -> new Read(stateEpoch, stateOf(key).state()));
     }

@@ -9,9 +9,13 @@ import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
+import io.chronik.api.history.LeaderState;
+import io.chronik.api.history.LeaderState.EpochStart;
+import io.chronik.api.history.LogFacts;
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.coordinators.VirtualLanes;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.deadletter.InMemoryTopics;
@@ -55,6 +59,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     final Ledger ledger = new Ledger();
     Supplier<Fault> faults = () -> Fault.NONE;
     final Set<Long> keysInFlight = new HashSet<>();
+    LogFacts source = sourceLog(JOBS.topicId(), -1, new EpochStart(0, 0));
     boolean copies = true;
     boolean hasLedger = true;
     int wakeUpCount;
@@ -78,6 +83,21 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
                 QueueSettings.Limits.DEFAULTS);
     }
 
+    static LogFacts sourceLog(Uuid topicId, int uncleanEpoch, EpochStart... epochs) {
+        var leader = new LeaderState(
+                0,
+                epochs[epochs.length - 1].epoch(),
+                0,
+                0,
+                0,
+                0,
+                -1,
+                Optional.empty(),
+                List.of(epochs),
+                Optional.empty());
+        return new LogFacts(topicId, JOBS.topic(), List.of(), leader, uncleanEpoch, Optional.empty(), List.of());
+    }
+
     /// Record `n` has the key `n % 2`, the value `job n`, the timestamp `100 + n` and the header `third=n % 3`.
     void produce(int count) {
         for (int i = 0; i < count; i++) {
@@ -93,11 +113,12 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     void fail(String group, long firstOffset, long lastOffset) {
         var range = new DeadLetterRange(firstOffset, lastOffset, 1, DeadLetterRange.Cause.REJECTED);
-        lane.execute(() -> deadLetters.open(group, JOBS, lane, (_, _) -> {}).add(range));
+        lane.execute(() -> deadLetters.open(group, JOBS, 0, lane, (_, _) -> {}).add(range));
     }
 
     RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {
-        RedriveContext context = new RedriveContext(this, deadLetters, _ -> Optional.of(DEAD.topic()), report);
+        RedriveContext context =
+                new RedriveContext(this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), report);
         RedriveQueue queue = new RedriveQueue(
                 context,
                 new RedriveQueue.Owner(
@@ -175,8 +196,9 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
         var candidates = request.letters().stream()
                 .map(letter -> new LedgerRequest.Candidate(queue, start.at(letter.offset()), letter.isDuplicate()))
                 .toList();
-        var returned = (LedgerResponse.Returned)
-                commit(ledger.decide(new LedgerRequest.Return(candidates, start, request.limit(), request.dryRun())));
+        var returned = (LedgerResponse.Returned) commit(ledger.decide(
+                new LedgerRequest.Return(candidates, start, request.limit(), request.dryRun()),
+                new LetterLogs(ClusterImage.EMPTY, _ -> Optional.empty())));
         List.copyOf(queues).forEach(RedriveQueue::wake);
         return new RedriveResponse(returned.outcomes());
     }

@@ -14,6 +14,7 @@ import io.chronik.admin.redrive.PausedRedrives;
 import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
+import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.base.Backoff;
 import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.Acknowledgement;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -68,6 +70,23 @@ class RedriveTest {
                     .isEqualTo(List.of(4L, 104L, "0", "job 4"));
             assertThat(record.headers()).extracting(Header::key).containsExactly("third");
         });
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLetterWithoutACopyNeverDeliversTheRecordThatHasGotItsOffset(boolean isNewTopic) {
+        fixture.copies = false;
+        fixture.produce(3);
+        fixture.fail(GROUP, 0, 2);
+        fixture.source = isNewTopic
+                ? RedriveFixture.sourceLog(new Uuid(9, 9), -1, new EpochStart(0, 0))
+                : RedriveFixture.sourceLog(JOBS.topicId(), 2, new EpochStart(0, 0), new EpochStart(2, 1));
+        RedriveQueue queue = fixture.lead(GROUP, 2, PLAIN);
+
+        redrive();
+
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(isNewTopic ? 0 : 1);
+        assertThat(fixture.report.lostCount()).isEqualTo(isNewTopic ? 3 : 2);
     }
 
     @Test
@@ -437,8 +456,9 @@ class RedriveTest {
 
         redrive();
 
-        assertThat(fixture.ledger.withoutTopics(_ -> false)).isEmpty();
-        assertThat(fixture.ledger.withoutTopics(DEAD.topicId()::equals)).hasSize(1);
+        assertThat(fixture.ledger.withoutTopics(_ -> false, _ -> false)).isEmpty();
+        assertThat(fixture.ledger.withoutTopics(_ -> false, DEAD.topicId()::equals))
+                .hasSize(1);
     }
 
     @Test

@@ -25,6 +25,10 @@ class StoredFormatsTest {
     private final Random random = new Random(1);
 
     private static SimpleRecord page() {
+        return page(LedgerPage.NO_EPOCH);
+    }
+
+    private static SimpleRecord page(int letterEpoch) {
         int[] states = new int[LedgerPage.LETTERS];
         states[1] = LetterState.waiting(2);
         states[2] = LetterState.failed(3, true);
@@ -33,7 +37,7 @@ class StoredFormatsTest {
                 new Ledger.Change(
                         new QueueId("g", new Uuid(1, 2), 3),
                         new LetterId(new Uuid(4, 5), 6, 1_024),
-                        LedgerPage.of(states, 7)),
+                        LedgerPage.of(states, 7, letterEpoch)),
                 0);
     }
 
@@ -46,21 +50,23 @@ class StoredFormatsTest {
                         + "00000006" + "0000000000000400" + "67");
         assertThat(HexFormat.of().formatHex(Utils.toArray(page.value())))
                 .isEqualTo("0000" + "00000007" + "0000" + "0003" + "0047" + "00ff" + "ff00ff00ff00fb00");
+        assertThat(HexFormat.of().formatHex(Utils.toArray(page(8).value())))
+                .startsWith("0001" + "00000007" + "00000008" + "0000");
     }
 
     @Test
     void aRecordOfALaterVersionIsNotGuessedAt() {
         SimpleRecord page = page();
 
-        assertThatThrownBy(() -> LedgerCodec.decode(page.key(), page.value().putShort(0, (short) 1)))
-                .hasMessageContaining("unknown version 1");
+        assertThatThrownBy(() -> LedgerCodec.decode(page.key(), page.value().putShort(0, (short) 2)))
+                .hasMessageContaining("unknown version 2");
     }
 
     @Test
     void aDamagedPageIsRejectedOrComplete() {
         for (int round = 0; round < ROUNDS; round++) {
             ByteBuffer key = round % 2 == 0 ? damaged(page().key(), 0) : page().key();
-            ByteBuffer value = damaged(page().value(), 0);
+            ByteBuffer value = damaged(page(round % 3 - 1).value(), 0);
             Throwable failure = catchThrowable(() -> Objects.requireNonNull(
                             LedgerCodec.decode(key, value.limit(random.nextInt(value.limit() + 1)))
                                     .page())

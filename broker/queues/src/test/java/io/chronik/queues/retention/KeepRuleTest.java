@@ -121,7 +121,7 @@ class KeepRuleTest {
     private static Record letter(long failedMs, Header... headers) {
         return record(
                 0,
-                new DeadLetter(new TopicPartition("jobs", 0), 0, "g", 1, "", failedMs, 1_000, true, 0)
+                new DeadLetter(new TopicPartition("jobs", 0), 0, "g", 1, "", failedMs, 1_000, true, 0, Optional.empty())
                         .headersAfter(headers));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.protocol.Json;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DecodedStateRecordTest {
@@ -15,7 +16,7 @@ class DecodedStateRecordTest {
         StateCluster cluster = new StateCluster(Map.of());
         StateService node = cluster.node(1);
         node.admin().create(key(0), 1, 0).resultNow();
-        node.store().read(key(0), 3).resultNow();
+        node.store().read(key(0), 3, Optional.empty()).resultNow();
         node.store().write(key(0), 3, 1, Writes.backingOff(1, 20)).resultNow();
         node.admin().delete(key(0)).resultNow();
         // When

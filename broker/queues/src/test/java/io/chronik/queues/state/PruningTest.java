@@ -7,6 +7,7 @@ import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -19,7 +20,7 @@ class PruningTest {
 
     private void open(int partition) {
         admin.create(key(partition), 1, 0).resultNow();
-        store.read(key(partition), 0).resultNow();
+        store.read(key(partition), 0, Optional.empty()).resultNow();
     }
 
     private long recordCount() {
@@ -44,8 +45,13 @@ class PruningTest {
         // Then
         assertThat(longest).isLessThan(2L * Pruning.MIN_GROWTH);
         cluster.moveCoordinatorTo(2);
-        assertThat(store.read(key(0), 0).resultNow().state().startOffset()).isEqualTo(4L * Pruning.MIN_GROWTH);
-        assertThat(store.read(key(1), 0).resultNow().state().extension().listed())
+        assertThat(store.read(key(0), 0, Optional.empty()).resultNow().state().startOffset())
+                .isEqualTo(4L * Pruning.MIN_GROWTH);
+        assertThat(store.read(key(1), 0, Optional.empty())
+                        .resultNow()
+                        .state()
+                        .extension()
+                        .listed())
                 .hasSize(1);
     }
 
@@ -81,8 +87,13 @@ class PruningTest {
             assertThat(recordCount()).isLessThanOrEqualTo(20);
         }
         cluster.moveCoordinatorTo(2);
-        assertThat(store.read(key(0), 0).resultNow().state().startOffset()).isEqualTo(100);
-        assertThat(store.read(key(1), 0).resultNow().state().extension().listed())
+        assertThat(store.read(key(0), 0, Optional.empty()).resultNow().state().startOffset())
+                .isEqualTo(100);
+        assertThat(store.read(key(1), 0, Optional.empty())
+                        .resultNow()
+                        .state()
+                        .extension()
+                        .listed())
                 .hasSize(1);
     }
 
@@ -112,7 +123,8 @@ class PruningTest {
         cluster.moveCoordinatorTo(2);
         cluster.log.releaseHighWatermarks();
         // Then
-        assertThat(store.read(key(0), 0).resultNow().state().startOffset()).isEqualTo(42);
+        assertThat(store.read(key(0), 0, Optional.empty()).resultNow().state().startOffset())
+                .isEqualTo(42);
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.chronik.queues.partition.stored.StoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
@@ -31,11 +32,15 @@ class StateStoreTest {
     /// Returns the state epoch.
     private int open(int partition) {
         admin.create(key(partition), 1, 0).resultNow();
-        return store.read(key(partition), LEADER_EPOCH).resultNow().stateEpoch();
+        return store.read(key(partition), LEADER_EPOCH, Optional.empty())
+                .resultNow()
+                .stateEpoch();
     }
 
     private StoredState stored(int partition) {
-        return store.read(key(partition), LEADER_EPOCH).resultNow().state();
+        return store.read(key(partition), LEADER_EPOCH, Optional.empty())
+                .resultNow()
+                .state();
     }
 
     @Test
@@ -94,7 +99,7 @@ class StateStoreTest {
         // Given
         open(0);
         admin.reset(key(0), 1, 50).resultNow();
-        store.read(key(0), LEADER_EPOCH).resultNow();
+        store.read(key(0), LEADER_EPOCH, Optional.empty()).resultNow();
         cluster.log
                 .deleteRecords(
                         StateCluster.STATE,
@@ -102,7 +107,7 @@ class StateStoreTest {
                 .resultNow();
         cluster.moveCoordinatorTo(2);
         // When
-        var read = cluster.node(3).store().read(key(0), LEADER_EPOCH - 1);
+        var read = cluster.node(3).store().read(key(0), LEADER_EPOCH - 1, Optional.empty());
         // Then
         assertThat(errorOf(read)).isEqualTo(Errors.FENCED_LEADER_EPOCH);
     }
@@ -129,7 +134,7 @@ class StateStoreTest {
         // Given
         int epoch = open(0);
         admin.delete(key(0)).resultNow();
-        assertThat(errorOf(store.read(key(0), LEADER_EPOCH))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
+        assertThat(errorOf(store.read(key(0), LEADER_EPOCH, Optional.empty()))).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
         admin.create(key(0), epoch, 0).resultNow();
         // When
         var write = store.write(key(0), LEADER_EPOCH, epoch, Writes.of(99));
@@ -219,7 +224,8 @@ class StateStoreTest {
 
     @Test
     void aMissingStateNamesTheResetThatRestoresIt() {
-        assertThat(store.read(key(0), LEADER_EPOCH).exceptionNow()).hasMessageContaining("chronik group reset");
+        assertThat(store.read(key(0), LEADER_EPOCH, Optional.empty()).exceptionNow())
+                .hasMessageContaining("chronik group reset");
 
         admin.reset(key(0), 7, 3).resultNow();
 
@@ -229,7 +235,8 @@ class StateStoreTest {
     @Test
     void aGroupIdThatCannotBeStoredFailsAtOnce() {
         for (String groupId : List.of("", "\uFFFD".repeat(20_000))) {
-            var read = store.read(SharePartitionKey.getInstance(groupId, StateCluster.ORDERS, 0), LEADER_EPOCH);
+            var read = store.read(
+                    SharePartitionKey.getInstance(groupId, StateCluster.ORDERS, 0), LEADER_EPOCH, Optional.empty());
 
             assertThat(errorOf(read)).isEqualTo(Errors.GROUP_ID_NOT_FOUND);
         }

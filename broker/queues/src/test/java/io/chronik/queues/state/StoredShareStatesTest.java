@@ -3,12 +3,18 @@ package io.chronik.queues.state;
 import static io.chronik.queues.state.StateCluster.key;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.queues.partition.scan.DueForms;
+import io.chronik.queues.partition.stored.DelayRule;
+import io.chronik.queues.partition.stored.ListedRange;
 import io.chronik.queues.partition.stored.StateExtension;
 import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.partition.stored.StoredBacklog;
 import io.chronik.queues.partition.stored.StoredRange;
+import io.chronik.queues.partition.stored.StoredSchedule;
 import io.chronik.queues.partition.stored.StoredState;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
@@ -20,13 +26,13 @@ class StoredShareStatesTest {
     /// The state after `write`, and a recovery that leaves the partition with the offsets below 10.
     private StoredState recovered(StateWrite write) {
         cluster.node(1).admin().create(key(0), 1, 0).resultNow();
-        store.read(key(0), 0).resultNow();
+        store.read(key(0), 0, Optional.empty()).resultNow();
         store.write(key(0), 0, 1, write).resultNow();
         for (var rewind : new StoredShareStates().rewind(cluster.records(), (_, _) -> 10, 0)) {
             cluster.log.append(StateCluster.STATE, MemoryRecords.withRecords(Compression.NONE, rewind.snapshot()));
         }
         cluster.moveCoordinatorTo(2);
-        return store.read(key(0), 0).resultNow().state();
+        return store.read(key(0), 0, Optional.empty()).resultNow().state();
     }
 
     @Test
@@ -46,10 +52,20 @@ class StoredShareStatesTest {
     }
 
     @Test
-    void anExtensionThatReachesBeyondTheEndGoesWithTheRangesThatHideItsRecords() {
-        StateWrite backingOff = Writes.backingOff(1, 4);
-        var write = new StateWrite(1, 3, 0, List.of(StoredRange.finished(4, 12)), backingOff.extension());
+    void anExtensionIsCutOffAtTheEndToo() {
+        var write = new StateWrite(1, 3, 0, List.of(StoredRange.finished(4, 20)), waitingUpTo(12));
 
-        assertThat(recovered(write)).isEqualTo(StoredState.startingAt(3));
+        assertThat(recovered(write)).isEqualTo(new StoredState(3, List.of(StoredRange.finished(4, 9)), waitingUpTo(9)));
+    }
+
+    private static StateExtension waitingUpTo(long last) {
+        var regions = List.of(new StoredSchedule.Region(6, last, last - 5, 9_000));
+        return new StateExtension(
+                1,
+                0,
+                List.of(new StoredSchedule(new DelayRule("due", 1, DueForms.STRICT, true), true, 0, 0, regions)),
+                List.of(),
+                List.of(new ListedRange(8, last, 1, 5_000, false)),
+                List.of(new StoredBacklog(1, 7, last, last - 6)));
     }
 }

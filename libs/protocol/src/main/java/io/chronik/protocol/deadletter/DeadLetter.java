@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.record.internal.Record;
@@ -20,6 +21,7 @@ import org.apache.kafka.common.record.internal.Record;
 /// @param timestampMs the original's timestamp, which a dead-letter topic with LogAppendTime would otherwise lose
 /// @param isCopy whether the dead letter has the original's key, value and headers
 /// @param redriveCount how often the record was redriven before this failure
+/// @param origin empty if Kafka or an earlier release has written the dead letter
 public record DeadLetter(
         TopicPartition source,
         long offset,
@@ -29,7 +31,20 @@ public record DeadLetter(
         long failedMs,
         long timestampMs,
         boolean isCopy,
-        int redriveCount) {
+        int redriveCount,
+        Optional<Origin> origin) {
+    /// Tells the failed record from one that gets its topic's name and its offset later.
+    ///
+    /// @param leaderEpoch of the source partition, when the record failed
+    public record Origin(Uuid topicId, int leaderEpoch) {
+        private static Origin parse(String text) {
+            int colon = text.indexOf(':');
+            return new Origin(
+                    Uuid.fromString(text.substring(0, Math.max(0, colon))),
+                    Integer.parseInt(text.substring(colon + 1)));
+        }
+    }
+
     /// The group setting that names the dead-letter topic.
     public static final String TOPIC_SETTING = "errors.deadletterqueue.topic.name";
 
@@ -42,6 +57,7 @@ public record DeadLetter(
     private static final String FAILED_MS = "__chronik.dlq.failed.ms";
     private static final String TIMESTAMP_MS = "__chronik.dlq.timestamp.ms";
     private static final String COPY = "__chronik.dlq.copy";
+    private static final String ORIGIN = "__chronik.dlq.origin";
     private static final String REDRIVE_COUNT = "__chronik.dlq.redrive.count";
 
     /// Empty if `record` is not a dead letter, or its headers are malformed. One that Kafka wrote has only Kafka's
@@ -69,9 +85,10 @@ public record DeadLetter(
                             added.containsKey(COPY)
                                     ? "true".equals(added.get(COPY))
                                     : record.hasKey() || record.hasValue(),
-                            Integer.parseInt(added.getOrDefault(REDRIVE_COUNT, "0"))))
+                            Integer.parseInt(added.getOrDefault(REDRIVE_COUNT, "0")),
+                            Optional.ofNullable(added.get(ORIGIN)).map(Origin::parse)))
                     .filter(DeadLetter::isPlausible);
-        } catch (NumberFormatException malformed) {
+        } catch (IllegalArgumentException malformed) {
             return Optional.empty();
         }
     }
@@ -105,6 +122,7 @@ public record DeadLetter(
         all.add(header(TIMESTAMP_MS, timestampMs));
         all.add(header(COPY, isCopy));
         if (redriveCount > 0) all.add(header(REDRIVE_COUNT, redriveCount));
+        origin.ifPresent(of -> all.add(header(ORIGIN, of.topicId() + ":" + of.leaderEpoch())));
         return all.toArray(Header[]::new);
     }
 

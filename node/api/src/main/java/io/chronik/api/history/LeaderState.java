@@ -2,7 +2,7 @@ package io.chronik.api.history;
 
 import io.chronik.log.read.LogView;
 import io.chronik.replication.PartitionView;
-import io.chronik.replication.UncleanStart;
+import io.chronik.replication.isr.UncleanStart;
 import java.util.List;
 import java.util.Optional;
 
@@ -35,7 +35,7 @@ public record LeaderState(
         return of(partition, view, isCompacted, view.whole());
     }
 
-    /// Without the epochs of records that are only in the object store.
+    /// Without the epochs of records that are only in the object store. `view` must lead.
     public static LeaderState ofLocalLog(int partition, PartitionView view) {
         return of(partition, view, false, view.log());
     }

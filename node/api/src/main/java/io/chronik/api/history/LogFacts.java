@@ -5,7 +5,9 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.Losses;
-import io.chronik.replication.UncleanStart;
+import io.chronik.replication.PartitionView;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.isr.UncleanStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -39,6 +41,16 @@ public record LogFacts(
                 Optional.of(image.tiers().restores().endOffset(topic.id(), leader.partition()))
                         .filter(end -> end != Long.MAX_VALUE),
                 image.recovery().losses().of(topic.id(), leader.partition()));
+    }
+
+    /// Without the epochs of records that are only in the object store, so it never waits. Empty unless `replica`
+    /// leads.
+    public static Optional<LogFacts> ofLocalLog(ClusterImage image, ReadOnlyReplica replica) {
+        PartitionView view = replica.view();
+        TopicIdPartition id = replica.id();
+        return image.topic(id.topicId())
+                .filter(_ -> view.leading() && image.partition(id).isPresent())
+                .map(topic -> of(image, topic, LeaderState.ofLocalLog(id.partition(), view)));
     }
 
     /// The position of a follower that has the records of this log below `offset`.

@@ -23,7 +23,9 @@ final class SharedHistory {
         }
 
         EpochStart shared = null;
-        long end = Math.min(offset, leader.highWatermark());
+        // A leader that is not ready has its own epoch, but too low a high watermark.
+        boolean hasOwnEpoch = leader.epochAt(Long.MAX_VALUE) == leader.leaderEpoch();
+        long end = hasOwnEpoch ? offset : Math.min(offset, leader.highWatermark());
         for (EpochStart start : leader.epochs()) {
             if (start.epoch() <= epoch) shared = start;
             else end = Math.min(end, firstNewOffset(start, epoch, log));

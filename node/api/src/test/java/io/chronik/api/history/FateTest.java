@@ -6,7 +6,7 @@ import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.Losses;
 import io.chronik.protocol.extension.RecordCodec;
-import io.chronik.replication.UncleanStart;
+import io.chronik.replication.isr.UncleanStart;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

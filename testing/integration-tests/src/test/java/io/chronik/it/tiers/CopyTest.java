@@ -25,6 +25,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -118,7 +119,8 @@ class CopyTest {
         setMetadataVersion(MetadataVersions.TIERS);
         TopicPartition held = create("dlq.held", 1, Map.of("errors.deadletterqueue.group.enable", "true"));
         TopicPartition plain = create("plain", 1, Map.of());
-        var letter = new DeadLetter(plain, 0, "workers", 1, "", System.currentTimeMillis(), 0, true, 0);
+        var letter =
+                new DeadLetter(plain, 0, "workers", 1, "", System.currentTimeMillis(), 0, true, 0, Optional.empty());
         produce(held.topic(), 1, 10, letter.headersAfter(new Header[0]));
         eventually(() -> assertThat(offset(held, OffsetSpec.latestTiered())).isEqualTo(9));
         produce(plain.topic(), 1, 10);

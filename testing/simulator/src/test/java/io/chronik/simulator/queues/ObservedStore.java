@@ -1,5 +1,6 @@
 package io.chronik.simulator.queues;
 
+import io.chronik.api.history.LogFacts;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.state.StateStore;
 import io.chronik.simulator.Cluster;
@@ -7,6 +8,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.queues.model.ObservedProcess;
 import io.chronik.simulator.queues.model.QueueOracle;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
@@ -26,8 +28,8 @@ record ObservedStore(
         implements StateStore {
 
     @Override
-    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch) {
-        return store.read(key, leaderEpoch).whenComplete((read, failure) -> {
+    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
+        return store.read(key, leaderEpoch, log).whenComplete((read, failure) -> {
             if (failure != null) {
                 if (Errors.forException(failure) == Errors.GROUP_ID_NOT_FOUND) observed.onNoState();
                 return;

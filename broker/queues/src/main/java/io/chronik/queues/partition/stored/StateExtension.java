@@ -52,6 +52,26 @@ public record StateExtension(
         return 56 * (regions + cleared.size() + listed.size() + backlogs.size());
     }
 
+    /// The whole state without the offsets from `endOffset` on. Counts may then be too high, until the log is read.
+    public StateExtension before(long endOffset) {
+        return new StateExtension(
+                sequence,
+                deadLetterCount,
+                schedules.stream()
+                        .map(schedule -> schedule.before(endOffset))
+                        .filter(schedule -> !schedule.regions().isEmpty())
+                        .toList(),
+                List.of(),
+                listed.stream()
+                        .filter(range -> range.firstOffset() < endOffset)
+                        .map(range -> range.slice(range.firstOffset(), Math.min(range.lastOffset(), endOffset - 1)))
+                        .toList(),
+                backlogs.stream()
+                        .filter(backlog -> backlog.firstOffset() < endOffset)
+                        .map(backlog -> backlog.before(endOffset))
+                        .toList());
+    }
+
     /// The state after `update`.
     public StateExtension merge(StateExtension update) {
         if (update.sequence <= sequence) return this;

@@ -12,6 +12,19 @@ public record StoredSchedule(DelayRule rule, boolean open, long cursorDueMs, lon
         regions = List.copyOf(regions);
     }
 
+    StoredSchedule before(long endOffset) {
+        List<Region> kept = regions.stream()
+                .filter(region -> region.firstOffset < endOffset)
+                .map(region -> region.before(endOffset))
+                .toList();
+        return new StoredSchedule(rule, open, cursorDueMs, cursorOffset, kept);
+    }
+
     /// Offsets among which `count` records are delayed, none of them due before `earliestDueMs`.
-    public record Region(long firstOffset, long lastOffset, long count, long earliestDueMs) {}
+    public record Region(long firstOffset, long lastOffset, long count, long earliestDueMs) {
+        Region before(long endOffset) {
+            long last = Math.min(lastOffset, endOffset - 1);
+            return new Region(firstOffset, last, Math.min(count, last - firstOffset + 1), earliestDueMs);
+        }
+    }
 }

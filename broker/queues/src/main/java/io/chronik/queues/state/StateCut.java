@@ -1,0 +1,89 @@
+package io.chronik.queues.state;
+
+import io.chronik.api.history.Fate;
+import io.chronik.api.history.LogFacts;
+import io.chronik.api.history.LogPosition;
+import io.chronik.metadata.recovery.Loss;
+import io.chronik.queues.partition.stored.StoredRange;
+import java.util.List;
+import org.apache.kafka.coordinator.share.ShareGroupOffset;
+import org.apache.kafka.server.share.persister.PersisterStateBatch;
+
+/// Cuts a share partition's state where its log has lost records. The log gives their offsets to new records, which a
+/// state that calls those offsets finished would skip. Pure.
+final class StateCut {
+    private StateCut() {}
+
+    /// The end of the offsets that `state` says anything about.
+    static long reachedOffset(ShareGroupOffset state) {
+        return state.stateBatches().isEmpty()
+                ? state.startOffset()
+                : Math.max(state.startOffset(), state.stateBatches().getLast().lastOffset() + 1);
+    }
+
+    /// How far `state` is about the records of a new leader's log.
+    static long validEnd(ShareGroupOffset state, ReadHistory history, LogFacts log) {
+        long reached = reachedOffset(state);
+        if (log.uncleanEpoch() <= state.leaderEpoch() || reached <= 0) return reached;
+        List<LogPosition> positions = history.isOf(state)
+                ? history.positionsUpTo(reached, log)
+                : List.of(
+                        isUnread(state, history)
+                                ? log.positionAtTime(reached, state.createTimestamp())
+                                : log.positionInEpoch(reached, state.leaderEpoch()));
+        long end = positions.stream()
+                .mapToLong(position -> validEnd(position, log))
+                .max()
+                .orElseThrow();
+        // The epochs of a tiered log may begin after the election.
+        return Math.min(end, validEnd(state, history, log.losses()));
+    }
+
+    private static long validEnd(LogPosition position, LogFacts log) {
+        return switch (Fate.of(position, log)) {
+            // The share partition finishes removed records when it finds them missing.
+            case Fate.Continues _, Fate.Removed _ -> position.offset();
+            case Fate.Diverged(LogPosition at) -> at.offset();
+            case Fate.Renamed _, Fate.OtherTopic _ ->
+                throw new IllegalStateException("a share partition's state is stored under its topic's id");
+        };
+    }
+
+    /// The same from the metadata alone, so that lag and holds are right before a leader has read the state.
+    static long validEnd(ShareGroupOffset state, ReadHistory history, List<Loss> losses) {
+        long end = reachedOffset(state);
+        for (Loss loss : losses) {
+            boolean isLater = loss.leaderEpoch() > state.leaderEpoch()
+                    && (!isUnread(state, history) || loss.timeMs() > state.createTimestamp());
+            if (loss.cause() == Loss.Cause.UNCLEAN_ELECTION && isLater) end = Math.min(end, loss.toOffset());
+        }
+        return end;
+    }
+
+    /// After a reset, a state has no leader epoch.
+    private static boolean isUnread(ShareGroupOffset state, ReadHistory history) {
+        return state.leaderEpoch() <= 0 && !history.isOf(state);
+    }
+
+    static ShareGroupOffset before(ShareGroupOffset state, long endOffset) {
+        if (endOffset >= reachedOffset(state)) return state;
+        List<PersisterStateBatch> kept = state.stateBatches().stream()
+                .filter(range -> range.firstOffset() < endOffset)
+                .map(range -> new PersisterStateBatch(
+                        range.firstOffset(),
+                        Math.min(range.lastOffset(), endOffset - 1),
+                        range.deliveryState(),
+                        range.deliveryCount()))
+                .toList();
+        long finished = kept.stream()
+                .filter(range -> range.deliveryState() == StoredRange.ACKNOWLEDGED
+                        || range.deliveryState() == StoredRange.ARCHIVED)
+                .mapToLong(range -> range.lastOffset() - range.firstOffset() + 1)
+                .sum();
+        return state.builderSupplier()
+                .setStartOffset(Math.min(state.startOffset(), endOffset))
+                .setStateBatches(kept)
+                .setDeliveryCompleteCount((int) Math.min(finished, Integer.MAX_VALUE))
+                .build();
+    }
+}
