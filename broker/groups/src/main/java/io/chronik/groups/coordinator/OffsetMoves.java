@@ -3,6 +3,7 @@ package io.chronik.groups.coordinator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.recovery.Loss;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -17,8 +18,10 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
 import org.apache.kafka.coordinator.group.GroupCoordinatorRecordHelpers;
 import org.apache.kafka.coordinator.group.OffsetAndMetadata;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
-/// Works out the records that bring one group's offsets in line with the trash.
+/// Works out the records that bring one group's offsets in line with the trash, and with lost history.
 ///
 /// The offsets of a trashed topic are *parked*: they stay in their group, under a name that no topic can have. So
 /// they are replicated and compacted like any other, end with their group, and are invisible to a new topic of the
@@ -30,6 +33,8 @@ import org.apache.kafka.coordinator.group.OffsetAndMetadata;
 /// too, so its restore is *postponed* until then. A new topic of the old name can override the deferred key, so the
 /// transaction also gets a parked copy of the offset that it has *sent*, which its marker commits or aborts.
 final class OffsetMoves {
+    private static final Logger LOG = LoggerFactory.getLogger(OffsetMoves.class);
+
     private static final String PARKED_PREFIX = "trash:";
     private static final String SENT_SUFFIX = ":sent";
 
@@ -88,7 +93,11 @@ final class OffsetMoves {
                 deferred.add(key);
                 image.topic(image.trash().currentId(topicId))
                         .ifPresent(topic -> inTransaction.add(new TopicPartition(topic.name(), partition)));
-            } else inTransaction.add(key);
+            } else {
+                inTransaction.add(key);
+                if (validOffset(name, partition, offset) < offset.committedOffset)
+                    postponed.add(new Deferred(group, key, topicId, true));
+            }
         }));
         return found;
     }
@@ -125,8 +134,9 @@ final class OffsetMoves {
         OffsetAndMetadata present =
                 offsets.getOrDefault(former.key.topic(), Map.of()).get(former.key.partition());
         boolean isReplaced = present != null && image.topic(present.topicId).isPresent();
-        if (!image.trash().currentIds().containsKey(former.topicId) && !isReplaced)
-            remove(former.key.topic(), former.key.partition());
+        boolean isPurged = !image.trash().currentIds().containsKey(former.topicId)
+                && !(former.isPostponed && image.topic(former.key.topic()).isPresent());
+        if (isPurged && !isReplaced) remove(former.key.topic(), former.key.partition());
     }
 
     private boolean hasLostName(Uuid topicId, String name) {
@@ -140,12 +150,51 @@ final class OffsetMoves {
         // Names are vacated before they are filled, and a later commit wins over an earlier one.
         offsets.forEach(this::vacate);
         latestFirst(offsets.keySet().stream()).forEach(this::unpark);
+        if (!image.recovery().losses().byTopic().isEmpty()) offsets.forEach(this::rewind);
         return records;
     }
 
     /// Call it after [#records].
     List<Deferred> postponed() {
         return postponed;
+    }
+
+    private void rewind(String name, Map<Integer, OffsetAndMetadata> partitions) {
+        partitions.forEach((partition, offset) -> {
+            long valid = validOffset(name, partition, offset);
+            TopicPartition key = new TopicPartition(name, partition);
+            if (valid == offset.committedOffset || restored.contains(key)) return;
+            Uuid topicId = image.topic(name).orElseThrow().id();
+            if (inTransaction.contains(key)) {
+                postponed.add(new Deferred(group, key, topicId, true));
+                return;
+            }
+            LOG.atWarn()
+                    .addKeyValue("group", group)
+                    .addKeyValue("partition", key)
+                    .addKeyValue("fromOffset", offset.committedOffset)
+                    .addKeyValue("toOffset", valid)
+                    .log("moved a group back, because its partition has lost records");
+            write(name, topicId, partition, valid, offset);
+        });
+    }
+
+    /// A commit with a leader epoch stays, because its consumer finds the truncation and may want to hear of it. So
+    /// does one of a mirror, which gets the same records again.
+    private long validOffset(String name, int partition, OffsetAndMetadata offset) {
+        TopicImage topic = image.topic(name).orElse(null);
+        boolean isOfTopic = topic != null
+                && (offset.topicId.equals(topic.id()) || ownerOf(name, offset).equals(Uuid.ZERO_UUID));
+        return topic == null || !isOfTopic ? offset.committedOffset : validOffset(topic, partition, offset);
+    }
+
+    private long validOffset(TopicImage topic, int partition, OffsetAndMetadata offset) {
+        if (offset.leaderEpoch.isPresent()
+                || image.links().readOnlyMirror(topic.id()).isPresent()) return offset.committedOffset;
+        return image.recovery().losses().of(topic.id(), partition).stream()
+                .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION && loss.timeMs() > offset.commitTimestampMs)
+                .mapToLong(Loss::toOffset)
+                .reduce(offset.committedOffset, Math::min);
     }
 
     /// Moves away the offsets under `name` whose topic is in the trash, or has another name by now.
@@ -210,24 +259,24 @@ final class OffsetMoves {
             postponed.add(new Deferred(group, key, topic.id(), true));
             return false;
         }
-        if (restored.add(key)) write(topic.name(), topic.id(), partition, offset);
+        if (restored.add(key))
+            write(topic.name(), topic.id(), partition, validOffset(topic, partition, offset), offset);
         return true;
     }
 
     /// The commit time is renewed, or `offsets.retention.minutes` could remove the offset of a quiet partition as soon
     /// as its group is no longer subscribed to it.
     private void write(String name, Uuid topicId, int partition, OffsetAndMetadata offset) {
+        write(name, topicId, partition, offset.committedOffset, offset);
+    }
+
+    private void write(String name, Uuid topicId, int partition, long position, OffsetAndMetadata offset) {
         records.add(GroupCoordinatorRecordHelpers.newOffsetCommitRecord(
                 group,
                 name,
                 partition,
                 new OffsetAndMetadata(
-                        offset.committedOffset,
-                        offset.leaderEpoch,
-                        offset.metadata,
-                        nowMs,
-                        OptionalLong.empty(),
-                        topicId)));
+                        position, offset.leaderEpoch, offset.metadata, nowMs, OptionalLong.empty(), topicId)));
     }
 
     private void remove(String name, int partition) {

@@ -2,6 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TrashImage;
+import io.chronik.metadata.recovery.Losses;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -30,12 +31,12 @@ import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard.DeletedTopic;
 
-/// Keeps the group offsets of trashed topics, and brings them back after a restore, by writing the [OffsetMoves] of
-/// each loaded partition of `__consumer_offsets`. Any thread.
+/// Keeps the group offsets of trashed topics, and brings them back after a restore, and moves back those that are ahead
+/// of lost records, by writing the [OffsetMoves] of each loaded partition of `__consumer_offsets`. Any thread.
 ///
-/// The moves are written when the trash changes. A partition that missed that, because it was loading or the write
-/// failed, catches up before its next offset commit or fetch.
-@SuppressWarnings("ReferenceEquality") // A trash that is the same object has not changed.
+/// The moves are written when the trash changes, or a loss is recorded. A partition that missed that, because it was
+/// loading or the write failed, catches up before its next offset commit or fetch.
+@SuppressWarnings("ReferenceEquality") // A part of the image that is the same object has not changed.
 final class TrashedOffsets {
     private static final CompletableFuture<Void> DONE = CompletableFuture.completedFuture(null);
 
@@ -50,7 +51,7 @@ final class TrashedOffsets {
     /// By partition, as of its last committed moves.
     private final Map<Integer, List<OffsetMoves.Deferred>> deferred = new ConcurrentHashMap<>();
 
-    private record Attempt(TrashImage trash, CompletableFuture<Void> committed) {}
+    private record Attempt(TrashImage trash, Losses losses, CompletableFuture<Void> committed) {}
 
     /// @param hidden the deferred keys that clients must not see
     /// @param producers those whose transactions have offsets of deleted topics
@@ -66,8 +67,8 @@ final class TrashedOffsets {
     void onImage(ClusterImage next) {
         CompletableFuture<Void> waiting;
         synchronized (this) {
-            boolean changed = next.trash() != image.trash();
-            if (changed) dropFromShareGroups(retiredIds(image, next));
+            boolean changed = differ(next, image);
+            if (next.trash() != image.trash()) dropFromShareGroups(retiredIds(image, next));
             image = next;
             if (changed) moveAll();
             waiting = nextImage;
@@ -128,12 +129,17 @@ final class TrashedOffsets {
     /// Completes when the offsets of `group` reflect the trash of `newest`, or a later one. Otherwise a consumer of a
     /// restored topic could find no offset, and reset its position.
     synchronized CompletableFuture<Void> whenCurrent(String group, ClusterImage newest) {
-        boolean behind = image.appliedIndex() < newest.appliedIndex() && image.trash() != newest.trash();
+        boolean behind = image.appliedIndex() < newest.appliedIndex() && differ(image, newest);
         if (behind) return nextImage.thenCompose(_ -> whenCurrent(group, newest));
         return catchUp(group)
                 .thenCompose(_ -> isPostponed(group)
                         ? CompletableFuture.failedFuture(Errors.COORDINATOR_LOAD_IN_PROGRESS.exception())
                         : DONE);
+    }
+
+    private static boolean differ(ClusterImage one, ClusterImage other) {
+        return one.trash() != other.trash()
+                || one.recovery().losses() != other.recovery().losses();
     }
 
     private boolean isPostponed(String group) {
@@ -180,10 +186,15 @@ final class TrashedOffsets {
     }
 
     private CompletableFuture<Void> catchUp(String group) {
-        if (image.trash().deletions().isEmpty() && deferred.isEmpty()) return DONE;
+        if (image.trash().deletions().isEmpty()
+                && image.recovery().losses().byTopic().isEmpty()
+                && deferred.isEmpty()) return DONE;
         int partition = library.partitionFor(group);
         Attempt last = attempts.get(partition);
-        boolean stands = last != null && last.trash == image.trash() && !last.committed.isCompletedExceptionally();
+        boolean stands = last != null
+                && last.trash == image.trash()
+                && last.losses == image.recovery().losses()
+                && !last.committed.isCompletedExceptionally();
         return last != null && stands && staleKeys(group).isEmpty() ? last.committed : move(partition);
     }
 
@@ -202,7 +213,8 @@ final class TrashedOffsets {
                             .toArray(CompletableFuture<?>[]::new));
                 })
                 .exceptionallyCompose(failure -> CompletableFuture.failedFuture(retriable(failure)));
-        attempts.put(partition, new Attempt(followed.trash(), committed));
+        attempts.put(
+                partition, new Attempt(followed.trash(), followed.recovery().losses(), committed));
         return committed;
     }
 

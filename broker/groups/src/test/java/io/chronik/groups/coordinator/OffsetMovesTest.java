@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TrashCommand;
+import io.chronik.metadata.recovery.Loss;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
@@ -13,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.group.OffsetAndMetadata;
+import org.apache.kafka.coordinator.group.generated.OffsetCommitValue;
 import org.junit.jupiter.api.Test;
 
 class OffsetMovesTest {
@@ -34,6 +37,37 @@ class OffsetMovesTest {
     void aParkedOffsetIsWrittenBackAndRemoved() {
         assertThat(moves.records()).hasSize(2);
         assertThat(moves.postponed()).isEmpty();
+    }
+
+    private static OffsetMoves afterElection(long offset, OptionalInt leaderEpoch, long committedMs) {
+        var commit = new OffsetAndMetadata(offset, leaderEpoch, "", committedMs, OptionalLong.empty(), ORDERS);
+        var election = new Loss(Loss.Cause.UNCLEAN_ELECTION, 1, 1_000, ORDERS, 0, 2, 8, 10);
+        return new OffsetMoves(
+                "group",
+                Map.of("orders", Map.of(0, commit)),
+                RESTORED.apply(new RecoveryCommand.RecordLoss(election)),
+                2_000);
+    }
+
+    @Test
+    void aCommitAheadOfAnUncleanElectionMovesBackUnlessItsConsumerFindsThatItself() {
+        assertThat(afterElection(60, OptionalInt.empty(), 999).records())
+                .extracting(record -> ((OffsetCommitValue) record.value().message()).offset())
+                .containsExactly(10L);
+        assertThat(afterElection(60, OptionalInt.of(0), 999).records()).isEmpty();
+        assertThat(afterElection(60, OptionalInt.empty(), 1_001).records()).isEmpty();
+        assertThat(afterElection(10, OptionalInt.empty(), 999).records()).isEmpty();
+    }
+
+    @Test
+    void aTransactionThatHasSentALostOffsetIsAwaited() {
+        OffsetMoves behind = afterElection(5, OptionalInt.empty(), 999);
+
+        var _ = behind.defer(Map.of("orders", at(60)));
+        behind.postponed().forEach(behind::dropIfPurged);
+
+        assertThat(behind.records()).isEmpty();
+        assertThat(behind.postponed()).hasSize(1);
     }
 
     @Test
