@@ -22,6 +22,7 @@ public final class ClusterCommand extends CommandGroup {
         super(
                 new ClusterStatus(),
                 new HealthCommand(),
+                new LossesCommand(),
                 new ClusterConfigure(),
                 new RebalanceCommand(),
                 new ReplicateCommand(),

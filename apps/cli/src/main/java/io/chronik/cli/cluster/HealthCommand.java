@@ -48,6 +48,8 @@ public final class HealthCommand extends ClientCommand {
         ReplicationOffer.of(members, partitions, connection.clientProperties())
                 .note()
                 .ifPresent(notes::add);
+        LossesCommand.note(connection.clientProperties(), System.currentTimeMillis())
+                .ifPresent(notes::add);
         Health health =
                 Health.of(members, partitions, NodeWarnings.of(admin, members)).withNotes(notes);
         output.show(health, out -> {

@@ -9,7 +9,6 @@ import io.chronik.groups.coordinator.StoredOffsets;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.protocol.Failure;
 import io.chronik.queues.state.StoredShareStates;
-import io.chronik.registry.state.StoredSchemaIds;
 import io.chronik.server.recovery.ClusterRecovery;
 import io.chronik.server.recovery.InternalFormats;
 import io.chronik.server.recovery.RecoveryRejected;
@@ -85,8 +84,7 @@ final class RecoverCommand extends BaseCommand {
         if (maxReplicationFactor < 1) throw usage("--max-replication-factor must be at least 1");
         var request = new ClusterRecovery.Request(
                 directories, dryRun, !skipProbe, !skipBackup, maxReplicationFactor, System.currentTimeMillis());
-        var formats = new InternalFormats(
-                new StoredOffsets(), new StoredTransactions(), new StoredSchemaIds(), new StoredShareStates());
+        var formats = new InternalFormats(new StoredOffsets(), new StoredTransactions(), new StoredShareStates());
         try (ClusterRecovery recovery = ClusterRecovery.prepare(request, formats)) {
             if (!output.isJson()) RecoveryText.print(recovery.report(), output.out());
             else if (!dryRun && !yes) RecoveryText.print(recovery.report(), output.err());

@@ -15,6 +15,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.controller.links.SourceTopic;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -131,6 +132,7 @@ record PromotionCompleter(
         Map<Mirror, List<Cutover>> cutovers = new HashMap<>();
         for (Mirror mirror : mirrors) cutovers.put(mirror, cutovers(settled.of(mirror), probed.of(mirror)));
         if (responds) readSourceOnce(source, decisions, cutovers, settled);
+        decisions.commit(context -> LostHistory.ofForcedPromotion(context.newest(), System.currentTimeMillis()));
         complete(
                 decisions,
                 mirrors,

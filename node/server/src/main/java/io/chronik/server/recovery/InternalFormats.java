@@ -1,6 +1,5 @@
 package io.chronik.server.recovery;
 
-import io.chronik.api.records.SchemaIdFormat;
 import io.chronik.metadata.controller.recovery.TransactionOutcomes;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -13,8 +12,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /// The record formats of the internal topics, which belong to the features. A method may throw a `RuntimeException` for
 /// a record that it cannot parse, and may consume its buffers.
-public record InternalFormats(
-        Offsets offsets, Transactions transactions, SchemaIdFormat schemaIds, ShareStates shareStates) {
+public record InternalFormats(Offsets offsets, Transactions transactions, ShareStates shareStates) {
 
     /// `__consumer_offsets`
     public interface Offsets {

@@ -7,7 +7,6 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.sync.SyncTask;
-import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.Survivor;
@@ -40,12 +39,10 @@ import org.apache.kafka.common.utils.Utils;
 ///    no producer may commit a transaction that has lost records.
 /// 3. Group offsets beyond a partition's end move back to it, or the group would skip the next records. The state
 ///    of a share group is cut off there in the same way.
-/// 4. The schema registry skips ids, because records may carry ids that it has lost.
 ///
 /// It never removes a record: a log that gives way to its copy in the object store is quarantined. Each step is
 /// durable before the next begins, and after a crash a new plan and a new repair complete the work.
 public final class LogRepair {
-    static final int SCHEMA_ID_SKIP = 100_000;
 
     private static final Cap RECORDS_PER_BATCH = Cap.of("recovery.records-per-batch", 20, 1);
 
@@ -102,7 +99,6 @@ public final class LogRepair {
         forEach(isOf(Topic.TRANSACTION_STATE_TOPIC_NAME), this::forgetTransactionalIds);
         forEach(isOf(Topic.GROUP_METADATA_TOPIC_NAME), this::rewindOffsets);
         forEach(isOf(Topic.SHARE_GROUP_STATE_TOPIC_NAME), this::rewindShareStates);
-        forEach(isOf(InternalTopics.SCHEMAS), this::skipSchemaIds);
         return new Result(ended, transactionalIdCount, rewound, List.copyOf(groupsAtRisk));
     }
 
@@ -217,10 +213,6 @@ public final class LogRepair {
                 .topic(topicId)
                 .map(topic -> byName.get(new TopicPartition(topic.name(), index)))
                 .filter(consumed -> !isMirror(consumed));
-    }
-
-    private void skipSchemaIds(RecoveredPartition partition, PartitionLog log) throws IOException {
-        append(partition, log, formats.schemaIds().skip(NewestValues.of(log.view()), SCHEMA_ID_SKIP));
     }
 
     /// A record that cannot be parsed must not stop a recovery. Its coordinator reports it.

@@ -4,6 +4,7 @@ import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TrashImage;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveredPartition.Status;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
@@ -148,7 +149,7 @@ public record RecoveryReport(
         String lost = share(plan, InternalTopics.SCHEMAS).isEmpty()
                 ? ""
                 : "The schema registry did not survive in sync: import the missing schemas with their old ids. ";
-        warnings.add(lost + "New schema ids skip " + LogRepair.SCHEMA_ID_SKIP
+        warnings.add(lost + "New schema ids skip " + LostHistory.SKIPPED_SCHEMA_IDS
                 + " ahead, so that no lost id gets another meaning.");
     }
 

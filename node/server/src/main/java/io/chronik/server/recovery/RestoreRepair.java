@@ -1,10 +1,8 @@
 package io.chronik.server.recovery;
 
-import io.chronik.api.records.SchemaIdFormat;
 import io.chronik.host.isolation.JarAccess;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -29,7 +27,6 @@ import org.apache.kafka.common.utils.Utils;
 ///   would inherit them.
 /// - Commits lose their leader epoch. A downloaded log has new epochs, so a consumer would take it for truncated.
 /// - The members of all groups are removed, or new members would wait for their sessions to expire.
-/// - The schema registry skips ids, because records may carry ids that the backup lacks.
 ///
 /// Repeating a repair is harmless. The record formats are services of the features that own the topics.
 public final class RestoreRepair {
@@ -58,9 +55,6 @@ public final class RestoreRepair {
         switch (topic) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> repair.repairGroups(log);
             case Topic.SHARE_GROUP_STATE_TOPIC_NAME -> repair.rewindShareStates(log);
-            case InternalTopics.SCHEMAS ->
-                repair.records.addAll(
-                        format(SchemaIdFormat.class).skip(NewestValues.of(log), LogRepair.SCHEMA_ID_SKIP));
             default -> {}
         }
         return new Result(repair.records, repair.rewound);

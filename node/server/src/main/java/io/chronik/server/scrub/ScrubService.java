@@ -5,11 +5,14 @@ import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.Permission;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.extension.PeerCall;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.recovery.Loss;
 import io.chronik.net.peer.PeerNetwork.Purpose;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.protocol.scrub.ScrubRequest;
 import io.chronik.protocol.scrub.ScrubStatus;
 import io.chronik.server.feature.ClusterContext;
+import io.chronik.server.recovery.LossReports;
 import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -49,10 +52,7 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
     public ScrubStatus handle(ScrubRequest request, ClientPermissions permissions) {
         if (!(request instanceof ScrubRequest.SkipDamage skip)) return askAll(request, permissions, 0);
         var describe = new ScrubRequest.DescribeScrub();
-        return askAll(
-                describe,
-                permissions,
-                skip(skip, askAll(describe, permissions, 0).silentNodes()));
+        return askAll(describe, permissions, skip(skip, askAll(describe, permissions, 0)));
     }
 
     private ScrubStatus askAll(ScrubRequest request, ClientPermissions permissions, long skipped) {
@@ -71,7 +71,8 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
     }
 
     /// One replica after the other, so that the later ones copy what the first has put into the gap.
-    private long skip(ScrubRequest.SkipDamage skip, List<Integer> silent) {
+    private long skip(ScrubRequest.SkipDamage skip, ScrubStatus before) {
+        List<Integer> silent = before.silentNodes();
         if (skip.firstOffset() < 0 || skip.lastOffset() < skip.firstOffset() || skip.lastOffset() == Long.MAX_VALUE)
             throw new InvalidRequestException(
                     "Offsets " + skip.firstOffset() + " to " + skip.lastOffset() + " are not a valid range.");
@@ -88,6 +89,7 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
                 throw new InvalidRequestException(
                         "Node " + node + " does not respond, and may have these records. Start it, or use --force.");
         }
+        recordLoss(skip, before);
         long skipped = 0;
         for (int node : replicas) {
             if (silent.contains(node)) continue;
@@ -100,6 +102,42 @@ record ScrubService(ClusterContext cluster, LocalScrubs local) implements Extens
             skipped = Math.max(skipped, status.skippedOffsets());
         }
         return skipped;
+    }
+
+    /// It comes first, so that no crash leaves a skip unrecorded. Until the skip, the records cannot be read either.
+    private void recordLoss(ScrubRequest.SkipDamage skip, ScrubStatus status) {
+        List<ScrubStatus.Damage> ranges = status.damage().stream()
+                .filter(range -> range.topic().equals(skip.topic()) && range.partition() == skip.partition())
+                .filter(range -> range.firstOffset() <= skip.lastOffset() && range.lastOffset() >= skip.firstOffset())
+                .toList();
+        boolean isListCut = status.nodes().stream()
+                        .mapToLong(ScrubStatus.NodeScrub::damagedRanges)
+                        .sum()
+                > status.damage().size();
+        TopicImage topic = cluster.metadata().image().topic(skip.topic()).orElse(null);
+        if (topic == null || (ranges.isEmpty() && !isListCut)) return;
+        long first = isListCut
+                ? 0
+                : ranges.stream()
+                        .mapToLong(ScrubStatus.Damage::firstOffset)
+                        .min()
+                        .orElseThrow();
+        long last = isListCut
+                ? Long.MAX_VALUE
+                : ranges.stream()
+                        .mapToLong(ScrubStatus.Damage::lastOffset)
+                        .max()
+                        .orElseThrow();
+        new LossReports(cluster)
+                .await(new Loss(
+                        Loss.Cause.SKIP,
+                        0,
+                        cluster.node().clock().nowMs(),
+                        topic.id(),
+                        skip.partition(),
+                        topic.partitions().get(skip.partition()).leaderEpoch(),
+                        Math.max(first, skip.firstOffset()),
+                        Math.min(last, skip.lastOffset()) + 1));
     }
 
     @Override

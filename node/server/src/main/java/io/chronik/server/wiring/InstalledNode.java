@@ -18,6 +18,7 @@ import io.chronik.server.history.Sampler;
 import io.chronik.server.history.StatsHistory;
 import io.chronik.server.holds.status.HoldStatus;
 import io.chronik.server.metrics.HealthMetrics;
+import io.chronik.server.recovery.LossReports;
 import io.chronik.server.recovery.RecoveryStatus;
 import io.chronik.server.scrub.Scrubs;
 import io.chronik.server.security.NodeSecurity;
@@ -62,6 +63,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
                 resources.store(),
                 trash::sizeBytes);
         Scrubs.install(cluster, joined.replicas().repairs());
+        LossReports.install(cluster);
         HoldStatus.install(cluster);
         Extensions.serve(cluster, Tags.COSTS, () -> new CostService(cluster, trash));
         Extensions.servePeers(

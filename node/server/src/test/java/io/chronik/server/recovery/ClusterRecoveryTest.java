@@ -48,7 +48,6 @@ class ClusterRecoveryTest {
             (_, _) -> {
                 throw new UnsupportedOperationException();
             },
-            (_, _) -> List.of(),
             (_, _, _) -> List.of());
 
     private static final HostPort NOT_PROBED = new HostPort("node.invalid", 9093);

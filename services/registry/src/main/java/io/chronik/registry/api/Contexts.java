@@ -2,7 +2,6 @@ package io.chronik.registry.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.chronik.registry.state.Change;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.schemas.protocol.RegistryResponse;
@@ -36,9 +35,9 @@ final class Contexts {
         int requested = RequestBody.parse(exchange.request().body(), ErrorCode.UNPROCESSABLE)
                 .integer("maxId");
         if (requested < 1) throw ErrorCode.UNPROCESSABLE.because("The field 'maxId' must be a positive integer.");
-        int last = exchange.state().lastId(scope.context());
+        int last = exchange.lastId(scope.context());
         return Decision.write(
-                requested > last ? List.of(new Change.SetLastId(scope.context(), requested)) : List.of(),
+                requested > last ? exchange.losses().assign(exchange.state(), scope.context(), requested) : List.of(),
                 JsonNodeFactory.instance.objectNode().put("maxId", Math.max(requested, last)));
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.registry.api;
 
 import io.chronik.registry.state.Config;
+import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.Mode;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
@@ -19,6 +20,7 @@ record Exchange(
         RegistryRequest request,
         RegistryCall call,
         RegistryState state,
+        IdLosses losses,
         Config defaults,
         ParsedSchemas schemas,
         Permissions permissions,
@@ -46,6 +48,11 @@ record Exchange(
     /// The subject whose versions the path names, which is the target if the name is an alias.
     SubjectName subject() {
         return state.resolveAlias(scope());
+    }
+
+    /// The highest id that `context` may have used.
+    int lastId(String context) {
+        return (int) Math.min(losses.lastId(state, context), Integer.MAX_VALUE);
     }
 
     /// The settings that apply to a subject or a context.

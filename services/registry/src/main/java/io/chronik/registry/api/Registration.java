@@ -104,7 +104,7 @@ final class Registration {
         if (schema == null) {
             UUID guid = Guids.of(content);
             schema = new Schema(subject.context(), nextId(exchange), guid, guid, content);
-            changes.add(new Change.SetLastId(schema.context(), schema.id()));
+            changes.addAll(exchange.losses().assign(exchange.state(), schema.context(), schema.id()));
             changes.add(new Change.SetSchema(schema.key(), schema));
         }
         Version version = new Version(number, schema.id(), schema.guid(), exchange.nowMs(), false);
@@ -127,7 +127,7 @@ final class Registration {
 
     private static int nextId(Exchange exchange) {
         String context = exchange.subject().context();
-        int last = exchange.state().lastId(context);
+        int last = exchange.lastId(context);
         if (last == Integer.MAX_VALUE) {
             throw ErrorCode.NOT_PERMITTED.because("Context '" + context + "' has used the highest possible id."
                     + " Register the schema in another context, or import it with an unused id.");

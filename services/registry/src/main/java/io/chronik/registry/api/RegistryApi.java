@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.registry.state.CompatibilityLevel;
 import io.chronik.registry.state.Config;
 import io.chronik.registry.state.ConfigKey;
+import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.SubjectName;
 import io.chronik.schemas.protocol.RegistryRequest;
@@ -35,9 +36,15 @@ public final class RegistryApi {
     ///
     /// @param nowMs the timestamp of a new version
     public Decision handle(RegistryRequest request, RegistryState state, Permissions permissions, long nowMs) {
+        return handle(request, state, IdLosses.NONE, permissions, nowMs);
+    }
+
+    /// The same in a cluster that may have lost schemas.
+    public Decision handle(
+            RegistryRequest request, RegistryState state, IdLosses losses, Permissions permissions, long nowMs) {
         try {
             RegistryCall call = Routes.match(request).orElseThrow(() -> Routes.unmatched(request));
-            Exchange exchange = new Exchange(request, call, state, defaults, schemas, permissions, nowMs);
+            Exchange exchange = new Exchange(request, call, state, losses, defaults, schemas, permissions, nowMs);
             authorize(exchange);
             QueryParameters.check(request, call.route());
             return decide(exchange);
@@ -74,7 +81,7 @@ public final class RegistryApi {
             case VERSIONS_BY_ID -> SchemaReads.versionsById(exchange);
             case SCHEMA_BY_GUID -> SchemaReads.byGuid(exchange);
             case IDS_BY_GUID -> SchemaReads.idsByGuid(exchange);
-            case MAX_ID -> SchemaReads.maxId(exchange.state());
+            case MAX_ID -> SchemaReads.maxId(exchange);
             case RESERVE_IDS -> Contexts.reserveIds(exchange);
             case LIST_SUBJECTS -> SubjectReads.list(exchange);
             case LIST_VERSIONS -> SubjectReads.versions(exchange);

@@ -62,13 +62,16 @@ final class SchemaReads {
                 .findFirst()
                 .ifPresent(version -> json.put("subject", subject.qualified()).put("version", version.number()));
         json.put("id", schema.id()).setAll(SchemaJson.schema(exchange, schema, hint.context()));
-        if (exchange.flag("fetchMaxId")) json.put("maxId", exchange.state().lastId(schema.context()));
+        if (exchange.flag("fetchMaxId")) json.put("maxId", exchange.lastId(schema.context()));
         return Decision.reply(json);
     }
 
     /// It needs no permission, because a read by id also tells anybody whether the id exists.
-    static Decision maxId(RegistryState state) {
-        int maxId = state.contexts().mapToInt(state::lastId).max().orElse(0);
+    static Decision maxId(Exchange exchange) {
+        int maxId = exchange.state()
+                .contexts()
+                .mapToInt(exchange::lastId)
+                .reduce(exchange.lastId(SubjectName.DEFAULT_CONTEXT), Math::max);
         return Decision.reply(JsonNodeFactory.instance.objectNode().put("maxId", maxId));
     }
 

@@ -7,7 +7,9 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.source.ClusterMetadata;
+import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.store.Deadline;
 import io.chronik.registry.store.RegistryUnavailableException;
 import io.chronik.replication.ReplicaWriter;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 
 /// The internal topic that holds the registry's state in its only partition. Thread-safe.
@@ -32,6 +35,27 @@ public final class RegistryTopic {
     /// Empty while the topic does not exist in this node's metadata.
     public Optional<Uuid> id() {
         return image().map(TopicImage::id);
+    }
+
+    public IdLosses losses() {
+        ClusterImage image = metadata.image();
+        return new IdLosses(
+                LostHistory.count(image),
+                image.partition(new TopicPartition(InternalTopics.SCHEMAS, 0))
+                        .map(PartitionImage::uncleanEpoch)
+                        .orElse(PartitionImage.NEVER));
+    }
+
+    /// Whether this node has won an unclean election that [#losses] is about to count.
+    boolean awaitsRecordOfElection() {
+        ClusterImage image = metadata.image();
+        return LostHistory.isRecorded(image)
+                && replica()
+                        .filter(own -> own.view().uncleanStart().isPresent())
+                        .filter(own -> image.recovery().losses().of(own.id().topicId(), 0).stream()
+                                .noneMatch(
+                                        loss -> loss.leaderEpoch() == own.view().leaderEpoch()))
+                        .isPresent();
     }
 
     /// The leader in this node's metadata, or [PartitionImage#NO_LEADER].

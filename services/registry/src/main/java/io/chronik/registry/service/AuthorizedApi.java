@@ -7,18 +7,20 @@ import io.chronik.registry.api.Decision;
 import io.chronik.registry.api.RegistryApi;
 import io.chronik.registry.cluster.PeerMessage.Decided;
 import io.chronik.registry.cluster.RegistryWriter.Proposal;
+import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// Evaluates a request against a state, with the caller's ACLs and within the memory limit. It changes nothing.
 /// Thread-safe.
-record AuthorizedApi(RegistryApi api, ClientSecurity security, MemoryPool memory) {
+record AuthorizedApi(RegistryApi api, ClientSecurity security, MemoryPool memory, Supplier<IdLosses> losses) {
 
     Proposal decide(Caller caller, RegistryRequest request, RegistryState state) {
         SubjectPermissions permissions = new SubjectPermissions(security.permissionsOf(caller));
-        Decision decision = api.handle(request, state, permissions, System.currentTimeMillis());
+        Decision decision = api.handle(request, state, losses.get(), permissions, System.currentTimeMillis());
         RegistryResponse response = decision.response();
         if (decision.records().isEmpty()) {
             return new Proposal(new Decided(response, false, permissions.denialBehind(response)), List.of(), state);

@@ -39,9 +39,9 @@ public final class NodeRegistry implements AutoCloseable {
                 requireNonNullElse(getClass().getPackage().getImplementationVersion(), "unknown"));
         CompatibilityLevel defaultLevel = CompatibilityLevel.valueOf(
                 settings.text("chronik.registry.compatibility").orElseThrow());
-        AuthorizedApi api =
-                new AuthorizedApi(new RegistryApi(schemas, identity, defaultLevel), cluster.security(), memory);
         RegistryTopic topic = new RegistryTopic(cluster);
+        AuthorizedApi api = new AuthorizedApi(
+                new RegistryApi(schemas, identity, defaultLevel), cluster.security(), memory, topic::losses);
         Peers peers = new Peers(cluster.nodeId(), cluster.peers());
         LocalCopy copy = new LocalCopy(memory);
         writer = new RegistryWriter(

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.registry.state.CompatibilityLevel;
+import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.state.LogRecord;
 import io.chronik.registry.state.RegistryState;
 import io.chronik.schemas.formats.SchemaParser;
@@ -30,6 +31,7 @@ final class InMemoryRegistry {
     private final List<LogRecord> log = new ArrayList<>();
     private RegistryState state = RegistryState.EMPTY;
     private Permissions permissions = Permissions.ALL;
+    IdLosses losses = IdLosses.NONE;
 
     InMemoryRegistry() {
         this(SchemaParser::parse, CompatibilityLevel.BACKWARD);
@@ -50,7 +52,7 @@ final class InMemoryRegistry {
     /// Leaves the state as it is.
     Decision decide(String method, String target, String body) {
         RegistryRequest request = request(method, target).withBody(body);
-        Decision decision = api.handle(request, state, permissions, NOW_MS);
+        Decision decision = api.handle(request, state, losses, permissions, NOW_MS);
         if (!decision.records().isEmpty()) {
             assertThat(decision.response().isOk()).isTrue();
             assertThat(Routes.match(request).orElseThrow().route().writes()).isTrue();

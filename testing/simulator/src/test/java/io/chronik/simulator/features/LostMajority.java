@@ -39,8 +39,8 @@ import org.apache.kafka.common.Uuid;
 ///
 /// [RecoveryOracle] checks the recovery itself, and the usual [Oracle] checks the recovered cluster.
 public final class LostMajority implements Activity {
-    private static final InternalFormats FORMATS = new InternalFormats(
-            new StoredOffsets(), new StoredTransactions(), (_, _) -> List.of(), new StoredShareStates());
+    private static final InternalFormats FORMATS =
+            new InternalFormats(new StoredOffsets(), new StoredTransactions(), new StoredShareStates());
     private static final int FIRST_NEW_CLIENT = 11;
 
     private final long seed;

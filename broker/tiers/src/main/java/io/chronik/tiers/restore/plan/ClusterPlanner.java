@@ -14,6 +14,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MemoryLimits;
@@ -78,6 +79,7 @@ public final class ClusterPlanner {
         else if (!recorded.get().pointKey().equals(source.point().id().key())) {
             throw new NotControllerException("another controller has begun with another backup point");
         }
+        commands.addAll(LostHistory.ofRestore(image, backup, nowMs));
         long nextProducerId = backup.nextProducerId() + RecoveryPlanner.PRODUCER_ID_SKIP;
         if (nextProducerId > image.nextProducerId())
             commands.add(new Command.AllocateProducerIds(-1, -1, nextProducerId));

@@ -2,6 +2,7 @@ package io.chronik.metadata.controller.recovery;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.recovery.Loss;
@@ -11,35 +12,66 @@ import io.chronik.metadata.recovery.RecoveryImage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
-import org.apache.kafka.common.Uuid;
 
 /// Records and lists the events that lose history. Whatever was ahead of a log learns of them here
 /// (`docs/design/history.md`). Pure.
 public final class LostHistory {
+    /// For each loss. It is more than a cluster assigns between two backups or imports.
+    public static final int SKIPPED_SCHEMA_IDS = 100_000;
+
     private LostHistory() {}
 
     /// Oldest first. Of restores and recoveries, the metadata has only the last.
     public static List<Loss> all(ClusterImage image) {
         RecoveryImage recovery = image.recovery();
         List<Loss> all = new ArrayList<>(recovery.losses().all().toList());
-        image.tiers()
-                .restores()
-                .cluster()
-                .ifPresent(restore -> all.add(Loss.ofCluster(Cause.RESTORE, 1, restore.startedMs())));
+        unrecordedRestore(image).ifPresent(all::add);
         if (recovery.generation() > 0)
             all.add(Loss.ofCluster(Cause.RECOVERY, recovery.generation(), recovery.timeMs()));
         all.sort(Comparator.comparingLong(Loss::timeMs));
         return all;
     }
 
-    /// How many events since the cluster was created or restored may have lost identifiers that this partition assigned
-    /// or was to import. It never falls.
-    public static int count(ClusterImage image, Uuid topicId, int partition) {
+    /// A restore by an earlier release, or at an earlier metadata version.
+    private static Optional<Loss> unrecordedRestore(ClusterImage image) {
+        return image.tiers()
+                .restores()
+                .cluster()
+                .filter(_ ->
+                        image.recovery().losses().ofCluster().stream().noneMatch(loss -> loss.cause() == Cause.RESTORE))
+                .map(restore -> Loss.ofCluster(Cause.RESTORE, 1, restore.startedMs()));
+    }
+
+    /// How many events may have lost schemas whose ids are in records. It never falls, not even in a restore.
+    public static int count(ClusterImage image) {
         Losses losses = image.recovery().losses();
+        int ofRegistry = image.topic(InternalTopics.SCHEMAS)
+                .map(topic -> Losses.count(losses.of(topic.id(), 0)))
+                .orElse(0);
         return image.recovery().generation()
                 + Losses.count(losses.ofCluster())
-                + Losses.count(losses.of(topicId, partition));
+                + (unrecordedRestore(image).isPresent() ? 1 : 0)
+                + ofRegistry;
+    }
+
+    /// What `image` lacks of the record of a restore from `backup`. Groups in the backup may not have heard of its
+    /// topics' losses yet.
+    public static List<Command> ofRestore(ClusterImage image, ClusterImage backup, long nowMs) {
+        Losses known = image.recovery().losses();
+        if (!isRecorded(image) || !known.ofCluster().isEmpty()) return List.of();
+        Stream<Loss> ofTopics = backup.recovery()
+                .losses()
+                .all()
+                .filter(loss -> backup.topic(loss.topicId())
+                        .filter(topic -> !InternalTopics.contains(topic.name()))
+                        .isPresent())
+                .filter(loss -> !known.of(loss.topicId(), loss.partition()).contains(loss));
+        return Stream.concat(ofTopics, Stream.of(Loss.ofCluster(Cause.RESTORE, count(backup) + 1, nowMs)))
+                .<Command>map(RecoveryCommand.RecordLoss::new)
+                .toList();
     }
 
     public static boolean isRecorded(ClusterImage image) {

@@ -1,0 +1,65 @@
+package io.chronik.server.recovery;
+
+import io.chronik.api.extension.Extensions;
+import io.chronik.api.history.LogFacts;
+import io.chronik.base.Tags;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.recovery.LostHistory;
+import io.chronik.metadata.recovery.Loss;
+import io.chronik.partitions.LeadershipListener;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.server.extension.ControllerDecision;
+import io.chronik.server.feature.ClusterContext;
+import java.util.List;
+import org.apache.kafka.common.TopicIdPartition;
+
+/// Has the controller record the losses of this node's partitions (`docs/design/history.md`). Thread-safe.
+public record LossReports(ClusterContext cluster) implements LeadershipListener {
+    private static final long RETRY_MS = 500;
+
+    /// Loaded at the first loss.
+    private static final class Recording {
+        static final ControllerDecision<Loss, Boolean> DECISION = new ControllerDecision<>(
+                new Extension<>(Tags.DECIDE_LOSS, "the record of lost history", Loss.class, Boolean.class),
+                (loss, context) -> {
+                    List<Command> commands = LostHistory.ofPartition(context.newest(), loss);
+                    return new Decision<>(commands, !commands.isEmpty());
+                });
+    }
+
+    public static void install(ClusterContext cluster) {
+        ControllerDecision.serve(cluster, Tags.DECIDE_LOSS, () -> Recording.DECISION);
+        Extensions.serve(cluster, Tags.LOSSES, () -> new LossService(cluster.metadata()::image));
+        cluster.replicas().addLeadershipListener(new LossReports(cluster));
+    }
+
+    /// Blocks until `loss` is recorded, and throws an `ApiException` if that is not possible now.
+    public void await(Loss loss) {
+        if (LostHistory.isRecorded(cluster.metadata().image())) {
+            var _ = Recording.DECISION.await(cluster.metadata(), loss);
+        }
+    }
+
+    @Override
+    public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
+        TopicIdPartition id = partition.id();
+        partition
+                .view()
+                .uncleanStart()
+                .ifPresent(start ->
+                        report(partition, LogFacts.electionOf(id.topicId(), id.partition(), leaderEpoch, start)));
+    }
+
+    @Override
+    public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {}
+
+    private void report(ReadOnlyReplica partition, Loss loss) {
+        if (!LostHistory.isRecorded(cluster.metadata().image())) return;
+        var _ = Recording.DECISION.submit(cluster.metadata(), loss).exceptionally(_ -> {
+            var _ = partition.lane().after(RETRY_MS, () -> report(partition, loss));
+            return false;
+        });
+    }
+}

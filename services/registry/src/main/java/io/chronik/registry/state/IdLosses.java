@@ -1,0 +1,42 @@
+package io.chronik.registry.state;
+
+import io.chronik.metadata.controller.recovery.LostHistory;
+import java.util.List;
+import java.util.Map;
+
+/// How often the registry may have lost schemas whose ids are still in records. The metadata counts that, because the
+/// registry's own log can lose any count. Each context stores the value for which it has last skipped ids.
+///
+/// @param count of restores, recoveries, forced promotions, and losses in the registry's topic
+/// @param uncleanEpoch of that topic, which also shows an election that has not been recorded
+public record IdLosses(int count, int uncleanEpoch) {
+    public static final IdLosses NONE = new IdLosses(0, -1);
+
+    /// No subject can have such a name. An older release keeps it as a config, and lists it nowhere.
+    private static final String SUBJECT_PREFIX = "\0ids:";
+
+    /// The highest id that `context` may have given to a schema, including those that it has lost.
+    public long lastId(RegistryState state, String context) {
+        IdLosses handled = handled(state, context);
+        int missed = Math.max(count - handled.count, uncleanEpoch >= 0 && uncleanEpoch != handled.uncleanEpoch ? 1 : 0);
+        return state.lastId(context) + (long) missed * LostHistory.SKIPPED_SCHEMA_IDS;
+    }
+
+    /// The changes that make `id`, which is at least [#lastId], the last id of `context`.
+    public List<Change> assign(RegistryState state, String context, int id) {
+        Change last = new Change.SetLastId(context, id);
+        if (equals(handled(state, context))) return List.of(last);
+        Config mark = new Config(Map.of(ConfigKey.ALIAS, count + " " + uncleanEpoch));
+        return List.of(last, new Change.SetConfig(subjectOf(context), mark));
+    }
+
+    private static IdLosses handled(RegistryState state, String context) {
+        String[] parts =
+                state.subject(subjectOf(context)).config().get(ConfigKey.ALIAS).split(" ", -1);
+        return parts.length == 2 ? new IdLosses(Integer.parseInt(parts[0]), Integer.parseInt(parts[1])) : NONE;
+    }
+
+    private static SubjectName subjectOf(String context) {
+        return new SubjectName(SubjectName.DEFAULT_CONTEXT, SUBJECT_PREFIX + context);
+    }
+}

@@ -1,0 +1,74 @@
+package io.chronik.registry.api;
+
+import static io.chronik.registry.api.InMemoryRegistry.body;
+import static io.chronik.registry.api.InMemoryRegistry.json;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.registry.state.IdLosses;
+import org.junit.jupiter.api.Test;
+
+class LostIdsTest {
+    private final InMemoryRegistry registry = new InMemoryRegistry();
+    private int count;
+
+    private String newSchema() {
+        return body("{\"type\":\"fixed\",\"name\":\"F\",\"size\":" + ++count + "}")
+                .toString();
+    }
+
+    private int register(String context) {
+        return json(registry.send("POST", "/subjects/" + context + "s" + count + "/versions", newSchema()))
+                .get("id")
+                .asInt();
+    }
+
+    /// The id of a registration that the registry's log then loses.
+    private int registerAndLose() {
+        return json(registry.decide("POST", "/subjects/lost/versions", newSchema())
+                        .response())
+                .get("id")
+                .asInt();
+    }
+
+    @Test
+    void everyContextSkipsOnceAlsoOneThatTheRegistryHasLost() {
+        assertThat(register("")).isEqualTo(1);
+
+        registry.losses = new IdLosses(1, -1);
+
+        assertThat(register("")).isEqualTo(100_002);
+        assertThat(register("")).isEqualTo(100_003);
+        assertThat(register(":.team:")).isEqualTo(100_001);
+        assertThat(register(":.team:")).isEqualTo(100_002);
+        assertThat(json(registry.send("GET", "/subjects?subjectPrefix=:*:", "")))
+                .hasSize(5);
+    }
+
+    @Test
+    void aLossThatTakesTheLastSkipAlongSkipsTwice() {
+        registry.losses = new IdLosses(1, 3);
+        int lost = registerAndLose();
+
+        registry.losses = new IdLosses(2, 5);
+
+        assertThat(register("")).isEqualTo(lost + 100_000);
+    }
+
+    @Test
+    void anElectionThatIsNotRecordedSkipsToo() {
+        registry.losses = new IdLosses(0, 3);
+        assertThat(register("")).isEqualTo(100_001);
+
+        registry.losses = new IdLosses(0, 5);
+
+        assertThat(register("")).isEqualTo(200_002);
+    }
+
+    @Test
+    void noIdIsAssignedWhereTheSkipLeavesNone() {
+        registry.losses = new IdLosses(30_000, -1);
+
+        assertThat(registry.send("POST", "/subjects/s/versions", newSchema()).body())
+                .contains("highest possible id");
+    }
+}
