@@ -4,7 +4,6 @@ import static java.util.Objects.requireNonNull;
 import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 
-import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.record.LeaderRequest;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.record.Retries;
@@ -14,6 +13,7 @@ import io.chronik.admin.schema.SchemaCache;
 import io.chronik.base.BoundedCache;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.NodeClient;
+import io.chronik.protocol.extension.Extension;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Comparator;
@@ -58,7 +58,7 @@ public final class ClusterSource implements TopicSource {
     private final Connections connections;
     private final Leaders leaders;
     private final Retries retries;
-    private final RegistryConnection registryConnection;
+    private final AnyRegistry registryConnection;
     private final RegistryClient registry;
     private final SchemaCache schemas = new SchemaCache();
     private final BoundedCache<Uuid, Double> bytesPerOffset = new BoundedCache<>(20_000);
@@ -76,7 +76,7 @@ public final class ClusterSource implements TopicSource {
         connections = new Connections(properties);
         leaders = new Leaders(connections);
         retries = new Retries(patience, RetriableException.class);
-        registryConnection = new RegistryConnection(properties);
+        registryConnection = new AnyRegistry(properties, leaders::nodes);
         registry = new RegistryClient(registryConnection::send);
     }
 
@@ -131,12 +131,7 @@ public final class ClusterSource implements TopicSource {
     public Cut cut(List<SourceTopic> topics, boolean needsEnds) {
         Cut.Request wanted =
                 new Cut.Request(topics.stream().map(SourceTopic::name).toList(), needsEnds);
-        Cut cut = retries.run("the end offsets", () -> {
-            var request = new DescribeClusterRequest.Builder(Cut.EXTENSION.request(wanted));
-            var response = ((DescribeClusterResponse) connections.sendToAny(request)).data();
-            NodeClient.check(response.errorCode(), response.errorMessage(), "the end offsets");
-            return Cut.EXTENSION.responseIn(response).orElse(Cut.NONE);
-        });
+        Cut cut = ask(Cut.EXTENSION, wanted, "the end offsets").orElse(Cut.NONE);
         if (!needsEnds) return cut;
         topics.forEach(topic -> tails.put(topic.id(), new ConcurrentHashMap<>()));
         for (Cut.End end : cut.ends()) {
@@ -149,6 +144,18 @@ public final class ClusterSource implements TopicSource {
         return cut;
     }
 
+    /// Sends a request that changes nothing to a bootstrap server. Empty if that does not know the extension.
+    ///
+    /// @param subject what is asked for, for error messages
+    public <Q, R> Optional<R> ask(Extension<Q, R> extension, Q wanted, String subject) {
+        return retries.run(subject, () -> {
+            var request = new DescribeClusterRequest.Builder(extension.request(wanted));
+            var response = ((DescribeClusterResponse) connections.sendToAny(request)).data();
+            NodeClient.check(response.errorCode(), response.errorMessage(), subject);
+            return extension.responseIn(response);
+        });
+    }
+
     @Override
     public long stableOffset(SourceTopic topic, int partition) {
         OpenTail tail = tailOf(topic, partition);
@@ -157,11 +164,6 @@ public final class ClusterSource implements TopicSource {
 
     private @Nullable OpenTail tailOf(SourceTopic topic, int partition) {
         return tails.getOrDefault(topic.id(), Map.of()).get(partition);
-    }
-
-    @Override
-    public Map<Integer, Long> highWatermarks(SourceTopic topic, Collection<Integer> partitions) {
-        return offsets(topic, partitions, ListOffsetsRequest.LATEST_TIMESTAMP, READ_UNCOMMITTED);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.chronik.admin.scan;
 import io.chronik.base.BoundedCache;
 import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
@@ -39,6 +40,10 @@ final class Leaders {
         return new Failure(
                 "Not authorized to read the topic " + topic + ": that needs the permission READ on it.",
                 new TopicAuthorizationException(Set.of(topic)));
+    }
+
+    Collection<Node> nodes() {
+        return metadata(new MetadataRequestData()).brokers();
     }
 
     List<SourceTopic> describeAll() {

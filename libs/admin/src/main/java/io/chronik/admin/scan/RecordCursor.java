@@ -60,24 +60,12 @@ public final class RecordCursor extends BatchDecoder {
         return fetched.remaining();
     }
 
-    /// The leader epoch of the first fetched batch that ends at or after `offset`, or -1 if there is none.
-    public int leaderEpochAt(long offset) {
+    /// Whether a transaction has written one of the fetched batches.
+    public boolean hasTransactions() {
         for (MutableRecordBatch batch : MemoryRecords.readableRecords(fetched).batches()) {
-            if (batch.lastOffset() >= offset) return batch.partitionLeaderEpoch();
+            if (batch.isTransactional()) return true;
         }
-        return -1;
-    }
-
-    /// Whether compaction has removed records from the batches that were fetched, or between them.
-    public boolean hasGaps() {
-        long expected = range.start();
-        for (MutableRecordBatch batch : MemoryRecords.readableRecords(fetched).batches()) {
-            Integer count = batch.countOrNull();
-            if (batch.baseOffset() > expected || (count != null && count < batch.nextOffset() - batch.baseOffset()))
-                return true;
-            expected = batch.nextOffset();
-        }
-        return expected < nextOffset;
+        return false;
     }
 
     /// How many offsets the fetched bytes cover, including those outside the range.

@@ -4,7 +4,6 @@ import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
@@ -35,12 +34,6 @@ public interface TopicSource extends AutoCloseable {
     /// The offset below which no transaction was open at the [#cut].
     default long stableOffset(SourceTopic topic, int partition) {
         return Long.MAX_VALUE;
-    }
-
-    /// The high watermark of each partition. If a later call of [#ranges] returns a lower end, an open transaction
-    /// holds back the records between them. A source without transactions may return none.
-    default Map<Integer, Long> highWatermarks(SourceTopic topic, Collection<Integer> partitions) {
-        return Map.of();
     }
 
     /// The offset of the first committed or aborted record whose timestamp is at least `timestampMs`.

@@ -70,8 +70,13 @@ public record SchemaLookup(Kind kind, RecordPart part, String id, List<Integer> 
         return id.lastIndexOf('-') > 0 ? new SchemaId.Guid(UUID.fromString(id)) : new SchemaId.Id(Integer.parseInt(id));
     }
 
+    /// Whether the registry had the schema with this id.
+    public boolean isFoundSchema() {
+        return kind == Kind.SCHEMA && !answer.equals(UNKNOWN) && !answer.equals(REJECTED);
+    }
+
     /// The lookup without its answer.
-    SchemaLookup question() {
+    public SchemaLookup question() {
         return new SchemaLookup(kind, part, id, messagePath, "");
     }
 

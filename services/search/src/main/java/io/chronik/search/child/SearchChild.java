@@ -1,11 +1,12 @@
 package io.chronik.search.child;
 
 import io.chronik.admin.scan.ClusterSource;
-import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.child.ChildServer;
 import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.history.LogFacts;
 import io.chronik.host.startup.CodecLibraries;
 import io.chronik.search.index.Indexes;
+import io.chronik.search.message.SearchRequest;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
 import io.chronik.search.query.Searches;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.logging.Level;
 import java.util.logging.Logger;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The main class of a node's search process. Its argument is the directory of the indexes.
@@ -27,7 +29,7 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
     private final Searches searches;
     private final CallerSources callers = new CallerSources(access -> new ClusterSource(access.clientProperties()));
     private @Nullable ClusterAccess ownAccess;
-    private @Nullable TopicSource ownSource;
+    private @Nullable ClusterSource ownSource;
 
     private SearchChild(Path directory) {
         indexes = new Indexes(directory, Runtime.getRuntime().maxMemory());
@@ -65,19 +67,27 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
 
     private synchronized SearchResponse assign(SearchCall.Assign assign) {
         callers.closeUnused();
-        TopicSource previous = ownSource;
-        TopicSource source =
+        ClusterSource previous = ownSource;
+        ClusterSource source =
                 previous != null && assign.access().equals(ownAccess) ? previous : connect(assign.access());
         ownAccess = assign.access();
         ownSource = source;
         long mergeBytes = indexes.grant(assign.room());
-        var statuses = indexes.assign(source, assign.settings(), assign.indexes());
+        var statuses = indexes.assign(
+                source, (id, partitions) -> facts(source, id, partitions), assign.settings(), assign.indexes());
         if (previous != null && !previous.equals(source)) previous.close();
         return new SearchResponse.Assigned(statuses, mergeBytes);
     }
 
+    private static List<LogFacts> facts(ClusterSource node, Uuid topicId, List<Integer> partitions) {
+        var request = new SearchRequest.DescribeLogs(topicId, partitions);
+        SearchResponse response =
+                node.ask(SearchRequest.EXTENSION, request, "the state of a log").orElse(null);
+        return response instanceof SearchResponse.Logs(List<LogFacts> logs) ? logs : List.of();
+    }
+
     /// Without retries, so that one partition's failure does not hold up the others.
-    private static TopicSource connect(ClusterAccess access) {
+    private static ClusterSource connect(ClusterAccess access) {
         Map<String, Object> properties = access.clientProperties();
         properties.put("request.timeout.ms", INDEXING_TIMEOUT_MS);
         return new ClusterSource(properties, Duration.ZERO);

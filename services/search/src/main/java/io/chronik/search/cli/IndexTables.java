@@ -21,7 +21,8 @@ final class IndexTables {
                 "LAG",
                 "UNDECODABLE",
                 "SKIPPED-FIELDS",
-                "REJECTED-VECTORS");
+                "REJECTED-VECTORS",
+                "UNMATCHED-FIELDS");
         for (IndexStatus index : indexes) {
             table.row(
                     index.topic(),
@@ -32,9 +33,10 @@ final class IndexTables {
                     index.lagOffsets(),
                     unlessZero(index.undecodableRecords()),
                     unlessZero(index.skippedFields()),
-                    unlessZero(index.rejectedVectors()));
+                    unlessZero(index.rejectedVectors()),
+                    String.join(",", index.unmatchedFields()));
         }
-        return table.hideIfEmpty("UNDECODABLE", "SKIPPED-FIELDS", "REJECTED-VECTORS");
+        return table.hideIfEmpty("UNDECODABLE", "SKIPPED-FIELDS", "REJECTED-VECTORS", "UNMATCHED-FIELDS");
     }
 
     /// `json` is the response of `_mapping`.

@@ -78,7 +78,8 @@ final class CatIndices {
                         .thenComparingLong(IndexStatus::lagOffsets));
         boolean isHealthy = copies.stream()
                 .allMatch(copy -> copy.state() == IndexStatus.State.READY
-                        && copy.problem().isEmpty());
+                        && copy.problem().isEmpty()
+                        && copy.unmatchedFields().isEmpty());
         return List.of(
                 isHealthy ? "green" : best.state() == IndexStatus.State.UNAVAILABLE ? "red" : "yellow",
                 "open",

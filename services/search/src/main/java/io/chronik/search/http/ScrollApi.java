@@ -11,13 +11,15 @@ import io.chronik.http.protocol.Response;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.node.JsonTrees;
 import io.chronik.search.node.TopicSelector;
+import io.chronik.search.protocol.SearchContext;
 import io.chronik.search.query.request.Durations;
 import io.chronik.search.query.request.Element;
 import java.util.Base64;
 import java.util.List;
 
 /// Elasticsearch's scroll, as a series of searches with `search_after`. The scroll id is the next request, so any node
-/// can continue it, nothing expires, and each page is authorized like any search.
+/// can continue it, nothing expires, and each page is authorized like any search. It also has what the earlier pages
+/// have relied on, which the search process checks.
 final class ScrollApi {
     static final Parameter SCROLL =
             Parameter.text("scroll", "Starts a scroll. It takes a duration such as 1m, which has no effect.");
@@ -44,7 +46,7 @@ final class ScrollApi {
         TIE_BREAKERS.forEach(sort::add);
         body.set("sort", sort);
         if (!body.has("track_total_hits")) body.put("track_total_hits", true);
-        return page(exchange, exchange.topics(), body);
+        return page(exchange, exchange.topics(), body, JsonTrees.object());
     }
 
     private static ArrayNode sortKeys(JsonNode given) {
@@ -78,7 +80,8 @@ final class ScrollApi {
         return page(
                 exchange,
                 new TopicSelector(topics, state.path("ignore_unavailable").asBoolean()),
-                body);
+                body,
+                state.get(SearchContext.SCROLL) instanceof ObjectNode relied ? relied : JsonTrees.object());
     }
 
     /// There is nothing to free.
@@ -90,8 +93,17 @@ final class ScrollApi {
         return SearchRefused.invalid("[scroll_id] must be the _scroll_id of the previous response.");
     }
 
-    private static Response page(SearchExchange exchange, TopicSelector topics, ObjectNode body) {
-        ObjectNode result = search(exchange, topics, body);
+    /// @param relied by topic, what the earlier pages have relied on
+    private static Response page(SearchExchange exchange, TopicSelector topics, ObjectNode body, ObjectNode relied) {
+        boolean isChecked = exchange.node().knowsContexts();
+        ObjectNode request = body.deepCopy();
+        if (isChecked) request.putObject(SearchContext.MEMBER).set(SearchContext.SCROLL, relied);
+        ObjectNode result = search(exchange, topics, request);
+        JsonNode reported = result.withObjectProperty("chronik").remove(SearchContext.SCROLL);
+        for (var topic : relied.properties()) {
+            if (isChecked && (reported == null || !reported.has(topic.getKey())))
+                throw SearchRefused.scrollLost(topic.getKey(), "it can no longer be searched");
+        }
         for (JsonNode hit : result.at("/hits/hits")) {
             if (!(hit instanceof ObjectNode object) || !(hit.get("sort") instanceof ArrayNode values))
                 throw invalidId();
@@ -103,6 +115,7 @@ final class ScrollApi {
         ObjectNode state = JsonTrees.object().put("ignore_unavailable", topics.ignoresUnavailable());
         topics.expressions().forEach(state.putArray("topics")::add);
         state.set("body", body);
+        state.set(SearchContext.SCROLL, reported == null ? relied : reported);
         ObjectNode response = JsonTrees.object()
                 .put(
                         "_scroll_id",
@@ -112,12 +125,14 @@ final class ScrollApi {
         return exchange.respondWithResult(200, response.setAll(result).toString());
     }
 
-    /// A client takes an empty page for the end, so it must not be empty because its records have just been deleted.
+    /// A client takes an empty page for the end, so it must not be empty because its records have just been deleted. If
+    /// several nodes serve a page, the hits of one must not take the place of those that another has left out.
     private static ObjectNode search(SearchExchange exchange, TopicSelector topics, ObjectNode body) {
         for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
             ObjectNode result = exchange.search(topics, body);
-            if (!result.at("/hits/hits").isEmpty()
-                    || result.at("/chronik/removed_hits").asLong() == 0) return result;
+            boolean mayLackHits = result.at("/hits/hits").isEmpty()
+                    || result.at("/_shards/total").asInt() > 1;
+            if (!mayLackHits || result.at("/chronik/removed_hits").asLong() == 0) return result;
         }
         throw new SearchRefused(
                 503,

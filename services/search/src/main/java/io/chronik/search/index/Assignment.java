@@ -4,6 +4,7 @@ import io.chronik.admin.scan.TopicSource;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
+import io.chronik.search.protocol.LogSource;
 import java.util.Optional;
 
 /// What all indexes of a node share.
@@ -12,6 +13,7 @@ import java.util.Optional;
 /// @param mergeBytes the heap that a merge of vectors may use
 record Assignment(
         TopicSource source,
+        LogSource logs,
         IndexingSettings settings,
         Optional<EmbeddingClient> embeddings,
         long bufferBytes,

@@ -1,9 +1,12 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.api.history.LogPosition;
+import io.chronik.api.history.Seen;
 import io.chronik.protocol.extension.RecordCodec;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.Mapping;
+import io.chronik.search.mapping.NamedFields;
 import io.chronik.search.protocol.IndexSpec;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
@@ -18,8 +21,10 @@ import java.util.TreeMap;
 ///
 /// @param model the model of the embeddings; empty if there are none
 /// @param dimensions 0 until they are known
-/// @param bases the versions of the schemas by which the records were read
-/// @param isOutdated whether one of these has been superseded, so that the index must be rebuilt
+/// @param bases only in format 2: the latest versions of the subjects by which the records were read
+/// @param isOutdated whether the records would be read differently now, so that the index must be rebuilt
+/// @param schemas empty in format 2
+/// @param unmatched see [RecordMapper#unmatched]
 record Checkpoint(
         IndexSpec spec,
         String model,
@@ -27,24 +32,25 @@ record Checkpoint(
         List<MappedPath> paths,
         List<Position> positions,
         List<LaterVersions.Basis> bases,
-        boolean isOutdated) {
-    /// Change this when the same records would give other documents. Indexes of another format are rebuilt.
-    static final String FORMAT = "2";
+        boolean isOutdated,
+        Optional<IndexSchemas.Stored> schemas,
+        List<String> unmatched) {
+    /// Change this when the same records would give other documents. Indexes of an unknown format are rebuilt.
+    static final String FORMAT = "3";
+
+    private static final String FORMAT_2 = "2";
 
     private static final String FORMAT_KEY = "chronik.format";
     private static final String STATE_KEY = "chronik.checkpoint";
-
-    /// Without it, only tombstones have deleted documents. Another [#FORMAT] would also rebuild the indexes of topics
-    /// that are not compacted, and lose their embeddings.
-    static final String DELETES_KEY = "chronik.deletes";
 
     record MappedPath(String path, List<FieldKind> kinds, boolean isProse, boolean isFractional, boolean isCopy) {}
 
     /// The index has the records [start, next) of the partition.
     ///
-    /// @param leaderEpoch of the batch with the offset `next - 1`
-    /// @param needsSweep whether the index may have records that compaction has removed
+    /// @param leaderEpoch at the offset `next - 1`
+    /// @param needsSweep whether the index may have records that the log has lost
     /// @param oversized the offsets of the records that are too large to have a document
+    /// @param handled empty in the checkpoint of an older release, and before the log was first described
     record Position(
             int partition,
             long start,
@@ -52,24 +58,74 @@ record Checkpoint(
             int leaderEpoch,
             boolean needsSweep,
             Defects defects,
-            List<Long> oversized) {}
+            List<Long> oversized,
+            Optional<Handled> handled) {
+        static Position empty(int partition) {
+            return new Position(
+                    partition, 0, 0, LogPosition.NO_EPOCH, false, Defects.NONE, List.of(), Optional.empty());
+        }
+
+        LogPosition in(IndexSpec spec) {
+            return new LogPosition(spec.topicId(), partition, next, leaderEpoch);
+        }
+
+        Seen seen(IndexSpec spec) {
+            return new Seen(
+                    spec.topic(),
+                    start,
+                    handled.map(Handled::purgedEndOffset).orElse(0L),
+                    handled.map(Handled::lossCount).orElse(0));
+        }
+    }
+
+    /// The events of a log that the index has taken into account. See [Seen] for the first two.
+    ///
+    /// @param checkedEnd where the index ended when the log was last described
+    /// @param sweptEnd below it, the index has no marker of a tombstone that has expired
+    record Handled(long purgedEndOffset, int lossCount, long checkedEnd, long sweptEnd) {}
+
+    List<LogPosition> ends() {
+        return positions.stream().map(position -> position.in(spec)).toList();
+    }
 
     static Checkpoint empty(IndexSpec spec, String model) {
         int dimensions = spec.vectors().flatMap(IndexSpec.Vectors::dimensions).orElse(0);
-        return new Checkpoint(spec, model, dimensions, List.of(), List.of(), List.of(), false);
+        return new Checkpoint(
+                spec,
+                model,
+                dimensions,
+                List.of(),
+                List.of(),
+                List.of(),
+                false,
+                Optional.empty(),
+                new NamedFields(spec, Map.of()).configured());
     }
 
     /// Empty if the commit has another format.
     static Optional<Checkpoint> of(Map<String, String> commitData) {
         String state = commitData.get(STATE_KEY);
-        if (state == null || !FORMAT.equals(commitData.get(FORMAT_KEY))) return Optional.empty();
+        String format = commitData.get(FORMAT_KEY);
+        if (state == null || !(FORMAT.equals(format) || FORMAT_2.equals(format))) return Optional.empty();
         Checkpoint stored = RecordCodec.read(Checkpoint.class, state.getBytes(StandardCharsets.UTF_8));
-        boolean mayHaveDeletedRows = stored.spec.isCompacted() && !commitData.containsKey(DELETES_KEY);
-        return Optional.of(mayHaveDeletedRows ? stored.outdated() : stored);
+        return Optional.of(FORMAT.equals(format) ? stored : stored.migrated());
     }
 
-    private Checkpoint outdated() {
-        return new Checkpoint(spec, model, dimensions, paths, positions, bases, true);
+    /// Format 2 does not say which lookups its documents rely on. In a compacted topic they lack the entries of keys,
+    /// and may be those of deleted keys, so that index keeps no positions and serves no search.
+    private Checkpoint migrated() {
+        boolean hasLookups = !bases.isEmpty()
+                || positions.stream().anyMatch(position -> position.defects().undecodableRecords() > 0);
+        return new Checkpoint(
+                spec,
+                model,
+                dimensions,
+                paths,
+                spec.isCompacted() ? List.of() : positions,
+                bases,
+                isOutdated || hasLookups || spec.isCompacted(),
+                schemas,
+                unmatched);
     }
 
     static List<MappedPath> paths(Mapping mapping) {
@@ -85,7 +141,7 @@ record Checkpoint(
 
     Map<String, String> commitData() {
         String state = new String(RecordCodec.write(Checkpoint.class, this), StandardCharsets.UTF_8);
-        return Map.of(FORMAT_KEY, FORMAT, STATE_KEY, state, DELETES_KEY, "true");
+        return Map.of(FORMAT_KEY, FORMAT, STATE_KEY, state);
     }
 
     Mapping mapping() {

@@ -1,11 +1,12 @@
 package io.chronik.search.index;
 
+import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.schema.RecordDecoder;
-import io.chronik.base.Digests;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.connect.ConnectDeletes;
 import io.chronik.search.mapping.Gap;
+import io.chronik.search.mapping.KeyEntry;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.RecordAddress;
@@ -15,17 +16,13 @@ import io.chronik.search.mapping.VectorField;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.security.MessageDigest;
 import java.util.List;
 import java.util.Optional;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
-/// Writes records to an index as documents. Only [#mapping] and [#vectors] are thread-safe.
+/// Writes records to an index as documents. Only its accessors are thread-safe.
 final class DocumentWriter {
-    /// Longer keys are identified by their SHA-256 hash.
-    private static final int MAX_PLAIN_KEY_BYTES = 64;
-
     /// The terms of one document must fit into the heap.
     private static final int MAX_RECORD_BYTES = 4 << 20;
 
@@ -36,11 +33,16 @@ final class DocumentWriter {
     /// @param knownEmbedding null unless the previous index had one for the text
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Change(
-            long offset,
+            RecordAddress address,
+            long timestampMs,
             @Nullable BytesRef identity,
             @Nullable MappedRecord mapped,
             boolean isUndecodable,
             float @Nullable [] knownEmbedding) {
+        KeyEntry entry(KeyEntry.State state) {
+            return new KeyEntry(address.partition(), address.offset(), timestampMs, state);
+        }
+
         /// Empty unless the endpoint is needed.
         String embeddedText() {
             return mapped == null || knownEmbedding != null ? "" : mapped.embeddedText();
@@ -50,18 +52,28 @@ final class DocumentWriter {
     private final IndexSpec spec;
     private final IndexStore store;
     private final RecordMapper mapper;
-    private final SchemaBases bases;
+    private final LatestRecords latest;
+    private final IndexSchemas schemas;
     private volatile @Nullable VectorField vectors;
+    private volatile long transactionMs = Long.MIN_VALUE / 2;
 
     DocumentWriter(IndexStore store) {
+        this(store, IndexSchemas.Stored.NONE);
+    }
+
+    /// @param inherited what an empty index starts with
+    DocumentWriter(IndexStore store, IndexSchemas.Stored inherited) {
         Checkpoint checkpoint = store.committed();
         this.store = store;
         spec = checkpoint.spec();
-        bases = new SchemaBases(checkpoint.bases());
-        mapper = new RecordMapper(spec, checkpoint.mapping());
-        vectors = spec.vectors()
-                .map(given -> new VectorField(given.field(), checkpoint.dimensions(), given.similarity()))
-                .orElse(null);
+        schemas = new IndexSchemas(spec, checkpoint.schemas().orElse(inherited));
+        mapper = new RecordMapper(schemas.namedFields(), checkpoint.mapping(), checkpoint.unmatched());
+        latest = new LatestRecords(store, mapper);
+        vectors = schemas.namedFields().vectors(checkpoint.dimensions()).orElse(null);
+    }
+
+    List<String> unmatched() {
+        return mapper.unmatched();
     }
 
     Mapping mapping() {
@@ -72,36 +84,55 @@ final class DocumentWriter {
         return Optional.ofNullable(vectors);
     }
 
-    SchemaBases bases() {
-        return bases;
+    /// Call it before the records of a transaction are written.
+    void onTransaction(long nowMs) {
+        transactionMs = nowMs;
+    }
+
+    /// When the index last got records of a transaction.
+    long transactionMs() {
+        return transactionMs;
+    }
+
+    LatestRecords latest() {
+        return latest;
+    }
+
+    IndexSchemas schemas() {
+        return schemas;
     }
 
     int dimensions() {
         return vectors().map(VectorField::dimensions).orElse(0);
     }
 
+    /// @param decoder from [IndexSchemas#watch]
     /// @throws Failure if the record's schema cannot be looked up now
     Change prepare(RecordCursor record, RecordDecoder decoder) throws IOException {
         ByteBuffer key = record.key();
         ByteBuffer value = record.value();
-        BytesRef identity = spec.isCompacted() && key != null ? identity(record.partition(), key) : null;
-        if (identity != null && value == null) return new Change(record.offset(), identity, null, false, null);
+        var address = new RecordAddress(record.partition(), record.offset());
+        long timestampMs = Math.max(-1, record.timestampMs());
+        BytesRef identity = spec.isCompacted() && key != null
+                ? KeyEntry.hash(RecordText.keyIdentity(decoder, spec.topic(), key, record.headers()))
+                : null;
+        if (identity != null && value == null) return new Change(address, timestampMs, identity, null, false, null);
         boolean isTooLarge = record.keyLength() + record.valueLength() > MAX_RECORD_BYTES;
         RecordText text = isTooLarge
                 ? new RecordText(null, null, true, List.of())
                 : RecordText.typed(decoder, spec.topic(), key, value, record.headers());
-        var address = new RecordAddress(record.partition(), record.offset());
-        text.basis().ifPresent(basis -> bases.add(basis, decoder));
+        text.basis().ifPresent(basis -> schemas.onSubject(basis.subject()));
         String typed = text.value();
         if (identity != null && typed != null && ConnectDeletes.isDelete(typed))
-            return new Change(record.offset(), identity, null, false, null);
-        MappedRecord mapped = mapper.map(address, record.timestampMs(), text);
+            return new Change(address, timestampMs, identity, null, false, null);
+        MappedRecord mapped = mapper.map(address, timestampMs, text);
         return new Change(
-                record.offset(),
+                address,
+                timestampMs,
                 identity,
                 mapped,
                 text.isUndecodable(),
-                store.knownEmbeddings().find(mapped.embeddedText()));
+                store.previous().embeddings().find(mapped.embeddedText()));
     }
 
     /// @param embedding null unless the record has a text to embed
@@ -109,7 +140,7 @@ final class DocumentWriter {
         MappedRecord mapped = change.mapped();
         BytesRef identity = change.identity();
         if (mapped == null) {
-            if (identity != null) store.delete(identity);
+            if (identity != null) latest.put(identity, change.entry(KeyEntry.State.DELETE), List.of());
             return Defects.NONE;
         }
         float[] vector = embedding == null ? change.knownEmbedding() : embedding;
@@ -117,8 +148,15 @@ final class DocumentWriter {
         boolean isRejected = vector != null && !addVector(vector, mapped);
         if (isRejected) mapped.fields().add(Gap.REJECTED_VECTOR.field(""));
         if (identity == null) store.add(mapped.fields());
-        else store.replace(identity, mapped.fields());
+        else latest.put(identity, change.entry(KeyEntry.State.SHOWN), mapped.fields());
         return new Defects(change.isUndecodable() ? 1 : 0, mapped.skippedFields(), isRejected ? 1 : 0);
+    }
+
+    /// Deletes the documents of the range, except those with the offsets `kept`.
+    void delete(OffsetRange range, long... kept) throws IOException {
+        if (range.isEmpty()) return;
+        store.delete(range, kept);
+        if (spec.isCompacted()) latest.onRemoved();
     }
 
     private boolean addVector(float[] vector, MappedRecord mapped) {
@@ -128,20 +166,5 @@ final class DocumentWriter {
         mapped.fields().add(field.field(vector));
         if (!mapped.embeddedText().isEmpty()) mapped.fields().add(KnownEmbeddings.field(mapped.embeddedText()));
         return true;
-    }
-
-    private static BytesRef identity(int partition, ByteBuffer key) {
-        boolean isHashed = key.remaining() > MAX_PLAIN_KEY_BYTES;
-        ByteBuffer name = isHashed ? sha256(key) : key.duplicate();
-        return new BytesRef(ByteBuffer.allocate(Integer.BYTES + name.remaining())
-                .putInt(isHashed ? ~partition : partition)
-                .put(name)
-                .array());
-    }
-
-    private static ByteBuffer sha256(ByteBuffer bytes) {
-        MessageDigest digest = Digests.sha256();
-        digest.update(bytes.duplicate());
-        return ByteBuffer.wrap(digest.digest());
     }
 }

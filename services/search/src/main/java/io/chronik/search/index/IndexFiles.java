@@ -31,12 +31,12 @@ final class IndexFiles {
     /// Returns the checkpoint of the index in `directory`, and empties the directory if that index cannot be continued.
     ///
     /// @param model empty if the topic has no embeddings, or the node has no endpoint; any model is kept then
-    /// @param embeddings gets those of an index that is intact and cannot be continued
-    static Checkpoint recover(CheckedDirectory directory, IndexSpec spec, String model, KnownEmbeddings embeddings)
+    /// @param previous gets an index that is intact and cannot be continued
+    static Checkpoint recover(CheckedDirectory directory, IndexSpec spec, String model, PreviousIndex previous)
             throws IOException {
         try (Lock _ = directory.obtainLock(IndexWriter.WRITE_LOCK_NAME)) {
             if (DirectoryReader.indexExists(directory)) {
-                Optional<Checkpoint> usable = inspect(directory, spec, model, embeddings);
+                Optional<Checkpoint> usable = inspect(directory, spec, model, previous);
                 if (usable.isPresent()) return usable.get();
             }
             deleteExcept(directory, List.of());
@@ -45,9 +45,11 @@ final class IndexFiles {
     }
 
     private static Optional<Checkpoint> inspect(
-            CheckedDirectory directory, IndexSpec spec, String model, KnownEmbeddings embeddings) throws IOException {
+            CheckedDirectory directory, IndexSpec spec, String model, PreviousIndex previous) throws IOException {
         String reason;
-        try (DirectoryReader reader = openVerified(directory)) {
+        DirectoryReader reader = null;
+        try {
+            reader = openVerified(directory);
             Optional<Checkpoint> found = Checkpoint.of(reader.getIndexCommit().getUserData());
             if (found.isEmpty()) {
                 reason = "it has the format of another release";
@@ -60,7 +62,7 @@ final class IndexFiles {
             } else {
                 return found;
             }
-            found.ifPresent(old -> embeddings.adopt(reader, old, spec, model));
+            if (found.isPresent()) previous.adopt(reader, directory, found.get(), spec, model);
         } catch (CorruptIndexException
                 | IndexFormatTooOldException
                 | IndexFormatTooNewException
@@ -71,6 +73,9 @@ final class IndexFiles {
                 | RuntimeException e) {
             LOG.warn("Rebuilding the search index of {}, because it is damaged: {}", spec.topic(), e.toString());
             return Optional.empty();
+        } finally {
+            // Unlike closing it, this lets the last of its users close it.
+            if (reader != null) reader.decRef();
         }
         LOG.info("Rebuilding the search index of {}, because {}", spec.topic(), reason);
         return Optional.empty();

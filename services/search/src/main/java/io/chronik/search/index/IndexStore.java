@@ -6,6 +6,7 @@ import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.Mapping;
+import io.chronik.search.mapping.WithoutMarkers;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.Closeable;
 import java.io.IOException;
@@ -15,11 +16,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.apache.lucene.analysis.Analyzer;
-import org.apache.lucene.document.Field;
 import org.apache.lucene.document.SortedNumericDocValuesField;
-import org.apache.lucene.document.StringField;
 import org.apache.lucene.index.ConcurrentMergeScheduler;
 import org.apache.lucene.index.DirectoryReader;
+import org.apache.lucene.index.FilterDirectoryReader;
 import org.apache.lucene.index.IndexWriter;
 import org.apache.lucene.index.IndexWriterConfig;
 import org.apache.lucene.index.IndexableField;
@@ -32,14 +32,10 @@ import org.apache.lucene.index.Term;
 import org.apache.lucene.index.TieredMergePolicy;
 import org.apache.lucene.search.BooleanClause;
 import org.apache.lucene.search.BooleanQuery;
-import org.apache.lucene.util.BytesRef;
 import org.apache.lucene.util.IOUtils;
 
 /// The open Lucene index of one topic. One thread changes it, and any thread may read or refresh it.
 final class IndexStore implements Closeable {
-    /// Identifies a key within its partition, in a compacted topic.
-    private static final String IDENTITY = "id";
-
     private static final double SMALL_SEGMENT_MB = 2;
     private static final double LARGE_SEGMENT_MB = 2_048;
 
@@ -51,9 +47,10 @@ final class IndexStore implements Closeable {
     private final CheckedDirectory directory;
     private final IndexWriter writer;
     private final ReaderManager readers;
-    private final KnownEmbeddings embeddings;
+    private final PreviousIndex previous;
     private final Set<String> segmentsToErase = ConcurrentHashMap.newKeySet();
     private final ErasureSchedule erasure = new ErasureSchedule();
+    private final boolean isCompacted;
     private Checkpoint committed;
     private volatile boolean hasHiddenDeletes;
 
@@ -63,29 +60,30 @@ final class IndexStore implements Closeable {
             CheckedDirectory directory,
             IndexWriter writer,
             Checkpoint committed,
-            KnownEmbeddings embeddings)
+            PreviousIndex previous)
             throws IOException {
         this.path = path;
         this.room = room;
-        this.embeddings = embeddings;
+        this.previous = previous;
         this.directory = directory;
         this.writer = writer;
         this.committed = committed;
+        isCompacted = committed.spec().isCompacted();
         limitSegments(LARGE_SEGMENT_MB);
-        readers = new ReaderManager(writer, true, false);
+        readers = new ReaderManager(new WithoutMarkers(DirectoryReader.open(writer, true, false)));
     }
 
     /// Continues the index in `path` if it can, and else starts an empty one.
     static IndexStore open(Path path, IndexSpec spec, String model, IndexRoom room) throws IOException {
         CheckedDirectory directory = new CheckedDirectory(path);
         IndexWriter writer = null;
-        var embeddings = new KnownEmbeddings();
+        var previous = new PreviousIndex();
         try {
-            Checkpoint checkpoint = IndexFiles.recover(directory, spec, model, embeddings);
+            Checkpoint checkpoint = IndexFiles.recover(directory, spec, model, previous);
             writer = new IndexWriter(directory, config(spec));
-            return new IndexStore(path, room, directory, writer, checkpoint, embeddings);
+            return new IndexStore(path, room, directory, writer, checkpoint, previous);
         } catch (IOException | RuntimeException e) {
-            IOUtils.closeWhileHandlingException(embeddings, writer, directory);
+            IOUtils.closeWhileHandlingException(previous, writer, directory);
             throw e;
         }
     }
@@ -134,8 +132,8 @@ final class IndexStore implements Closeable {
         return room;
     }
 
-    KnownEmbeddings knownEmbeddings() {
-        return embeddings;
+    PreviousIndex previous() {
+        return previous;
     }
 
     CheckedDirectory directory() {
@@ -155,10 +153,9 @@ final class IndexStore implements Closeable {
         writer.addDocument(document);
     }
 
-    void replace(BytesRef identity, List<IndexableField> document) throws IOException {
+    void replace(Term identity, List<IndexableField> document) throws IOException {
         requireRoom();
-        document.add(new StringField(IDENTITY, identity, Field.Store.NO));
-        writer.updateDocument(new Term(IDENTITY, identity), document);
+        writer.updateDocument(identity, document);
         hasHiddenDeletes = true;
     }
 
@@ -167,11 +164,6 @@ final class IndexStore implements Closeable {
         if (writer.getPendingNumDocs() >= IndexWriter.MAX_DOCS)
             throw new Failure("The index is full: it can have " + IndexWriter.MAX_DOCS
                     + " records. Shorten the topic's retention.");
-    }
-
-    void delete(BytesRef identity) throws IOException {
-        writer.deleteDocuments(new Term(IDENTITY, identity));
-        hasHiddenDeletes = true;
     }
 
     /// Deletes the documents of the range, except those with the offsets `kept`.
@@ -211,7 +203,7 @@ final class IndexStore implements Closeable {
         long bytes = 0;
         DirectoryReader reader = acquire();
         try {
-            for (LeafReaderContext leaf : reader.leaves()) {
+            for (LeafReaderContext leaf : FilterDirectoryReader.unwrap(reader).leaves()) {
                 if (!(leaf.reader() instanceof SegmentReader segment) || !segment.hasDeletions()) continue;
                 names.add(segment.getSegmentName());
                 bytes += segment.getSegmentInfo().sizeInBytes();
@@ -232,13 +224,20 @@ final class IndexStore implements Closeable {
         readers.maybeRefreshBlocking();
     }
 
-    /// Whether [#documents] may be too high until the next refresh.
+    /// Whether [#documents] may be wrong until the next refresh.
     boolean hasHiddenDeletes() {
         return hasHiddenDeletes;
     }
 
-    long documents() {
-        return writer.getDocStats().numDocs;
+    long documents() throws IOException {
+        if (!isCompacted) return writer.getDocStats().numDocs;
+        // The writer counts markers too.
+        DirectoryReader reader = acquire();
+        try {
+            return reader.numDocs();
+        } finally {
+            reader.decRef();
+        }
     }
 
     /// The caller must call `decRef`. The reader stays valid when the store is closed.
@@ -249,7 +248,7 @@ final class IndexStore implements Closeable {
     /// Discards what has not been committed.
     @Override
     public void close() {
-        IOUtils.closeWhileHandlingException(embeddings, readers, writer, directory);
+        IOUtils.closeWhileHandlingException(previous, readers, writer, directory);
         room.onMerging(path, 0);
     }
 }

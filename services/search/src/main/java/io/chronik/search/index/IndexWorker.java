@@ -25,6 +25,10 @@ final class IndexWorker implements Runnable {
     private static final long BLOCKED_PAUSE_MS = 50;
     private static final long COMMIT_MS = 5_000;
     private static final long COUNT_REFRESH_MS = 1_000;
+
+    /// Each search has the schemas checked, unless that would take more than about a fifth of the time.
+    private static final long SCHEMA_CHECK_SHARE = 5;
+
     private static final long BUSY_SCHEMA_CHECK_MS = 1_000;
     private static final long IDLE_SCHEMA_CHECK_MS = 5_000;
 
@@ -37,11 +41,13 @@ final class IndexWorker implements Runnable {
     private final Retry opening = new Retry(30_000, 0);
     private Optional<BatchEmbedder> embedder = Optional.empty();
     private Optional<String> problem = Optional.empty();
+    private IndexSchemas.Stored inherited = IndexSchemas.Stored.NONE;
     private long unpaidBytes;
     private long resumeAtMs = Long.MIN_VALUE;
     private long resumeRate;
     private long committedMs;
     private long schemasCheckedMs;
+    private long schemaPauseMs;
 
     IndexWorker(
             TopicIndex index,
@@ -83,7 +89,7 @@ final class IndexWorker implements Runnable {
 
     /// Returns when the index is stopped, or must be rebuilt.
     private void follow(IndexStore store, IndexScrub scrub) throws IOException, InterruptedException {
-        var documents = new DocumentWriter(store);
+        var documents = new DocumentWriter(store, inherited);
         var indexer = new TopicIndexer(store, documents);
         index.onOpened(store, documents);
         committedMs = clock.getAsLong();
@@ -94,11 +100,12 @@ final class IndexWorker implements Runnable {
             long startMs = clock.getAsLong();
             scrub.advance(startMs);
             boolean isSearched = index.startRound();
-            checkSchemas(documents.bases(), isSearched ? BUSY_SCHEMA_CHECK_MS : IDLE_SCHEMA_CHECK_MS);
-            if (isSearched) indexer.pollHighWatermarks(context(assignment.get()));
+            checkSchemas(documents.schemas(), isSearched ? schemaPauseMs : IDLE_SCHEMA_CHECK_MS);
+            if (isSearched) indexer.describeAnew();
             boolean hasRead = runRound(store, documents, indexer);
             if (index.isStopped()) break;
-            if (documents.bases().isOutdated()) {
+            if (documents.schemas().isOutdated()) {
+                inherited = documents.schemas().forRebuild();
                 index.onClosed();
                 break;
             }
@@ -106,9 +113,12 @@ final class IndexWorker implements Runnable {
             if (becomesReady) commit(store, indexer);
             if (isSearched || (store.hasHiddenDeletes() && clock.getAsLong() - index.refreshedMs() >= COUNT_REFRESH_MS))
                 index.refresh(store);
+            if (isSearched)
+                index.onVisible(
+                        indexer.ends(), indexer.progress(clock.getAsLong()).omissions());
             if (becomesReady) {
                 index.onReady();
-                store.knownEmbeddings().close();
+                store.previous().close();
             }
             index.endRound(hasRead);
             // What does not hold up a round: sweeps, and partitions that have failed.
@@ -119,10 +129,12 @@ final class IndexWorker implements Runnable {
         indexer.commit();
     }
 
-    private void checkSchemas(SchemaBases bases, long intervalMs) {
-        if (clock.getAsLong() - schemasCheckedMs < intervalMs) return;
-        bases.check(assignment.get().source().decoder());
+    private void checkSchemas(IndexSchemas schemas, long intervalMs) {
+        if (clock.getAsLong() - schemasCheckedMs < intervalMs && !schemas.needsCheck()) return;
+        long startMs = clock.getAsLong();
+        schemas.check(assignment.get().source().decoder());
         schemasCheckedMs = clock.getAsLong();
+        schemaPauseMs = Math.min(BUSY_SCHEMA_CHECK_MS, (schemasCheckedMs - startMs) * SCHEMA_CHECK_SHARE);
     }
 
     /// Returns whether anything was read.
@@ -133,9 +145,10 @@ final class IndexWorker implements Runnable {
         boolean hasRead = false;
         while (!indexer.hasFinishedRound()
                 && !index.isStopped()
-                && !documents.bases().isOutdated()) {
+                && !documents.schemas().isOutdated()) {
             if (step(store, indexer)) hasRead = true;
             else index.pause(BLOCKED_PAUSE_MS, false);
+            checkSchemas(documents.schemas(), IDLE_SCHEMA_CHECK_MS);
             if (clock.getAsLong() - polledMs >= BEHIND_POLL_MS) polledMs = poll(store, documents, indexer);
         }
         return hasRead;
@@ -145,6 +158,7 @@ final class IndexWorker implements Runnable {
         Assignment current = assignment.get();
         store.limitMemory(current.bufferBytes(), current.mergeBytes(), documents.dimensions());
         indexer.poll(context(current));
+        store.previous().review(current, room.mayGrow());
         report(indexer.progress(clock.getAsLong()));
         return clock.getAsLong();
     }
@@ -170,6 +184,7 @@ final class IndexWorker implements Runnable {
     private void commit(IndexStore store, TopicIndexer indexer) throws IOException {
         // The refresh also releases the files of segments that have been merged.
         if (indexer.commit()) index.refresh(store);
+        index.onVisible(indexer.ends());
         committedMs = clock.getAsLong();
         store.eraseDeleted(committedMs);
         opening.succeed();
@@ -184,7 +199,11 @@ final class IndexWorker implements Runnable {
         // Embeddings are so slow that most of a large read would be read again.
         if (embedder.isPresent()) readBytes = Math.min(readBytes, 128 << 10);
         return new IndexingContext(
-                current.source(), embedder, (int) Math.min(readBytes, current.bufferBytes() / 4), clock);
+                current.source(),
+                current.logs(),
+                embedder,
+                (int) Math.min(readBytes, current.bufferBytes() / 4),
+                clock);
     }
 
     private void report(Progress progress) {

@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.api.history.LogFacts;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.mapping.IndexView;
@@ -9,6 +10,7 @@ import io.chronik.search.message.IndexStatus;
 import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
 import io.chronik.search.protocol.IndexingSettings;
+import io.chronik.search.protocol.LogSource;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
 /// The indexes of one node, each in a directory that is named after its topic's id, and each with a virtual thread.
@@ -61,9 +64,10 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     ///
     /// @param source reads as the node, and should fail rather than retry. The caller closes it.
     /// @return the status of each index of `specs`
-    public synchronized List<IndexStatus> assign(TopicSource source, IndexingSettings settings, List<IndexSpec> specs) {
+    public synchronized List<IndexStatus> assign(
+            TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
         if (isClosed) return List.of();
-        Assignment next = share(source, settings, specs);
+        Assignment next = share(source, logs, settings, specs);
         Map<String, IndexSpec> wanted = specs.stream().collect(Collectors.toMap(IndexSpec::topic, spec -> spec));
         for (Running running : List.copyOf(byTopic.values())) {
             IndexSpec spec = running.index().spec();
@@ -91,7 +95,12 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     public IndexView open(String topic) {
         Running running = byTopic.get(topic);
         if (running == null) throw SearchRefused.unavailable(topic, "The node does not keep it.");
-        return running.index().view(current().embeddings());
+        return running.index().view(current());
+    }
+
+    @Override
+    public List<LogFacts> facts(Uuid topicId, List<Integer> partitions) {
+        return current().logs().facts(topicId, partitions);
     }
 
     /// Commits the indexes, and waits for their threads.
@@ -112,7 +121,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
         return Objects.requireNonNull(assignment);
     }
 
-    private Assignment share(TopicSource source, IndexingSettings settings, List<IndexSpec> specs) {
+    private Assignment share(TopicSource source, LogSource logs, IndexingSettings settings, List<IndexSpec> specs) {
         Optional<EmbeddingClient> client = Optional.empty();
         if (settings.embeddings().isPresent()
                 && specs.stream().anyMatch(spec -> spec.vectors().isPresent())) {
@@ -129,6 +138,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
                 specs.stream().filter(spec -> spec.vectors().isPresent()).count();
         return new Assignment(
                 source,
+                logs,
                 settings,
                 client,
                 Math.clamp(bufferBytes / Math.max(1, specs.size()), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES),

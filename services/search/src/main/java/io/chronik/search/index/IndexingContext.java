@@ -2,6 +2,7 @@ package io.chronik.search.index;
 
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.search.embedding.BatchEmbedder;
+import io.chronik.search.protocol.LogSource;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 
@@ -9,7 +10,8 @@ import java.util.function.LongSupplier;
 ///
 /// @param readBytes the size of one read
 /// @param clock monotonic, in milliseconds
-record IndexingContext(TopicSource source, Optional<BatchEmbedder> embedder, int readBytes, LongSupplier clock) {
+record IndexingContext(
+        TopicSource source, LogSource logs, Optional<BatchEmbedder> embedder, int readBytes, LongSupplier clock) {
     int batchSize() {
         return embedder.isPresent() ? embedder.get().client().endpoint().batchSize() : 1;
     }

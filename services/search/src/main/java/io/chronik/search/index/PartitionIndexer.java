@@ -4,16 +4,23 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.api.history.Fate;
+import io.chronik.api.history.LogFacts;
+import io.chronik.api.history.LogPosition;
+import io.chronik.api.history.Seen;
 import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.search.embedding.EmbeddingFailed;
+import io.chronik.search.index.Checkpoint.Handled;
 import io.chronik.search.index.Checkpoint.Position;
 import io.chronik.search.index.DocumentWriter.Change;
+import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.OptionalLong;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,50 +32,49 @@ import org.slf4j.LoggerFactory;
 final class PartitionIndexer {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionIndexer.class);
 
-    /// A former leader may report an old end for a moment.
-    private static final long TRUNCATION_GRACE_MS = 1_000;
-
     /// Embeddings can make one read last minutes, during which other partitions would wait.
     private static final long TURN_MS = 500;
 
     private static final Cap RECORDS_PER_YIELD = Cap.of("search.turn.records", 128, 1);
 
     private final int partition;
-    private final IndexStore store;
+    private final IndexSpec spec;
     private final DocumentWriter documents;
     private final Retry retry = new Retry(1_000, 1_000);
     private long start;
     private long next;
     private int leaderEpoch;
-    private boolean needsSweep;
     private Defects defects;
-
     private List<Long> oversized;
+    private Optional<Handled> handled;
+
+    /// Null until the log has been described. They are older than every read that follows them.
+    private @Nullable LogFacts facts;
 
     private long end;
-    private long highWatermark;
     private long roundEnd;
-    private long sweepNext;
-    /// Whether the log may have been truncated below `next` and have grown again.
-    private boolean isSuspect = true;
 
-    private OptionalLong shorterSinceMs = OptionalLong.empty();
+    /// The offsets at which the index may have records that the log has lost. It is not complete until they are swept.
+    private OffsetRange suspect;
 
-    PartitionIndexer(Position position, IndexStore store, DocumentWriter documents) {
-        this.store = store;
+    private boolean sweepsNext;
+
+    PartitionIndexer(Position position, IndexSpec spec, DocumentWriter documents) {
+        this.spec = spec;
         this.documents = documents;
         partition = position.partition();
         start = position.start();
         next = position.next();
         leaderEpoch = position.leaderEpoch();
-        needsSweep = position.needsSweep();
         defects = position.defects();
         oversized = position.oversized();
+        handled = position.handled();
+        suspect = new OffsetRange(partition, start, position.needsSweep() ? next : start);
         end = next;
     }
 
     Position position() {
-        return new Position(partition, start, next, leaderEpoch, needsSweep, defects, oversized);
+        return new Position(partition, start, next, leaderEpoch, isSuspect(), defects, oversized, handled);
     }
 
     int partition() {
@@ -83,38 +89,101 @@ final class PartitionIndexer {
         return Math.max(0, end - next);
     }
 
-    /// The offsets behind an open transaction, if [#observe] was called after [#onHighWatermark].
+    /// The offsets behind an open transaction.
     long heldBackOffsets() {
-        return Math.max(0, highWatermark - end);
+        return facts == null ? 0 : facts.leader().highWatermark() - end;
     }
 
-    void onHighWatermark(long offset) {
-        highWatermark = offset;
+    boolean isSuspect() {
+        return !suspect.isEmpty();
     }
 
-    /// Takes note of the log's current offsets.
-    void observe(OffsetRange log, long nowMs) throws IOException {
-        end = log.end();
-        if (log.start() > start) {
-            store.delete(new OffsetRange(partition, start, Math.min(next, log.start())));
-            start = log.start();
-            next = Math.max(next, start);
-            oversized = oversized.stream().filter(offset -> offset >= start).toList();
-        }
-        if (end >= next) {
-            shorterSinceMs = OptionalLong.empty();
-        } else if (shorterSinceMs.isEmpty()) {
-            shorterSinceMs = OptionalLong.of(nowMs);
-            isSuspect = true;
-        } else if (nowMs - shorterSinceMs.getAsLong() >= TRUNCATION_GRACE_MS) {
-            startOver(log.start());
-        }
+    /// Makes the index follow whatever has happened to the log.
+    void observe(LogFacts log) throws IOException {
+        // The position has moved since the last facts, and may have passed a tombstone that expired just before.
+        long purgedEnd = log.seen().purgedEndOffset();
+        if (handled.filter(last -> purgedEnd > Math.max(last.purgedEndOffset(), last.checkedEnd()))
+                .isPresent()) suspect(start, next);
+        boolean continues = false;
+        while (!continues) continues = follow(Fate.of(position().in(spec), seen(log), log), log);
+        long sweptEnd =
+                next == start ? purgedEnd : handled.map(Handled::sweptEnd).orElse(start);
+        handled = Optional.of(new Handled(purgedEnd, log.seen().lossCount(), next, sweptEnd));
+        facts = log;
+        end = log.leader().stableOffset();
         if (!hasWork()) retry.succeed();
     }
 
-    void fail(Failure failure, long nowMs) {
-        retry.fail(String.valueOf(failure.getMessage()), nowMs);
-        isSuspect = true;
+    /// The node replaces the index's spec when the name changes, so only another id counts here.
+    private Seen seen(LogFacts log) {
+        Seen seen = position().seen(spec);
+        return new Seen(log.topic(), start, seen.purgedEndOffset(), seen.lossCount());
+    }
+
+    /// Returns whether the position continues now.
+    private boolean follow(Fate fate, LogFacts log) throws IOException {
+        return switch (fate) {
+            case Fate.Continues _ -> true;
+            case Fate.Diverged(LogPosition at) -> {
+                // A lost record may have replaced an older one of its key, which has to come back.
+                boolean startsOver = spec.isCompacted() || log.leader().startOffset() < start;
+                rewind(startsOver ? Math.min(at.offset(), log.leader().startOffset()) : at.offset(), log);
+                yield false;
+            }
+            case Fate.Removed removed -> {
+                remove(removed, log);
+                yield true;
+            }
+            // An index belongs to a topic id. The node deletes it, and builds one for the topic's present id.
+            case Fate.Renamed _, Fate.OtherTopic _ -> throw new Failure("The topic " + spec.topic() + " is gone.");
+        };
+    }
+
+    private void remove(Fate.Removed removed, LogFacts log) throws IOException {
+        if (removed.startOffset() > start) {
+            documents.delete(new OffsetRange(partition, start, Math.min(next, removed.startOffset())));
+            start = removed.startOffset();
+            if (next < start) moveTo(start, log);
+            suspect = suspect.from(start);
+            oversized = oversized.stream().filter(offset -> offset >= start).toList();
+        }
+        if (removed.hasMissedTombstones()) suspect(start, next);
+        if (spec.isCompacted() && !removed.skipped().isEmpty()) rewind(start, log);
+        else removed.skipped().forEach(range -> suspect(range.fromOffset(), range.toOffset()));
+    }
+
+    private void suspect(long from, long to) {
+        suspect = suspect.isEmpty()
+                ? new OffsetRange(partition, from, to)
+                : new OffsetRange(partition, Math.min(from, suspect.start()), Math.max(to, suspect.end()));
+    }
+
+    private void rewind(long offset, LogFacts log) throws IOException {
+        LOG.warn(
+                "Indexing {}-{} again from offset {}, because its log has lost records",
+                spec.topic(),
+                partition,
+                offset);
+        documents.delete(new OffsetRange(partition, offset, next));
+        if (offset <= start) defects = Defects.NONE;
+        start = Math.min(start, offset);
+        moveTo(offset, log);
+        suspect = suspect.before(offset);
+        oversized = oversized.stream().filter(large -> large < offset).toList();
+    }
+
+    /// Deletes all documents, because the topic no longer has the partition.
+    void discard() throws IOException {
+        documents.delete(new OffsetRange(partition, start, next));
+    }
+
+    private void moveTo(long offset, LogFacts log) {
+        next = offset;
+        leaderEpoch = log.positionAt(offset).leaderEpoch();
+    }
+
+    void fail(String reason, long nowMs) {
+        retry.fail(reason, nowMs);
     }
 
     void startRound() {
@@ -122,16 +191,16 @@ final class PartitionIndexer {
     }
 
     boolean hasFinishedRound() {
-        return next >= Math.min(roundEnd, end) && !needsCheck();
+        return hasReadRound() && !isSuspect() && !hasReturning();
     }
 
     boolean hasWork() {
-        return next < end || needsCheck() || (needsSweep && next == end);
+        return facts != null && (wouldGrow() || !unswept().isEmpty());
     }
 
     /// Whether [#advance] would add documents. Its other work only deletes.
     boolean wouldGrow() {
-        return next < end && !needsCheck();
+        return (next < end || hasReturning()) && !(sweepsNext && !unswept().isEmpty());
     }
 
     /// Does one read's worth of work, and returns the bytes that it read.
@@ -139,27 +208,21 @@ final class PartitionIndexer {
     /// @throws Failure if the partition cannot be read
     /// @throws EmbeddingFailed if the endpoint fails
     int advance(SourceTopic topic, IndexingContext context) throws IOException {
-        if (needsCheck()) return checkHistory(topic, context);
-        if (next >= end) return sweep(topic, context);
+        // They take turns, so that a long sweep does not let more tombstones expire unread.
+        boolean sweeps = !wouldGrow();
+        sweepsNext = !sweeps;
+        if (sweeps) return sweep(topic, context);
+        if (hasReturning() && hasReadRound()) return readAgain(topic, context);
         RecordCursor cursor = context.source().read(topic, new OffsetRange(partition, next, end), context.readBytes());
-        if (next > start && cursor.leaderEpochAt(next) != leaderEpoch) {
-            long expected = next;
-            int bytes = checkHistory(topic, context);
-            if (next != expected) return bytes + cursor.sizeBytes();
-        }
-        isSuspect = false;
-        // Compaction has overtaken the index, and may have removed a tombstone for a key that the index has.
-        if (next > start && store.committed().spec().isCompacted() && cursor.hasGaps()) {
-            needsSweep = true;
-            sweepNext = start;
-        }
+        if (cursor.hasTransactions()) documents.onTransaction(context.clock().getAsLong());
         long first = next;
         List<Long> skipped = new ArrayList<>();
         cursor.skipLargeRecords(skipped::add);
         try {
             index(cursor, context);
         } finally {
-            if (next > first) leaderEpoch = cursor.leaderEpochAt(next - 1);
+            // The epoch is that of the facts, so a truncation between them and the read shows in the next ones.
+            if (next > first) moveTo(next, Objects.requireNonNull(facts));
             for (long offset : skipped) {
                 if (offset >= next) continue;
                 defects = defects.plus(new Defects(1, 0, 0));
@@ -169,40 +232,34 @@ final class PartitionIndexer {
         return cursor.sizeBytes();
     }
 
-    private boolean needsCheck() {
-        return isSuspect && next > start && end >= next;
+    private boolean hasReadRound() {
+        return next >= Math.min(roundEnd, end);
     }
 
-    /// Two logs that have the same leader epoch at an offset are equal up to that offset.
-    private int checkHistory(SourceTopic topic, IndexingContext context) throws IOException {
-        RecordCursor last = context.source().read(topic, new OffsetRange(partition, next - 1, next), 1);
-        if (last.leaderEpochAt(next - 1) != leaderEpoch)
-            startOver(context.source()
-                    .ranges(topic, List.of(partition))
-                    .getFirst()
-                    .start());
-        isSuspect = false;
-        return last.sizeBytes();
+    private boolean hasReturning() {
+        return !documents.latest().returning(partition).isEmpty();
     }
 
-    private void startOver(long logStart) throws IOException {
-        LOG.warn(
-                "Indexing {}-{} again, because its log may have been truncated below offset {}",
-                store.committed().spec().topic(),
-                partition,
-                next);
-        store.delete(new OffsetRange(partition, start, next));
-        start = logStart;
-        next = logStart;
-        needsSweep = false;
-        defects = Defects.NONE;
-        oversized = List.of();
-        shorterSinceMs = OptionalLong.empty();
+    /// Indexes a record whose key another partition had taken over.
+    private int readAgain(SourceTopic topic, IndexingContext context) throws IOException {
+        long offset = documents.latest().returning(partition).first();
+        var range = new OffsetRange(partition, offset, offset + 1);
+        RecordCursor cursor = context.source().read(topic, range, 1);
+        if (cursor.next()) {
+            Change change = documents.prepare(
+                    cursor, documents.schemas().watch(context.source().decoder()));
+            if (change.embeddedText().isEmpty()) write(change, null);
+            else embed(new ArrayList<>(List.of(change)), context, Long.MAX_VALUE);
+        } else {
+            documents.delete(range);
+        }
+        documents.latest().returning(partition).remove(offset);
+        return cursor.sizeBytes();
     }
 
     @SuppressWarnings("ThreadPriorityCheck") // Virtual threads are not preempted, so indexes must take turns.
     private void index(RecordCursor cursor, IndexingContext context) throws IOException {
-        RecordDecoder decoder = context.source().decoder();
+        RecordDecoder decoder = documents.schemas().watch(context.source().decoder());
         long deadlineMs = context.clock().getAsLong() + TURN_MS;
         List<Change> waiting = new ArrayList<>();
         for (int count = 1; cursor.next(); count++) {
@@ -242,23 +299,34 @@ final class PartitionIndexer {
     }
 
     private void write(Change change, float @Nullable [] embedding) throws IOException {
-        defects = defects.plus(documents.write(change, embedding));
-        next = change.offset() + 1;
+        Defects found = documents.write(change, embedding);
+        if (change.address().offset() < next) return;
+        defects = defects.plus(found);
+        next = change.address().offset() + 1;
+    }
+
+    /// What is suspect, or else where tombstones have expired. Their markers would go on hiding other partitions'
+    /// records.
+    private OffsetRange unswept() {
+        if (isSuspect() || !spec.isCompacted() || handled.isEmpty()) return suspect;
+        return new OffsetRange(partition, start, next)
+                .from(handled.get().sweptEnd())
+                .before(handled.get().purgedEndOffset());
     }
 
     /// Deletes the documents whose records are no longer in the log.
     private int sweep(SourceTopic topic, IndexingContext context) throws IOException {
-        var rest = new OffsetRange(partition, Math.max(start, sweepNext), next);
-        if (rest.isEmpty()) {
-            needsSweep = false;
-            return 0;
-        }
+        OffsetRange rest = unswept();
         RecordCursor cursor = context.source().read(topic, rest, context.readBytes());
         cursor.skipLargeRecords(_ -> {});
         LongStream.Builder present = LongStream.builder();
         while (cursor.next()) present.add(cursor.offset());
-        sweepNext = cursor.nextOffset();
-        store.delete(rest.before(sweepNext), present.build().toArray());
+        long sweptEnd = cursor.nextOffset();
+        documents.delete(rest.before(sweptEnd), present.build().toArray());
+        if (isSuspect()) suspect = suspect.from(sweptEnd);
+        else
+            handled = handled.map(
+                    last -> new Handled(last.purgedEndOffset(), last.lossCount(), last.checkedEnd(), sweptEnd));
         return cursor.sizeBytes();
     }
 }

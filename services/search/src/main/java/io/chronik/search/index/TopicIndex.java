@@ -1,6 +1,6 @@
 package io.chronik.search.index;
 
-import io.chronik.search.embedding.EmbeddingClient;
+import io.chronik.api.history.LogPosition;
 import io.chronik.search.index.TopicIndexer.Progress;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
@@ -42,6 +42,13 @@ final class TopicIndex {
     private final SearchWaits waits = new SearchWaits();
     private volatile @Nullable Open open;
     private volatile Progress progress = Progress.NONE;
+
+    /// Every reader that is acquired later has at least these records.
+    private volatile List<LogPosition> visibleEnds = List.of();
+
+    /// Those at the end of the last round that a search waited for. A later round can end them before it refreshes.
+    private volatile List<String> servedOmissions = List.of();
+
     private volatile boolean isReady;
     private volatile boolean isStopped;
     private volatile long refreshedMs;
@@ -61,7 +68,7 @@ final class TopicIndex {
     }
 
     /// @throws SearchRefused if the index is not open
-    IndexView view(Optional<EmbeddingClient> embeddings) {
+    IndexView view(Assignment assignment) {
         try {
             Freshness freshness = awaitIndexer();
             Open current = open;
@@ -70,19 +77,28 @@ final class TopicIndex {
                 refresh(current.store());
             boolean wasReady = isReady;
             current.store().directory().verifyAnew();
+            List<LogPosition> ends = visibleEnds;
+            Optional<IndexView> previous =
+                    wasReady ? Optional.empty() : current.store().previous().view(assignment, ends);
+            if (previous.isPresent()) return previous.get();
+            List<String> served = servedOmissions;
             // The reader comes first, so that the mapping has all of its fields.
             DirectoryReader reader = current.store().acquire();
             DocumentWriter documents = current.documents();
             return new LuceneView(
-                    spec,
+                    documents.schemas().namedFields(),
                     reader,
                     current.store().directory(),
                     documents.mapping(),
                     current.store().analyzer(),
                     documents.vectors(),
-                    embeddings,
+                    assignment.embeddings(),
                     wasReady,
-                    omissions(freshness, wasReady));
+                    omissions(freshness, wasReady, served),
+                    ends,
+                    documents.schemas()::readings,
+                    unmatched(),
+                    () -> clock.getAsLong() - documents.transactionMs());
         } catch (IOException | AlreadyClosedException e) {
             throw unavailable("It has been closed: " + e.getMessage());
         } catch (InterruptedException _) {
@@ -91,9 +107,9 @@ final class TopicIndex {
         }
     }
 
-    private List<String> omissions(Freshness freshness, boolean wasReady) {
+    private List<String> omissions(Freshness freshness, boolean wasReady, List<String> served) {
         Progress known = progress;
-        List<String> omissions = new ArrayList<>(known.omissions());
+        List<String> omissions = new ArrayList<>(freshness == Freshness.BEHIND ? known.omissions() : served);
         if (freshness == Freshness.RECENT)
             omissions.add("Records of the last " + SearchWaits.MAX_AGE_MS
                     + " ms may be missing, because records and searches arrive all the time.");
@@ -103,6 +119,7 @@ final class TopicIndex {
                     "The index is behind the log" + (known.lagOffsets() > 0 ? " (lag: " + known.lagOffsets() + ")" : "")
                             + ", so it may lack new records and have deleted ones.");
         known.problem().ifPresent(problem -> omissions.add("The index is not advancing. " + problem));
+        if (omissions.isEmpty()) omissions.addAll(known.omissions());
         return omissions;
     }
 
@@ -119,7 +136,15 @@ final class TopicIndex {
                 known.defects().undecodableRecords(),
                 known.defects().skippedFields(),
                 known.defects().rejectedVectors(),
-                known.problem());
+                known.problem(),
+                unmatched());
+    }
+
+    /// A setting cannot match before there are records, nor be known not to before all are indexed.
+    private List<String> unmatched() {
+        Open current = open;
+        if (current == null || !isReady || current.documents().unmatched().isEmpty()) return List.of();
+        return documents() > 0 ? current.documents().unmatched() : List.of();
     }
 
     void stop() {
@@ -140,7 +165,19 @@ final class TopicIndex {
     void onClosed() {
         open = null;
         isReady = false;
+        visibleEnds = List.of();
         locked(this::signalAll);
+    }
+
+    /// Call it after a refresh.
+    void onVisible(List<LogPosition> ends) {
+        visibleEnds = ends;
+    }
+
+    /// Call it after the refresh for which searches wait.
+    void onVisible(List<LogPosition> ends, List<String> omissions) {
+        visibleEnds = ends;
+        servedOmissions = omissions;
     }
 
     void report(Progress latest) {
@@ -228,7 +265,7 @@ final class TopicIndex {
         Open current = open;
         try {
             return current == null ? 0 : current.store().documents();
-        } catch (AlreadyClosedException _) {
+        } catch (IOException | AlreadyClosedException _) {
             return 0;
         }
     }

@@ -1,14 +1,17 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.history.LogFacts;
+import io.chronik.api.history.LogPosition;
 import io.chronik.protocol.Failure;
 import io.chronik.search.embedding.EmbeddingFailed;
 import io.chronik.search.index.Checkpoint.Position;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
@@ -39,43 +42,49 @@ final class TopicIndexer {
         this.documents = documents;
         spec = store.committed().spec();
         for (Position position : store.committed().positions())
-            partitions.add(new PartitionIndexer(position, store, documents));
+            partitions.add(new PartitionIndexer(position, spec, documents));
     }
 
-    /// Call it before [#poll], so that the progress tells of open transactions.
-    void pollHighWatermarks(IndexingContext context) {
-        SourceTopic current = describe(context);
-        if (current == null) return;
-        List<Integer> healthy = partitions.stream()
-                .filter(partition -> !partition.retry().isFailing())
-                .map(PartitionIndexer::partition)
-                .toList();
-        try {
-            context.source()
-                    .highWatermarks(current, healthy)
-                    .forEach((partition, offset) -> partitions.get(partition).onHighWatermark(offset));
-        } catch (Failure _) {
-            // The poll finds out which partition cannot be read.
-        }
+    /// Call it before [#poll] for a search, which must not miss a partition that has just been added.
+    void describeAnew() {
+        describedMs = Long.MIN_VALUE / 2;
     }
 
-    /// Asks for the offsets of the partitions, and follows retention.
+    /// Asks what has become of the partitions' logs, and follows it.
     void poll(IndexingContext context) throws IOException {
         SourceTopic current = describe(context);
         if (current == null) return;
-        // One partition without a leader fails the whole request, so those that have failed are asked for singly.
-        List<PartitionIndexer> healthy = partitions.stream()
-                .filter(partition -> !partition.retry().isFailing())
+        long nowMs = context.clock().getAsLong();
+        // A leader that hangs delays the whole request, so partitions that have failed are not asked for every time.
+        List<PartitionIndexer> asked = partitions.stream()
+                .filter(partition -> partition.retry().isDue(nowMs))
                 .toList();
-        boolean areObserved =
-                healthy.isEmpty() || observe(current, healthy, context).isEmpty();
-        for (PartitionIndexer partition : partitions) {
-            Retry retry = partition.retry();
-            if (retry.isFailing() ? !retry.isDue(context.clock().getAsLong()) : areObserved) continue;
-            observe(current, List.of(partition), context)
-                    .ifPresent(
-                            failure -> partition.fail(failure, context.clock().getAsLong()));
+        Map<Integer, LogFacts> facts = new HashMap<>();
+        String reason = "its leader is not available.";
+        try {
+            context.logs()
+                    .facts(
+                            current.id(),
+                            asked.stream().map(PartitionIndexer::partition).toList())
+                    .forEach(log -> facts.put(log.leader().partition(), log));
+        } catch (Failure e) {
+            reason = String.valueOf(e.getMessage());
         }
+        for (PartitionIndexer partition : asked) {
+            LogFacts log = facts.get(partition.partition());
+            if (log != null) partition.observe(log);
+            else
+                partition.fail(
+                        "Cannot read " + spec.topic() + "-" + partition.partition() + ": " + reason,
+                        context.clock().getAsLong());
+        }
+        documents.latest().review();
+    }
+
+    List<LogPosition> ends() {
+        return partitions.stream()
+                .map(partition -> partition.position().in(spec))
+                .toList();
     }
 
     void startRound() {
@@ -113,14 +122,17 @@ final class TopicIndexer {
 
     /// Returns whether there was anything to commit.
     boolean commit() throws IOException {
+        documents.latest().forget();
         return store.commit(new Checkpoint(
                 spec,
                 store.committed().model(),
                 documents.dimensions(),
                 Checkpoint.paths(documents.mapping()),
                 partitions.stream().map(PartitionIndexer::position).toList(),
-                documents.bases().all(),
-                documents.bases().isOutdated()));
+                List.of(),
+                documents.schemas().isOutdated(),
+                Optional.of(documents.schemas().stored()),
+                documents.unmatched()));
     }
 
     Progress progress(long nowMs) {
@@ -150,6 +162,9 @@ final class TopicIndexer {
         if (failing > 0)
             omissions.add("The index may be behind the log, because " + failing + " of " + partitions.size()
                     + " partitions cannot be indexed at the moment.");
+        if (partitions.stream().anyMatch(PartitionIndexer::isSuspect))
+            omissions.add(
+                    "The index may have records that the log has lost or deleted. It is being compared with the log.");
         if (heldBack > 0)
             omissions.add("An open transaction holds back " + heldBack + (heldBack == 1 ? " offset" : " offsets")
                     + ". Records there are found once it ends.");
@@ -162,32 +177,21 @@ final class TopicIndexer {
         try {
             boolean grows = partition.wouldGrow();
             int bytes = partition.advance(current, context);
+            documents.latest().review();
             if (grows) store.room().onIndexed(bytes);
             partition.retry().succeed();
             embedding.succeed();
             return bytes;
         } catch (Failure e) {
-            partition.fail(e, context.clock().getAsLong());
+            partition.fail(String.valueOf(e.getMessage()), context.clock().getAsLong());
         } catch (EmbeddingFailed e) {
             embedding.fail(String.valueOf(e.getMessage()), context.clock().getAsLong());
         }
         return 0;
     }
 
-    private Optional<Failure> observe(SourceTopic current, List<PartitionIndexer> asked, IndexingContext context)
-            throws IOException {
-        try {
-            List<Integer> ids = asked.stream().map(PartitionIndexer::partition).toList();
-            for (OffsetRange range : context.source().ranges(current, ids))
-                partitions.get(range.partition()).observe(range, context.clock().getAsLong());
-            return Optional.empty();
-        } catch (Failure e) {
-            return Optional.of(e);
-        }
-    }
-
     /// Null while the topic is unknown.
-    private @Nullable SourceTopic describe(IndexingContext context) {
+    private @Nullable SourceTopic describe(IndexingContext context) throws IOException {
         long nowMs = context.clock().getAsLong();
         if (topic != null && nowMs - describedMs < DESCRIBE_INTERVAL_MS) return topic;
         describedMs = nowMs;
@@ -201,10 +205,12 @@ final class TopicIndexer {
         } catch (Failure e) {
             describing.fail(String.valueOf(e.getMessage()), nowMs);
         }
-        while (topic != null && partitions.size() < topic.partitionCount()) {
-            var empty = new Position(partitions.size(), 0, 0, -1, false, Defects.NONE, List.of());
-            partitions.add(new PartitionIndexer(empty, store, documents));
-        }
+        while (topic != null && partitions.size() < topic.partitionCount())
+            partitions.add(new PartitionIndexer(Position.empty(partitions.size()), spec, documents));
+        // The topic has been restored as it was before partitions were added.
+        while (topic != null && partitions.size() > topic.partitionCount())
+            partitions.removeLast().discard();
+        documents.latest().onPartitionCount(partitions.size());
         return topic;
     }
 }

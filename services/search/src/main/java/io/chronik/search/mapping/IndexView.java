@@ -1,7 +1,10 @@
 package io.chronik.search.mapping;
 
+import io.chronik.api.history.LogPosition;
+import io.chronik.search.protocol.LogSource;
 import java.io.IOException;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.lucene.analysis.Analyzer;
@@ -37,6 +40,30 @@ public interface IndexView extends AutoCloseable {
         return List.of();
     }
 
+    /// The view has at least the records below these positions. A partition may be missing.
+    List<LogPosition> ends();
+
+    /// What decides the fields of a document, apart from its record: the settings, and the registry's responses. Two
+    /// views read records alike unless they have different values for a key.
+    default Map<String, String> readings() {
+        return Map.of();
+    }
+
+    /// How long ago the index last got records of a transaction. It keeps following the index.
+    default long transactionAgeMs() {
+        return Long.MAX_VALUE;
+    }
+
+    /// The paths that the topic's search settings name, and that no record has had.
+    default List<String> unmatchedFields() {
+        return List.of();
+    }
+
+    /// What a schema has renamed a field of the settings to. Any other path stays as it is.
+    default String present(String path) {
+        return path;
+    }
+
     /// False if `chronik.search.fields` leaves the path out.
     default boolean isSelected(String path) {
         return true;
@@ -49,7 +76,7 @@ public interface IndexView extends AutoCloseable {
     void close();
 
     /// The indexes of a node. Thread-safe.
-    interface Source {
+    interface Source extends LogSource {
         /// The view includes the records that were acknowledged before the call, unless the indexer is behind.
         ///
         /// @throws SearchRefused if the node has no open index of the topic

@@ -1,6 +1,5 @@
 package io.chronik.search.mapping;
 
-import io.chronik.search.protocol.IndexSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -14,13 +13,14 @@ import org.apache.lucene.index.IndexableField;
 import org.jspecify.annotations.Nullable;
 
 /// Turns the records of one topic into Lucene's fields, and extends the topic's [Mapping] as it goes. Only [#mapping]
-/// is thread-safe.
+/// and [#unmatched] are thread-safe.
 public final class RecordMapper {
     public static final int MAX_FIELDS = 1_000;
 
-    private static final String KEYWORD_SUFFIX = ".keyword";
+    private static final String KEYWORD_SUFFIX = NamedFields.KEYWORD_SUFFIX;
 
-    private final IndexSpec spec;
+    private final NamedFields named;
+    private final List<String> selected;
     private final Mapping initial;
 
     private final List<String> embedded;
@@ -29,16 +29,20 @@ public final class RecordMapper {
     private final Map<String, MappedField> fields = new HashMap<>();
     private boolean hasChanged;
     private volatile Mapping mapping;
+    private volatile List<String> unmatched;
 
     /// @param known the fields of the documents that the index has already
-    public RecordMapper(IndexSpec spec, Mapping known) {
-        this.spec = spec;
+    /// @param unmatched the earlier result of [#unmatched]
+    public RecordMapper(NamedFields named, Mapping known, List<String> unmatched) {
+        this.named = named;
+        this.unmatched = unmatched;
+        selected = named.selected();
         initial = known;
         mapping = known;
 
-        embedded = spec.vectors().map(IndexSpec.Vectors::embeddedFields).orElse(List.of());
-        vectorPath = spec.vectors().map(IndexSpec.Vectors::field).orElse(null);
-        maxChars = Analyzers.maxChars(spec.analyzer());
+        embedded = named.embedded();
+        vectorPath = named.vectors(0).map(VectorField::path).orElse(null);
+        maxChars = Analyzers.maxChars(named.spec().analyzer());
         known.fields().keySet().forEach(this::field);
         field(Mapping.PARTITION).own().use(FieldKind.LONG);
         field(Mapping.OFFSET).own().use(FieldKind.LONG);
@@ -52,13 +56,17 @@ public final class RecordMapper {
         return mapping;
     }
 
+    /// The paths in the settings that no record has had.
+    public List<String> unmatched() {
+        return unmatched;
+    }
+
     /// @param timestampMs negative if the record has none
     public MappedRecord map(RecordAddress address, long timestampMs, RecordText record) {
         RecordValues values = RecordValues.of(record, vectorPath);
-        List<IndexableField> document = new ArrayList<>(24);
-        field(Mapping.PARTITION).addNumber(FieldKind.LONG, address.partition(), document);
-        field(Mapping.OFFSET).addNumber(FieldKind.LONG, address.offset(), document);
-        if (timestampMs >= 0) field(Mapping.TIMESTAMP).addNumber(FieldKind.DATE, timestampMs, document);
+        List<IndexableField> document = place(address, timestampMs);
+        if (!unmatched.isEmpty())
+            unmatched = unmatched.stream().filter(path -> !has(values, path)).toList();
         boolean isEnvelope = ValueSchema.isEnvelope(record.type());
         int skipped = values.skipped() + addValues(values.values(), isEnvelope, document);
         String key = record.key();
@@ -72,13 +80,28 @@ public final class RecordMapper {
                 document, skipped, embedded.isEmpty() ? values.vector() : null, embeddedText(values, key, isEnvelope));
     }
 
+    private boolean has(RecordValues values, String configured) {
+        if (values.vector() != null && named.present(configured).equals(vectorPath)) return true;
+        List<String> paths = List.of(configured, named.present(configured));
+        return values.values().stream().anyMatch(value -> isSelected(paths, value.path()));
+    }
+
+    /// A new list with only the fields that say where and when a record was written.
+    public List<IndexableField> place(RecordAddress address, long timestampMs) {
+        List<IndexableField> document = new ArrayList<>(24);
+        field(Mapping.PARTITION).addNumber(FieldKind.LONG, address.partition(), document);
+        field(Mapping.OFFSET).addNumber(FieldKind.LONG, address.offset(), document);
+        if (timestampMs >= 0) field(Mapping.TIMESTAMP).addNumber(FieldKind.DATE, timestampMs, document);
+        return document;
+    }
+
     /// Returns the number of values that exceed a limit.
     private int addValues(List<RecordValues.Value> values, boolean isEnvelope, List<IndexableField> document) {
         int skipped = 0;
         int fieldLimit = -1;
         for (RecordValues.Value value : values) {
             String path = value.path();
-            if (!isSelected(spec.fields(), path)) continue;
+            if (!isSelected(selected, path)) continue;
             MappedField field = value.overflows() ? null : fields.get(path);
             if (field == null && !value.overflows()) {
                 if (fieldLimit < 0) fieldLimit = fieldLimit(values);
@@ -92,7 +115,7 @@ public final class RecordMapper {
                 skipped++;
                 document.add(Gap.OVERFLOW.field(path));
                 boolean isCopyOfText =
-                        isEnvelope && isInPayloadToo(path) && isSelected(spec.fields(), Mapping.PAYLOAD + path);
+                        isEnvelope && isInPayloadToo(path) && isSelected(selected, Mapping.PAYLOAD + path);
                 if (!isCopyOfText) field(Mapping.OVERFLOW).own().addText(value.asText(), document);
             } else {
                 (isCopy ? field : field.own()).add(value, document);
@@ -113,7 +136,7 @@ public final class RecordMapper {
         long needed = values.stream()
                 .filter(value -> !value.overflows())
                 .map(RecordValues.Value::path)
-                .filter(path -> !fields.containsKey(path) && isSelected(spec.fields(), path))
+                .filter(path -> !fields.containsKey(path) && isSelected(selected, path))
                 .distinct()
                 .count();
         return needed <= free ? MAX_FIELDS : fields.size() + free / 10;
@@ -153,8 +176,7 @@ public final class RecordMapper {
     private MappedField field(String path) {
         MappedField field = fields.get(path);
         if (field == null) {
-            field = new MappedField(
-                    path, initial, spec.fields().contains(path + KEYWORD_SUFFIX), () -> hasChanged = true);
+            field = new MappedField(path, initial, selected.contains(path + KEYWORD_SUFFIX), () -> hasChanged = true);
             fields.put(path, field);
         }
         return field;

@@ -2,6 +2,7 @@ package io.chronik.search.mapping;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.admin.scan.RecordKeys;
 import io.chronik.admin.schema.Decoded;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.RecordDecoder;
@@ -68,6 +69,17 @@ public record RecordText(
         return of(decoder, topic, key, value, decoded, headers);
     }
 
+    /// The text that identifies a key, as [RecordKeys] defines it.
+    ///
+    /// @throws Failure if the key has a schema that cannot be looked up now
+    public static byte[] keyIdentity(RecordDecoder decoder, String topic, ByteBuffer key, List<Header> headers) {
+        Decoded decoded = decoder.key(topic, schemaId(RecordPart.KEY, headers), key.duplicate());
+        String json = decoded instanceof Decoded.Plain ? null : text(decoder, topic, decoded, key);
+        return json == null
+                ? RecordKeys.ofBytes(Utils.toArray(key), 0, key.remaining())
+                : RecordKeys.ofJson(json.getBytes(UTF_8));
+    }
+
     private static RecordText of(
             RecordDecoder decoder,
             String topic,
@@ -82,11 +94,7 @@ public record RecordText(
         }
         String keyText = key == null
                 ? null
-                : text(
-                        decoder,
-                        topic,
-                        decoder.decode(topic, RecordPart.KEY, schemaId(RecordPart.KEY, headers), key.duplicate()),
-                        key);
+                : text(decoder, topic, decoder.key(topic, schemaId(RecordPart.KEY, headers), key.duplicate()), key);
         if (decoded instanceof Decoded.Typed typed)
             return new RecordText(keyText, typed.json(), false, texts, typed.type(), typed.basis());
         String valueText = value == null ? null : text(decoder, topic, decoded, value);

@@ -23,6 +23,14 @@ public final class SearchRefused extends RuntimeException {
                 503, "no_shard_available_action_exception", "The index of [" + topic + "] is not available. " + why);
     }
 
+    /// @param why a clause about the topic
+    public static SearchRefused scrollLost(String topic, String why) {
+        return new SearchRefused(
+                404,
+                "search_context_missing_exception",
+                "The scroll cannot continue in the topic [" + topic + "], because " + why + ". Start it again.");
+    }
+
     /// The HTTP status.
     public int status() {
         return status;

@@ -1,5 +1,6 @@
 package io.chronik.search.message;
 
+import java.util.List;
 import java.util.Optional;
 
 /// The index of one topic on one node.
@@ -9,6 +10,7 @@ import java.util.Optional;
 /// @param skippedFields values that were left out, because the topic has too many fields or the value is too long
 /// @param rejectedVectors vectors of the wrong length, with NaN, or of zeros
 /// @param problem why the index is not advancing
+/// @param unmatchedFields the paths that the topic's search settings name, and that no record has had
 public record IndexStatus(
         String topic,
         int node,
@@ -19,7 +21,8 @@ public record IndexStatus(
         long undecodableRecords,
         long skippedFields,
         long rejectedVectors,
-        Optional<String> problem) {
+        Optional<String> problem,
+        List<String> unmatchedFields) {
     public enum State {
         /// The index has not reached the end of the log since it was created or opened.
         BUILDING,

@@ -69,8 +69,19 @@ record CopyStates(int nodeId, Map<String, Entry> entries, long reportedMs) {
                 .filter(entry -> entry.spec().equals(spec));
     }
 
-    /// One finding for each problem, because a problem usually affects all indexes.
     List<String> findings(long nowMs) {
+        long unmatched = entries.values().stream()
+                .filter(entry -> !entry.status().unmatchedFields().isEmpty())
+                .count();
+        List<String> findings = new ArrayList<>(stuck(nowMs));
+        if (unmatched > 0)
+            findings.add("The search settings of " + (unmatched == 1 ? "a topic" : unmatched + " topics")
+                    + " name a field that no record has. GET /v1/search/indexes lists the fields.");
+        return findings;
+    }
+
+    /// One finding for each problem, because a problem usually affects all indexes.
+    private List<String> stuck(long nowMs) {
         Map<String, List<String>> topicsByProblem = new TreeMap<>();
         entries.forEach((topic, entry) -> {
             if (nowMs - entry.healthyMs() < STUCK_MS) return;

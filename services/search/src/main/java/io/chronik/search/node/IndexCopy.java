@@ -1,6 +1,7 @@
 package io.chronik.search.node;
 
 import io.chronik.search.message.IndexStatus;
+import java.util.List;
 import java.util.Optional;
 
 /// A node's copy of an index.
@@ -9,13 +10,15 @@ import java.util.Optional;
 record IndexCopy(IndexStatus status, boolean isStarting) {
     static IndexCopy unavailable(String topic, int node, String reason) {
         return new IndexCopy(
-                new IndexStatus(topic, node, IndexStatus.State.UNAVAILABLE, 0, 0, 0, 0, 0, 0, Optional.of(reason)),
+                new IndexStatus(
+                        topic, node, IndexStatus.State.UNAVAILABLE, 0, 0, 0, 0, 0, 0, Optional.of(reason), List.of()),
                 false);
     }
 
     static IndexCopy starting(String topic, int node) {
         return new IndexCopy(
-                new IndexStatus(topic, node, IndexStatus.State.BUILDING, 0, 0, 0, 0, 0, 0, Optional.empty()), true);
+                new IndexStatus(topic, node, IndexStatus.State.BUILDING, 0, 0, 0, 0, 0, 0, Optional.empty(), List.of()),
+                true);
     }
 
     /// Whether no other copy can be better.

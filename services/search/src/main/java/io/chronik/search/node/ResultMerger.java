@@ -8,13 +8,20 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.LongNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.search.mapping.ExactNumbers;
+import io.chronik.search.mapping.RecordAddress;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.protocol.SearchContext;
+import io.chronik.search.query.scope.FieldRef;
+import io.chronik.search.query.scope.HitIds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /// Combines the results of a search whose topics have their indexes on different nodes. Used by one thread.
@@ -43,10 +50,16 @@ final class ResultMerger {
     }
 
     /// Any hit of the requested page may be among the first ones of any node.
-    Optional<String> bodyOfParts() {
-        return Optional.ofNullable(request)
-                .map(body ->
-                        body.deepCopy().put("from", 0).put("size", end(body)).toString());
+    ///
+    /// @param elapsedMs since the first part began; empty if a node would not understand it
+    Optional<String> bodyOfPart(OptionalLong elapsedMs) {
+        if (request == null) return Optional.empty();
+        ObjectNode part = request.deepCopy().put("from", 0).put("size", end(request));
+        if (elapsedMs.isPresent()) {
+            if (!part.path(SearchContext.MEMBER).isObject()) part.putObject(SearchContext.MEMBER);
+            part.withObjectProperty(SearchContext.MEMBER).put(SearchContext.ELAPSED_MS, elapsedMs.getAsLong());
+        }
+        return Optional.of(part.toString());
     }
 
     private static int end(ObjectNode body) {
@@ -67,10 +80,25 @@ final class ResultMerger {
         if (request != null) {
             part.withObjectProperty("hits").withArrayProperty("hits").forEach(hits::add);
             part.withObjectProperty("hits").remove("hits");
+            requireComparable();
             hits.sort(order(request));
             hits.subList(Math.min(hits.size(), end(request)), hits.size()).clear();
         }
         merged = merged == null ? part : (ObjectNode) combine("", merged, part);
+    }
+
+    /// Each node reads a value of `search_after` as the type that the field has there, so pages would overlap.
+    private void requireComparable() {
+        Map<Integer, Boolean> isNumeric = new HashMap<>();
+        for (JsonNode hit : hits) {
+            for (int i = 0; i < hit.path("sort").size(); i++) {
+                JsonNode value = hit.path("sort").path(i);
+                if (value.isNull() || ExactNumbers.nonFinite(value.asText()).isPresent()) continue;
+                if (isNumeric.computeIfAbsent(i, _ -> value.isNumber()) != value.isNumber())
+                    throw SearchRefused.invalid("A field of [sort] has strings in one topic and numbers or dates in"
+                            + " another, and no node has both indexes. Search the topics separately.");
+            }
+        }
     }
 
     String result() {
@@ -79,6 +107,11 @@ final class ResultMerger {
             result.withObjectProperty("hits")
                     .putArray("hits")
                     .addAll(hits.subList(Math.min(hits.size(), number(request, "from", 0)), hits.size()));
+        if (result.at("/chronik/removed_hits").asLong() > 0)
+            result.withObjectProperty("chronik")
+                    .put("incomplete", true)
+                    .withArrayProperty("warnings")
+                    .add("Some hits have just been deleted, so the page may lack the next hits of their topics.");
         return result.toString();
     }
 
@@ -120,7 +153,11 @@ final class ResultMerger {
     private static Comparator<JsonNode> values(String field, JsonNode options) {
         String direction =
                 (options.isObject() ? options.path("order") : options).asText(field.equals("_score") ? "desc" : "asc");
-        Comparator<JsonNode> ascending = ResultMerger::compare;
+        Comparator<JsonNode> ascending = field.equals(FieldRef.ID)
+                ? Comparator.comparing(
+                        id -> HitIds.parse(id.asText()).orElseThrow(),
+                        Comparator.comparingInt(RecordAddress::partition).thenComparingLong(RecordAddress::offset))
+                : ResultMerger::compare;
         Comparator<JsonNode> byPresence = Comparator.comparing(JsonNode::isNull);
         return (options.path("missing").asText().equals("_first") ? byPresence.reversed() : byPresence)
                 .thenComparing(direction.equalsIgnoreCase("desc") ? ascending.reversed() : ascending);

@@ -7,6 +7,7 @@ import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.client.Impersonation;
 import io.chronik.http.protocol.Pause;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -122,8 +124,12 @@ final class SearchDispatcher {
     private Optional<SearchResponse.Reply> run(
             Map<Integer, List<String>> plan, PeerRequest.Execute request, Map<Integer, String> failed) {
         ResultMerger merger = plan.size() > 1 ? new ResultMerger(request.body()) : null;
-        Optional<String> body = merger == null ? request.body() : merger.bodyOfParts();
+        long startMs = LocalIndexes.nowMs();
         for (var part : plan.entrySet()) {
+            OptionalLong elapsedMs = knowsContexts(cluster.metadata().image())
+                    ? OptionalLong.of(LocalIndexes.nowMs() - startMs)
+                    : OptionalLong.empty();
+            Optional<String> body = merger == null ? request.body() : merger.bodyOfPart(elapsedMs);
             var execute = new PeerRequest.Execute(request.clientId(), part.getValue(), body);
             PeerReply response = part.getKey() == cluster.nodeId()
                     ? execute(execute)
@@ -138,6 +144,12 @@ final class SearchDispatcher {
             merger.add(reply.json());
         }
         return Optional.ofNullable(merger).map(all -> new SearchResponse.Reply(200, all.result()));
+    }
+
+    /// An older release rejects a body that has a [SearchContext].
+    static boolean knowsContexts(ClusterImage image) {
+        return image.nodes().values().stream()
+                .allMatch(node -> node.fenced() || node.metadataVersions().newest() >= MetadataVersions.LOST_HISTORY);
     }
 
     /// Runs the request in this node's child.

@@ -18,7 +18,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public record TopicSelector(List<String> expressions, boolean ignoresUnavailable) {
     private static final int MAX_EXPRESSIONS = 1_000;
     private static final int MAX_NAME_CHARS = 249;
-    private static final Permission READ = Permission.of(ResourceType.TOPIC, AclOperation.READ);
+    static final Permission READ = Permission.of(ResourceType.TOPIC, AclOperation.READ);
     static final Permission DESCRIBE = Permission.of(ResourceType.TOPIC, AclOperation.DESCRIBE);
 
     public static TopicSelector of(List<String> expressions) {

@@ -5,6 +5,7 @@ import io.chronik.admin.scan.TopicSource;
 import io.chronik.protocol.Json;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
+import io.chronik.search.protocol.SearchContext;
 import io.chronik.search.query.aggregation.Aggregations;
 import io.chronik.search.query.hit.HitFormat;
 import io.chronik.search.query.ranking.Retrieval;
@@ -37,13 +38,15 @@ final class SearchRun {
     private final SortOrder order;
     private final Aggregations aggregations;
     private final HitFormat format;
+    private final Map<String, String> scroll;
 
     /// @param matches exact up to the count limit
     private record Found(List<SortOrder.Row> rows, long matches, Map<String, @Nullable Object> aggregations) {}
 
     /// Rejects unknown keys before an index is opened.
     static Element parse(String body) {
-        return Element.parse(body)
+        Element request = Element.parse(body);
+        request.without(SearchContext.MEMBER)
                 .allow(
                         "query",
                         "knn",
@@ -60,9 +63,10 @@ final class SearchRun {
                         "timeout",
                         "aggs",
                         "aggregations");
+        return request;
     }
 
-    SearchRun(SearchScope scope, Element request) throws IOException {
+    SearchRun(SearchScope scope, Element request, SearchViews views) throws IOException {
         this.scope = scope;
         this.request = request;
         from = request.integer("from", 0, 0, Integer.MAX_VALUE);
@@ -76,6 +80,10 @@ final class SearchRun {
             throw request.invalid("cannot have both [from] and [search_after]");
         countLimit = request.find("track_total_hits").map(SearchRun::countLimit).orElse(DEFAULT_COUNT_LIMIT);
         order = new SortOrder(scope, request);
+        scroll = views.scrollAfter(order);
+        if (views.mayHaveHalfTransaction())
+            scope.warnIncomplete(
+                    "A transaction was committed during the search, so the result may have only a part of it.");
         aggregations = Aggregations.of(scope, request);
         format = new HitFormat(request, scope.deadline());
         if (scope.deadline().isShortened())
@@ -161,6 +169,7 @@ final class SearchRun {
         status.put("removed_hits", removedHits);
         if (scope.isIncomplete() || !building.isEmpty()) status.put("incomplete", true);
         if (!scope.warnings().isEmpty()) status.put("warnings", scope.warnings());
+        if (!scroll.isEmpty()) status.put(SearchContext.SCROLL, scroll);
         return status;
     }
 }

@@ -36,27 +36,25 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
     /// @param log reads the hits in the caller's name, and stays open
     /// @param topics exact names
     public SearchResponse.Reply search(TopicSource log, boolean readsAllSchemas, List<String> topics, String body) {
-        List<IndexView> views = new ArrayList<>();
         try {
             Element request = SearchRun.parse(body);
             Deadline deadline = new Deadline(clock, request.find("timeout"));
             List<SourceTopic> readable = new ArrayList<>();
-            Map<String, FieldAccess> access = new HashMap<>();
-            for (String topic : new TreeSet<>(topics)) {
+            for (String topic : new TreeSet<>(topics))
                 readable.add(log.find(topic).orElseThrow(() -> notFound(topic)));
-                views.add(indexes.open(topic));
-                // The topic was deleted and created again, and the index is that of the old one.
-                if (!views.getLast().topicId().equals(readable.getLast().id())) throw notFound(topic);
-                if (!readsAllSchemas)
-                    access.put(topic, new ReadableFields(views.getLast(), log, readable.getLast(), deadline));
-            }
-            if (views.isEmpty()) views.add(new EmptyIndex());
-            try (SearchScope scope =
-                    new SearchScope(views, view -> access.getOrDefault(view.topic(), FieldAccess.ALL), deadline)) {
-                return new SearchResponse.Reply(200, new SearchRun(scope, request).respond(log, readable));
-            } finally {
-                // This also replaces any exception that damage has caused, so that another copy is tried.
-                for (IndexView view : views) view.requireIntact();
+            try (var views = new SearchViews(indexes, readable, request, deadline)) {
+                List<IndexView> open = views.open();
+                Map<String, FieldAccess> access = new HashMap<>();
+                for (int i = 0; !readsAllSchemas && i < open.size(); i++)
+                    access.put(open.get(i).topic(), new ReadableFields(open.get(i), log, readable.get(i), deadline));
+                if (open.isEmpty()) open.add(new EmptyIndex());
+                try (SearchScope scope =
+                        new SearchScope(open, view -> access.getOrDefault(view.topic(), FieldAccess.ALL), deadline)) {
+                    return new SearchResponse.Reply(200, new SearchRun(scope, request, views).respond(log, readable));
+                } finally {
+                    // This also replaces any exception that damage has caused, so that another copy is tried.
+                    for (IndexView view : open) view.requireIntact();
+                }
             }
         } catch (SearchRefused e) {
             return error(e);
@@ -68,8 +66,6 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
                             + " that has it, so use fewer words or name the fields."));
         } catch (Failure | IOException | UncheckedIOException e) {
             return error(refusal(e));
-        } finally {
-            views.forEach(IndexView::close);
         }
     }
 
@@ -106,7 +102,7 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
                 : new SearchRefused(503, "unavailable_shards_exception", reason);
     }
 
-    private static SearchRefused notFound(String topic) {
+    static SearchRefused notFound(String topic) {
         return new SearchRefused(404, "index_not_found_exception", "no such index " + Element.quote(topic));
     }
 

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.host.files.FileHarm;
+import io.chronik.search.MemoryLogs;
 import io.chronik.search.message.IndexStatus;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.IndexSpec;
@@ -182,7 +183,7 @@ class DamagedIndexTest {
 
     private void awaitReady() {
         var settings = new IndexingSettings(1, Long.MAX_VALUE, Optional.empty());
-        eventually(() -> assertThat(indexes.assign(topics, settings, specs))
+        eventually(() -> assertThat(indexes.assign(topics, new MemoryLogs(topics), settings, specs))
                 .allMatch(status -> status.state() == IndexStatus.State.READY
                         && status.problem().isEmpty()));
     }

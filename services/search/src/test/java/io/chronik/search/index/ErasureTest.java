@@ -4,13 +4,13 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.search.MemoryLogs;
 import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -28,7 +28,7 @@ class ErasureTest {
         // Given
         MemoryTopics topics = new MemoryTopics();
         var spec = new IndexSpec("t", topics.create("t", 1).id(), isCompacted, "standard", List.of(), Optional.empty());
-        var context = new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0);
+        var context = new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, () -> 0);
         topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");
         for (int i = 0; i < 500; i++) topics.append("t", 0, 1, "k" + i, "{\"id\":" + i + "}");
         try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
@@ -63,13 +63,13 @@ class ErasureTest {
         try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
             var indexer = new TopicIndexer(store, new DocumentWriter(store));
 
-            work(store, indexer, new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0), 0);
+            work(
+                    store,
+                    indexer,
+                    new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, () -> 0),
+                    0);
 
             assertThat(store.documents()).isEqualTo(isCompacted ? 1 : 5);
-            var commit = new HashMap<>(store.committed().commitData());
-            assertThat(Checkpoint.of(commit).orElseThrow().isOutdated()).isFalse();
-            commit.remove(Checkpoint.DELETES_KEY);
-            assertThat(Checkpoint.of(commit).orElseThrow().isOutdated()).isEqualTo(isCompacted);
         }
     }
 
@@ -77,7 +77,7 @@ class ErasureTest {
     void mergesAndErasureWaitForRoom(@TempDir Path path) throws IOException {
         MemoryTopics topics = new MemoryTopics();
         var spec = new IndexSpec("t", topics.create("t", 1).id(), false, "standard", List.of(), Optional.empty());
-        var context = new IndexingContext(topics, Optional.empty(), 1 << 20, () -> 0);
+        var context = new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, () -> 0);
         var room = new IndexRoom();
         room.grant(new DiskRoom(1 << 30, 0, 1 << 20, Optional.empty()));
         topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");

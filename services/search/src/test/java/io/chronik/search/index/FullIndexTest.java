@@ -3,6 +3,7 @@ package io.chronik.search.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.search.MemoryLogs;
 import io.chronik.search.protocol.IndexSpec;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,7 +19,7 @@ class FullIndexTest {
         MemoryTopics topics = new MemoryTopics();
         var spec = new IndexSpec("t", topics.create("t", 1).id(), false, "standard", List.of(), Optional.empty());
         AtomicLong nowMs = new AtomicLong();
-        var context = new IndexingContext(topics, Optional.empty(), 1 << 20, nowMs::get);
+        var context = new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, nowMs::get);
         topics.append("t", 0, 1, "k", "{}");
         try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
             var indexer = new TopicIndexer(store, new DocumentWriter(store));

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.protocol.Json;
+import io.chronik.search.MemoryLogs;
 import io.chronik.search.embedding.LoopbackEndpoint;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.FieldQueries;
@@ -138,6 +139,66 @@ class IndexesTest {
 
         awaitReady("t", 1);
         assertThat(contents("t")).containsExactly("0:4=4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"tombstone", "newer value", "retention", "field"})
+    void previousIndexServesDuringARebuildUntilItHasErasedData(String erasure) throws IOException {
+        // Given
+        Uuid id = topics.create("t", 1).id();
+        specs = List.of(new IndexSpec("t", id, true, "standard", List.of(), Optional.empty()));
+        for (int i = 0; i < 500; i++) topics.append("t", 0, 1, "k" + i, "{\"id\":" + i + "}");
+        awaitReady("t", 500);
+        settings = new IndexingSettings(1, 1, Optional.empty());
+
+        // When
+        List<String> fields = erasure.equals("field") ? List.of("other") : List.of();
+        specs = List.of(new IndexSpec("t", id, true, "english", fields, Optional.empty()));
+        assign();
+        topics.append("t", 0, 1, "new key", "{}");
+
+        // Then
+        if (fields.isEmpty())
+            eventually(() -> {
+                try (IndexView view = indexes.open("t")) {
+                    assertThat(view.reader().numDocs()).isEqualTo(500);
+                    assertThat(view.omissions()).anyMatch(omission -> omission.contains("the previous one"));
+                }
+            });
+        if (erasure.equals("retention")) topics.deleteBefore("t", 0, 1);
+        else if (fields.isEmpty()) topics.append("t", 0, 1, "k499", erasure.equals("tombstone") ? null : "{}");
+        else eventually(() -> indexes.open("t").close());
+        assertThat(contents("t")).hasSizeLessThan(499);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void indexOfFormat2IsContinuedUnlessItsTopicIsCompacted(boolean isCompacted) throws IOException {
+        // Given
+        Uuid id = topics.create("t", 1).id();
+        specs = List.of(new IndexSpec("t", id, isCompacted, "standard", List.of(), Optional.empty()));
+        for (int i = 0; i < 100; i++) topics.append("t", 0, 1, "k" + i, "{}");
+        awaitReady("t", 100);
+        close();
+        long once = topics.bytesRead();
+        String state = """
+                {"spec":{"topic":"t","topicId":"%s","isCompacted":%s,"analyzer":"standard","fields":[]},"model":"",
+                "dimensions":0,"paths":[],"positions":[{"partition":0,"start":0,"next":100,"leaderEpoch":0,"needsSweep":false,
+                "defects":{"undecodableRecords":0,"skippedFields":0,"rejectedVectors":0},"oversized":[]}],"bases":[],
+                "isOutdated":false}""".formatted(id, isCompacted);
+        try (var directory = FSDirectory.open(root.resolve(id.toString()));
+                var writer = new IndexWriter(directory, new IndexWriterConfig())) {
+            writer.setLiveCommitData(
+                    Map.of("chronik.format", "2", "chronik.checkpoint", state, "chronik.deletes", "true")
+                            .entrySet());
+        }
+
+        // When
+        open();
+
+        // Then
+        awaitReady("t", 100);
+        assertThat(topics.bytesRead()).isEqualTo(isCompacted ? 2 * once : once);
     }
 
     @Test
@@ -387,7 +448,7 @@ class IndexesTest {
     }
 
     private List<IndexStatus> assign() {
-        return indexes.assign(topics, settings, specs);
+        return indexes.assign(topics, new MemoryLogs(topics), settings, specs);
     }
 
     private IndexStatus status(String topic) {

@@ -9,7 +9,11 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.api.history.LeaderState;
+import io.chronik.api.history.LogFacts;
+import io.chronik.metadata.recovery.Loss;
 import io.chronik.protocol.Failure;
+import io.chronik.search.protocol.LogSource;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,9 +34,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /// One topic with leader epochs, whose partitions can be truncated, compacted and taken offline.
-final class SimulatedTopic implements TopicSource {
+final class SimulatedTopic implements TopicSource, LogSource {
     /// @param id unique in the topic; negative for a tombstone
-    record Entry(long offset, String key, long id) {}
+    record Entry(long offset, String key, long id, long timestampMs) {}
 
     private record Batch(long base, long end, int epoch, List<Entry> entries) {}
 
@@ -42,7 +46,10 @@ final class SimulatedTopic implements TopicSource {
         private long stable;
 
         private long start;
-        int epoch;
+        private long purgedEnd;
+        private final List<Loss> losses = new ArrayList<>();
+        private final List<LeaderState.EpochStart> epochs = new ArrayList<>(List.of(new LeaderState.EpochStart(0, 0)));
+        private int epoch;
         boolean isOffline;
 
         long end() {
@@ -66,7 +73,22 @@ final class SimulatedTopic implements TopicSource {
         void truncate(RandomGenerator random) {
             long offset = random.nextLong(stable, end() + 1);
             batches.removeIf(batch -> batch.base() >= offset);
-            epoch++;
+            epochs.removeIf(later -> later.offset() > end());
+            elect();
+        }
+
+        void elect() {
+            epochs.removeIf(empty -> empty.offset() == end());
+            epochs.add(new LeaderState.EpochStart(++epoch, end()));
+        }
+
+        /// Gives up the records of one batch, as a skip of damage does.
+        void skip(RandomGenerator random) {
+            if (batches.size() < 2) return;
+            Batch batch = batches.remove(random.nextInt(batches.size() - 1));
+            losses.add(new Loss(
+                    Loss.Cause.SKIP, losses.size() + 1, 0, Uuid.ONE_UUID, 0, epoch, batch.base(), batch.end()));
+            stable = end();
         }
 
         /// Removes replaced records and tombstones. Like Kafka, it never touches the last batch.
@@ -74,8 +96,12 @@ final class SimulatedTopic implements TopicSource {
             if (batches.isEmpty()) return;
             Map<String, Long> latest = new HashMap<>();
             entries().forEach(entry -> latest.put(entry.key(), entry.offset()));
-            for (Batch batch : batches.subList(0, batches.size() - 1))
+            for (Batch batch : batches.subList(0, batches.size() - 1)) {
+                for (Entry entry : batch.entries()) {
+                    if (entry.id() < 0) purgedEnd = Math.max(purgedEnd, entry.offset() + 1);
+                }
                 batch.entries().removeIf(e -> e.id() < 0 || e.offset() != latest.getOrDefault(e.key(), -1L));
+            }
             batches.removeIf(batch -> batch.entries().isEmpty());
             stable = end();
         }
@@ -91,7 +117,10 @@ final class SimulatedTopic implements TopicSource {
             // Some keys are too long to be a term.
             int key = random.nextInt(12);
             entries.add(new Entry(
-                    log.end() + i, "k".repeat(key == 0 ? 40_000 : 1) + key, random.nextInt(4) == 0 ? -1 : ++lastId));
+                    log.end() + i,
+                    "k".repeat(key == 0 ? 40_000 : 1) + key,
+                    random.nextInt(4) == 0 ? -1 : ++lastId,
+                    random.nextInt(4)));
         }
         log.batches.add(new Batch(log.end(), log.end() + count, log.epoch, entries));
     }
@@ -112,6 +141,28 @@ final class SimulatedTopic implements TopicSource {
                 .map(partition -> new OffsetRange(
                         partition, online(partition).start, online(partition).end()))
                 .toList();
+    }
+
+    @Override
+    public List<LogFacts> facts(Uuid topicId, List<Integer> partitions) {
+        List<LogFacts> facts = new ArrayList<>();
+        for (int partition : partitions) {
+            Log log = logs.get(partition);
+            var leader = new LeaderState(
+                    partition,
+                    log.epoch,
+                    log.start,
+                    log.end(),
+                    log.end(),
+                    0,
+                    -1,
+                    Optional.of(log.purgedEnd),
+                    List.copyOf(log.epochs),
+                    Optional.empty());
+            if (!log.isOffline)
+                facts.add(new LogFacts(id, "t", List.of(), leader, -1, Optional.empty(), List.copyOf(log.losses)));
+        }
+        return facts;
     }
 
     @Override
@@ -167,7 +218,8 @@ final class SimulatedTopic implements TopicSource {
                 -1,
                 batch.epoch())) {
             for (Entry entry : batch.entries())
-                builder.appendWithOffset(entry.offset(), 1, entry.key().getBytes(UTF_8), value(entry));
+                builder.appendWithOffset(
+                        entry.offset(), entry.timestampMs(), entry.key().getBytes(UTF_8), value(entry));
             builder.overrideLastOffset(batch.end() - 1);
             return builder.build();
         }

@@ -8,12 +8,10 @@ import io.chronik.search.protocol.IndexSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import java.util.Set;
 import org.apache.lucene.index.DirectoryReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -27,7 +25,7 @@ class TopicIndexerModelTest {
 
     @Test
     @Tag("slow")
-    void indexEqualsTheLogAfterCrashesFailoversTruncationRetentionAndCompaction() throws IOException {
+    void indexEqualsTheLogAfterCrashesFailoversTruncationSkipsRetentionAndCompaction() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             try (History history = new History(seed, directory.resolve("seed-" + seed), seed % 2 == 0)) {
                 for (int phase = 0; phase < 8; phase++) {
@@ -54,9 +52,36 @@ class TopicIndexerModelTest {
             // Then
             assertThat(documents).hasSize(3).allMatch(document -> document.startsWith("1:"));
             assertThat(history.indexer.progress(history.nowMs).problem())
-                    .contains("Cannot read t-0: it has no leader.");
+                    .contains("Cannot read t-0: its leader is not available.");
             assertThat(history.settle()).hasSize(6);
             assertThat(history.indexer.progress(history.nowMs)).isEqualTo(TopicIndexer.Progress.NONE);
+        }
+    }
+
+    @Test
+    void indexThatHasMissedATombstoneSaysSoUntilItsKeyIsGone() throws IOException {
+        try (History history = new History(1, directory, true)) {
+            // Given
+            Log log = history.topic.logs.getFirst();
+            history.topic.append(log, 40, history.random);
+            history.settle();
+            history.indexer.commit();
+            history.topic.append(log, 100, history.random);
+            history.topic.append(log, 1, history.random);
+            log.compact();
+
+            // When
+            history.crash();
+            history.indexer.poll(history.context());
+            history.indexer.startRound();
+
+            // Then
+            while (!history.indexer.hasFinishedRound()) {
+                assertThat(history.indexer.progress(0)).isNotEqualTo(TopicIndexer.Progress.NONE);
+                history.indexer.advance(history.context());
+            }
+            assertThat(history.documents()).isEqualTo(history.expected());
+            assertThat(history.indexer.progress(0)).isEqualTo(TopicIndexer.Progress.NONE);
         }
     }
 
@@ -81,7 +106,7 @@ class TopicIndexerModelTest {
 
     private static final class History implements AutoCloseable {
         final SimulatedTopic topic = new SimulatedTopic();
-        final Set<Log> truncated = new LinkedHashSet<>();
+
         final Random random;
         final Path path;
         final IndexSpec spec;
@@ -99,7 +124,7 @@ class TopicIndexerModelTest {
         }
 
         IndexingContext context() {
-            return new IndexingContext(topic, Optional.empty(), 1 + random.nextInt(3), () -> nowMs);
+            return new IndexingContext(topic, topic, Optional.empty(), 1 + random.nextInt(3), () -> nowMs);
         }
 
         void step() throws IOException {
@@ -111,17 +136,13 @@ class TopicIndexerModelTest {
             else if (choice < 75) indexer.advance(context());
             else if (choice < 78) indexer.commit();
             else if (choice < 80) crash();
-            else if (choice < 83) log.epoch++;
+            else if (choice < 83) log.elect();
             else if (choice < 86) log.isOffline = !log.isOffline;
             else if (choice < 88) log.deleteSome(random);
-            else if (choice < 89 && topic.logs.size() < 3) topic.logs.add(new Log());
-            else if (choice < 92) truncate(log);
+            else if (choice < 90 && topic.logs.size() < 3) topic.logs.add(new Log());
+            else if (choice < 92) log.truncate(random);
+            else if (choice < 93) log.skip(random);
             else if (spec.isCompacted()) log.compact();
-        }
-
-        void truncate(Log log) {
-            log.truncate(random);
-            truncated.add(log);
         }
 
         void crash() throws IOException {
@@ -132,11 +153,7 @@ class TopicIndexerModelTest {
 
         List<String> settle() throws IOException {
             topic.logs.forEach(log -> log.isOffline = false);
-            List<String> documents = catchUp();
-            if (truncated.isEmpty()) return documents;
-            // A log that has grown back to exactly its old end is noticed with its next record.
-            truncated.forEach(log -> topic.append(log, 1, random));
-            truncated.clear();
+
             return catchUp();
         }
 
@@ -162,15 +179,26 @@ class TopicIndexerModelTest {
         }
 
         List<String> expected() {
-            Map<String, String> documents = new HashMap<>();
+            Map<String, Entry> latest = new HashMap<>();
+            Map<String, Integer> partitions = new HashMap<>();
             for (int partition = 0; partition < topic.logs.size(); partition++) {
-                for (Entry entry : topic.logs.get(partition).entries()) {
-                    String identity = partition + ":" + (spec.isCompacted() ? entry.key() : entry.offset());
-                    if (spec.isCompacted() && entry.id() < 0) documents.remove(identity);
-                    else documents.put(identity, partition + ":" + entry.offset() + "=" + entry.id());
+                Map<String, Entry> last = new HashMap<>();
+                for (Entry entry : topic.logs.get(partition).entries())
+                    last.put(spec.isCompacted() ? entry.key() : partition + ":" + entry.offset(), entry);
+                for (var key : last.entrySet()) {
+                    Entry earlier = latest.get(key.getKey());
+                    if (earlier != null
+                            && earlier.timestampMs() > key.getValue().timestampMs()) continue;
+                    latest.put(key.getKey(), key.getValue());
+                    partitions.put(key.getKey(), partition);
                 }
             }
-            return documents.values().stream().sorted().toList();
+            return latest.entrySet().stream()
+                    .filter(key -> !spec.isCompacted() || key.getValue().id() >= 0)
+                    .map(key -> partitions.get(key.getKey()) + ":"
+                            + key.getValue().offset() + "=" + key.getValue().id())
+                    .sorted()
+                    .toList();
         }
 
         @Override

@@ -82,7 +82,11 @@ class RecordMapperTest {
     void embeddedTextHasNeitherBytesNorTheCopiesInAnEnvelope() {
         var vectors = new IndexSpec.Vectors("e", List.of("note", "payload"), Optional.empty(), "cosine");
         mapper = new RecordMapper(
-                new IndexSpec("t", Uuid.ONE_UUID, false, "standard", List.of(), Optional.of(vectors)), Mapping.EMPTY);
+                new NamedFields(
+                        new IndexSpec("t", Uuid.ONE_UUID, false, "standard", List.of(), Optional.of(vectors)),
+                        Map.of()),
+                Mapping.EMPTY,
+                List.of());
         byte[] json = """
                 {"schema":{"type":"struct","fields":[{"field":"note","type":"string"},{"field":"blob","type":"bytes"}]},
                  "payload":{"note":"red kettle","blob":"AAAA"}}""".getBytes(StandardCharsets.UTF_8);
@@ -148,7 +152,10 @@ class RecordMapperTest {
 
     private static RecordMapper mapper(List<String> fields) {
         return new RecordMapper(
-                new IndexSpec("t", Uuid.ONE_UUID, false, "standard", fields, Optional.empty()), Mapping.EMPTY);
+                new NamedFields(
+                        new IndexSpec("t", Uuid.ONE_UUID, false, "standard", fields, Optional.empty()), Map.of()),
+                Mapping.EMPTY,
+                List.of());
     }
 
     private static String wide(String prefix, int count) {

@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class CopyChoiceTest {
     private static IndexCopy copy(String topic, int node, IndexStatus.State state, long lag, @Nullable String problem) {
         return new IndexCopy(
-                new IndexStatus(topic, node, state, 0, 0, lag, 0, 0, 0, Optional.ofNullable(problem)), false);
+                new IndexStatus(topic, node, state, 0, 0, lag, 0, 0, 0, Optional.ofNullable(problem), List.of()),
+                false);
     }
 
     private static IndexCopy ready(String topic, int node) {

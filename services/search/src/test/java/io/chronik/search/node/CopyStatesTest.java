@@ -19,7 +19,17 @@ class CopyStatesTest {
 
     private static CopyStates report(CopyStates states, long documents, @Nullable String problem, long nowMs) {
         var status = new IndexStatus(
-                "orders", 1, IndexStatus.State.BUILDING, documents, 0, 9, 0, 0, 0, Optional.ofNullable(problem));
+                "orders",
+                1,
+                IndexStatus.State.BUILDING,
+                documents,
+                0,
+                9,
+                0,
+                0,
+                0,
+                Optional.ofNullable(problem),
+                List.of());
         return states.onReport(List.of(SPEC), List.of(status), nowMs);
     }
 
@@ -33,6 +43,17 @@ class CopyStatesTest {
                 .isTrue();
         assertThat(opened.copy(SPEC, CopyStates.SILENT_MS + 1).orElseThrow().canServe())
                 .isFalse();
+    }
+
+    @Test
+    void settingThatMatchesNoFieldIsAFinding() {
+        var status = new IndexStatus(
+                "orders", 1, IndexStatus.State.READY, 1, 0, 0, 0, 0, 0, Optional.empty(), List.of("nite"));
+
+        assertThat(opened.onReport(List.of(SPEC), List.of(status), 0).findings(0))
+                .singleElement()
+                .asString()
+                .contains("name a field that no record has");
     }
 
     @Test

@@ -8,11 +8,15 @@ import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.SchemaCache;
+import io.chronik.api.history.LogFacts;
+import io.chronik.api.history.LogPosition;
+import io.chronik.search.MemoryLogs;
 import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.FieldQueries;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.MappedRecord;
 import io.chronik.search.mapping.Mapping;
+import io.chronik.search.mapping.NamedFields;
 import io.chronik.search.mapping.RecordAddress;
 import io.chronik.search.mapping.RecordMapper;
 import io.chronik.search.mapping.RecordText;
@@ -20,6 +24,7 @@ import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.mapping.VectorField;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.IndexSpec;
+import io.chronik.search.protocol.LogSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Instant;
@@ -30,6 +35,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
@@ -52,6 +58,7 @@ final class IndexedTopics implements IndexView.Source {
     /// Each reading of the clock moves it by this much.
     final AtomicLong tickMs = new AtomicLong();
     final Map<String, float[]> embeddings = new HashMap<>();
+    LogSource logs = new MemoryLogs(log);
     int openViews;
 
     private final RecordDecoder decoder = new RecordDecoder(log.registry(), new SchemaCache(), () -> 0);
@@ -123,8 +130,16 @@ final class IndexedTopics implements IndexView.Source {
         return topic;
     }
 
+    @Override
+    public List<LogFacts> facts(Uuid topicId, List<Integer> partitions) {
+        return logs.facts(topicId, partitions);
+    }
+
     final class Topic implements IndexView {
         boolean isReady = true;
+
+        /// How many of the next views get a transaction while they are opened.
+        int racingTransactions;
 
         private final SourceTopic source;
         private final Analyzer analyzer;
@@ -141,7 +156,10 @@ final class IndexedTopics implements IndexView.Source {
             var spec = vectors.map(
                     field -> new IndexSpec.Vectors(field.path(), List.of(), Optional.empty(), field.similarity()));
             mapper = new RecordMapper(
-                    new IndexSpec(source.name(), source.id(), false, analyzerName, List.of(), spec), Mapping.EMPTY);
+                    new NamedFields(
+                            new IndexSpec(source.name(), source.id(), false, analyzerName, List.of(), spec), Map.of()),
+                    Mapping.EMPTY,
+                    List.of());
             var config = new IndexWriterConfig(analyzer).setMergePolicy(NoMergePolicy.INSTANCE);
             writer = io(() -> new IndexWriter(new ByteBuffersDirectory(), config));
             reader = io(() -> DirectoryReader.open(writer));
@@ -211,6 +229,18 @@ final class IndexedTopics implements IndexView.Source {
         @Override
         public float[] embed(String text) {
             return Optional.ofNullable(embeddings.get(text)).orElseThrow(() -> SearchRefused.invalid("no embedding"));
+        }
+
+        @Override
+        public List<LogPosition> ends() {
+            return IntStream.range(0, ends.length)
+                    .mapToObj(i -> new LogPosition(source.id(), i, ends[i], 0))
+                    .toList();
+        }
+
+        @Override
+        public long transactionAgeMs() {
+            return racingTransactions-- > 0 ? 0 : Long.MAX_VALUE;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.chronik.sql.table;
 import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.RecordKeys;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.DataType;
@@ -113,8 +114,8 @@ final class LogTable implements TopicTable {
         String last = "SELECT * FROM (" + union(sample, ranges, needed, isMentioned) + ") WHERE _key IS NOT NULL"
                 + " QUALIFY row_number() OVER (PARTITION BY _key, _partition ORDER BY _offset DESC) = 1";
         if (ranges.size() > 1) {
-            last = "SELECT * FROM (" + last + ") QUALIFY row_number() OVER"
-                    + " (PARTITION BY _key ORDER BY _timestamp DESC NULLS LAST, _partition DESC) = 1";
+            last = "SELECT * FROM (" + last + ") QUALIFY row_number() OVER" + " (PARTITION BY _key ORDER BY "
+                    + RecordKeys.PRECEDENCE_IN_SQL + ") = 1";
         }
         return "SELECT * EXCLUDE (_tombstone) FROM (" + last + ") WHERE NOT _tombstone";
     }

@@ -71,7 +71,7 @@ final class FieldSelection {
     Query search(float tieBreaker, FieldQuery query) {
         for (String pattern : patterns) {
             // The words of the fields beyond the limits are in a field of their own.
-            if (new Glob(pattern).matches(Mapping.OVERFLOW)) coverage.onValues();
+            if (new Glob(pattern).matches(Mapping.OVERFLOW)) coverage.onAllFields();
             else coverage.onPattern(pattern);
         }
         return Queries.bestOf(

@@ -81,7 +81,11 @@ final class KnnClause {
 
     /// Empty if only other topics of the search have the field.
     private Optional<VectorField> field(Optional<String> name) {
-        Predicate<VectorField> isNamed = field -> name.isEmpty() || name.get().equals(field.path());
+        Predicate<VectorField> isNamed = field -> name.isEmpty()
+                || scope.topics().stream()
+                        .map(each -> each.view().present(name.get()))
+                        .anyMatch(field.path()::equals)
+                || name.get().equals(field.path());
         List<VectorField> all = scope.topics().stream()
                 .flatMap(each -> each.view().vectors().stream())
                 .toList();

@@ -50,7 +50,12 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
     ///
     /// @param isLenient whether a value that does not fit the field matches nothing, rather than being an error
     Query equalTo(FieldRef field, Element value, boolean isLenient) {
-        if (field.name().equals(FieldRef.ID)) return ids(List.of(value));
+        Query own = ownValue(field, value, isLenient || field.name().equals(FieldRef.ID));
+        // A record can have a field of this name too.
+        return field.name().equals(FieldRef.ID) ? Queries.constant(List.of(ids(List.of(value)), own)) : own;
+    }
+
+    private Query ownValue(FieldRef field, Element value, boolean isLenient) {
         if (field.name().equals(FieldRef.INDEX) && field.kinds().isEmpty())
             return new Glob(value.text()).matches(topic.view().topic()) ? MatchAllDocsQuery.INSTANCE : Queries.NONE;
         Bounds bounds = Bounds.exactly(value);
@@ -61,13 +66,14 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
 
     /// Like [#equalTo] for each value, with one clause for all numbers.
     Query anyOf(FieldRef field, List<Element> values) {
-        if (field.name().equals(FieldRef.ID)) return ids(values);
-        List<Query> queries = new ArrayList<>();
+        boolean isId = field.name().equals(FieldRef.ID);
+        if (isId && field.kinds().isEmpty()) return ids(values);
+        List<Query> queries = new ArrayList<>(isId ? List.of(ids(values)) : List.of());
         List<BigDecimal> numbers = new ArrayList<>();
         for (Element value : values) {
             Optional<BigDecimal> number = field.hasNumbers() ? Numbers.parse(value.text()) : Optional.empty();
             if (number.isPresent()) numbers.add(number.get());
-            else queries.add(equalTo(field, value, false));
+            else queries.add(ownValue(field, value, isId));
         }
         queries.add(set(field, FieldKind.LONG, numbers.stream().flatMapToLong(n -> Numbers.exactLong(n).stream())));
         queries.add(set(
@@ -130,7 +136,10 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
 
     /// An object exists if one of its fields does.
     Query exists(String name) {
-        if (name.equals(FieldRef.ID) || name.equals(FieldRef.INDEX)) return MatchAllDocsQuery.INSTANCE;
+        if (name.equals(FieldRef.ID) || name.equals(FieldRef.INDEX)) {
+            topic.coverage().onBuiltIn(name);
+            return MatchAllDocsQuery.INSTANCE;
+        }
         topic.coverage().onPattern(name);
         topic.coverage().onPattern(name + ".*");
         Glob self = new Glob(name);

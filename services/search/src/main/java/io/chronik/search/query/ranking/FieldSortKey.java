@@ -1,22 +1,28 @@
 package io.chronik.search.query.ranking;
 
+import io.chronik.search.mapping.ExactNumbers;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Dates;
 import io.chronik.search.query.request.Element;
+import io.chronik.search.query.request.Numbers;
 import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.SearchScope;
 import io.chronik.search.query.scope.SegmentValues;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.apache.lucene.index.DocValues;
 import org.apache.lucene.index.DocValuesSkipper;
 import org.apache.lucene.index.LeafReader;
 import org.apache.lucene.index.SortedSetDocValues;
 import org.apache.lucene.search.DocIdSetIterator;
 import org.apache.lucene.util.BytesRef;
+import org.apache.lucene.util.NumericUtils;
 import org.jspecify.annotations.Nullable;
 
 /// Sorts by the values of a field.
@@ -73,6 +79,30 @@ record FieldSortKey(
     @Override
     public @Nullable Object parse(Element value) {
         return value.value() == null ? null : parse(type, value, dates);
+    }
+
+    /// For an entry of `search_after` that lies between two values of the type: the one that comes before it. Such an
+    /// entry is from an index in which the field has other numbers.
+    Optional<Long> preceding(Element entry) {
+        if (entry.value() == null || (type != ValueType.LONG && type != ValueType.DOUBLE)) return Optional.empty();
+        if (type == ValueType.DOUBLE) return Numbers.parse(entry.text()).flatMap(this::precedingDouble);
+        BigDecimal number = ExactNumbers.nonFinite(entry.text()).isPresent()
+                ? BigDecimal.valueOf(entry.text().startsWith("-") ? -Double.MAX_VALUE : Double.MAX_VALUE)
+                : entry.number();
+        if (Numbers.exactLong(number).isPresent()) return Optional.empty();
+        long whole = Numbers.saturated(number.setScale(0, isDescending ? RoundingMode.CEILING : RoundingMode.FLOOR));
+        // The last code is that of the documents without a value.
+        return Optional.of(isDescending ? Math.max(whole, Long.MIN_VALUE + 1) : Math.min(whole, Long.MAX_VALUE - 1));
+    }
+
+    private Optional<Long> precedingDouble(BigDecimal number) {
+        double nearest = number.doubleValue() + 0.0;
+        if (!Double.isFinite(nearest)) return Optional.empty();
+        int order = BigDecimal.valueOf(nearest).compareTo(number);
+        if (order == 0) return Optional.empty();
+        if (isDescending && order < 0) nearest = Math.nextUp(nearest);
+        if (!isDescending && order > 0) nearest = Math.nextDown(nearest);
+        return Optional.of(NumericUtils.doubleToSortableLong(nearest));
     }
 
     private static Object parse(ValueType type, Element value, Dates dates) {

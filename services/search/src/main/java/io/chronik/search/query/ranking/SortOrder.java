@@ -3,14 +3,19 @@ package io.chronik.search.query.ranking;
 import io.chronik.search.mapping.FieldKind;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.query.request.Element;
+import io.chronik.search.query.scope.FieldRef;
 import io.chronik.search.query.scope.SearchScope;
 import io.chronik.search.query.scope.TopicIndex;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.lucene.index.DocValuesSkipper;
 import org.apache.lucene.index.LeafReaderContext;
 import org.apache.lucene.index.ReaderUtil;
@@ -33,6 +38,10 @@ public final class SortOrder {
     private final @Nullable List<@Nullable Object> after;
     private final boolean needsScores;
 
+    /// The first key whose value in `search_after` is one that no document can have. The later keys then decide
+    /// nothing.
+    private int inexactKey = MAX_KEYS;
+
     /// @param doc numbered as in the scope
     /// @param score NaN if scores were not computed
     /// @param values of the sort keys
@@ -54,6 +63,8 @@ public final class SortOrder {
 
     private SortKey key(String name, Element options) throws IOException {
         if (!BuiltInSortKey.NAMES.contains(name)) return FieldSortKey.of(scope, name, options);
+        if (name.equals(FieldRef.ID))
+            scope.topics().forEach(topic -> topic.coverage().onBuiltIn(name));
         String order = options.allow("order").has("order")
                 ? options.choice("order", "asc", "desc")
                 : name.equals(BuiltInSortKey.SCORE) ? "desc" : "asc";
@@ -66,7 +77,12 @@ public final class SortOrder {
         if (items.size() != keys.size())
             throw array.invalid("has " + items.size() + " values, but [sort] has " + keys.size() + " keys");
         List<@Nullable Object> values = new ArrayList<>();
-        for (int i = 0; i < keys.size(); i++) values.add(keys.get(i).parse(items.get(i)));
+        for (int i = 0; i < keys.size(); i++) {
+            Optional<Long> preceding =
+                    keys.get(i) instanceof FieldSortKey key ? key.preceding(items.get(i)) : Optional.empty();
+            if (preceding.isPresent()) inexactKey = Math.min(inexactKey, i);
+            values.add(preceding.isPresent() ? preceding.get() : keys.get(i).parse(items.get(i)));
+        }
         return values;
     }
 
@@ -74,6 +90,23 @@ public final class SortOrder {
     public boolean isByScore() {
         return keys.isEmpty()
                 || (after == null && keys.equals(List.of(new BuiltInSortKey(BuiltInSortKey.SCORE, true))));
+    }
+
+    /// How each key that is a field is compared. A key is missing if no record has its field.
+    public Map<String, ValueType> types() {
+        Map<String, ValueType> types = new TreeMap<>();
+        for (SortKey key : keys) {
+            if (key instanceof FieldSortKey field
+                    && !scope.field(field.path()).kinds().isEmpty()) types.put(field.path(), field.type());
+        }
+        return types;
+    }
+
+    /// Whether both types put the field's values in the same order.
+    public boolean sortsAlike(String path, ValueType one, ValueType other) throws IOException {
+        return one == other
+                || (EnumSet.of(one, other).equals(EnumSet.of(ValueType.LONG, ValueType.DOUBLE))
+                        && !scope.field(path).hasLargeIntegers(scope.reader()));
     }
 
     /// The row of a hit of [ScoreRanking].
@@ -138,10 +171,13 @@ public final class SortOrder {
             List<SortKey.InSegment> encodings = new ArrayList<>();
             for (SortKey key : keys)
                 encodings.add(key.open(segment.reader(), topic.view().topic()));
+            long[] start = encode(encodings, after);
+            if (start != null && inexactKey < start.length)
+                Arrays.fill(start, inexactKey + 1, start.length, Long.MAX_VALUE);
             var sort = new SegmentSort(
                     encodings,
                     size,
-                    encode(encodings, after),
+                    start,
                     encode(encodings, rows.size() < size ? null : rows.getLast().values()));
             Weight weight = weights.get(topic);
             if (weight == null) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.apache.lucene.index.MultiTerms;
@@ -54,6 +55,10 @@ public final class Coverage {
         onValues();
         if (path.equals(Mapping.KEY)) return;
         report(Gap.OVERFLOW, path, overflow(Element.quote(path)));
+        if (!view.present(path).equals(path))
+            warnAbout(
+                    view.present(path),
+                    "A schema has renamed " + Element.quote(path) + " to " + Element.quote(view.present(path)) + ".");
         boolean hasChildren =
                 !view.mapping().fields().subMap(path + ".", path + "/").isEmpty();
         if (field.kinds().isEmpty() && !hasChildren && !view.isSelected(path))
@@ -61,10 +66,19 @@ public final class Coverage {
                     + " is not indexed. Add it to the topic setting chronik.search.fields.");
     }
 
+    /// The request uses a property of hits, such as `_id`, which hides a field of the same name.
+    public void onBuiltIn(String name) {
+        if (!view.mapping().kinds(name).isEmpty() && access.isReadable(name))
+            warn(Element.quote(name)
+                    + " stands for the property of a hit here, and not for the records' field of this name."
+                    + " Use SQL for that.");
+    }
+
     /// The request searches all fields that match the pattern.
     public void onPattern(String pattern) {
         if (ALWAYS_INDEXED.contains(pattern) || !checked.add(List.of(pattern))) return;
         onValues();
+
         Glob glob = new Glob(pattern);
         Term first = Gap.OVERFLOW.term(pattern.split("\\*", -1)[0]);
         int pathStart = Gap.OVERFLOW.term("").text().length();
@@ -89,6 +103,12 @@ public final class Coverage {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /// The request searches whichever fields the index has.
+    public void onAllFields() {
+        onValues();
+        unmatched().ifPresent(warnings);
     }
 
     /// The request depends on the values of records.
@@ -130,6 +150,7 @@ public final class Coverage {
     }
 
     public void onVectors() {
+        unmatched().ifPresent(warnings);
         report(Gap.REJECTED_VECTOR, "", "whose vector was rejected. [knn] finds only records with a vector.");
     }
 
@@ -149,6 +170,14 @@ public final class Coverage {
         }
         for (FieldKind kind : own) query.add(new FieldExistsQuery(field.lucene(kind)), BooleanClause.Occur.MUST_NOT);
         return isMixed ? count(query.build()) : 0;
+    }
+
+    /// Tells of the settings that match no field. They make a result incomplete only if they choose its fields.
+    Optional<String> unmatched() {
+        return Optional.of(view.unmatchedFields())
+                .filter(paths -> !paths.isEmpty())
+                .map(paths ->
+                        "Topic [" + view.topic() + "]: Its search settings name " + paths + ", which no record has.");
     }
 
     /// @param problem a sentence

@@ -1,10 +1,12 @@
 package io.chronik.search.query.scope;
 
+import io.chronik.api.history.LogPosition;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.Mapping;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.mapping.VectorField;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.apache.lucene.analysis.Analyzer;
@@ -54,6 +56,11 @@ public final class EmptyIndex implements IndexView {
     @Override
     public float[] embed(String text) {
         throw SearchRefused.invalid("No topic is searched.");
+    }
+
+    @Override
+    public List<LogPosition> ends() {
+        return List.of();
     }
 
     @Override

@@ -53,7 +53,7 @@ public record FieldRef(String name, String path, Set<FieldKind> kinds, boolean i
     }
 
     /// Whether a `double` could round one of the field's integers.
-    boolean hasLargeIntegers(IndexReader reader) throws IOException {
+    public boolean hasLargeIntegers(IndexReader reader) throws IOException {
         String integers = lucene(FieldKind.LONG);
         return documents(FieldKind.LONG, reader) > 0
                 && (DocValuesSkipper.globalMaxValue(reader, integers) > ExactNumbers.MAX_SAFE_INTEGER

@@ -62,6 +62,7 @@ public final class SearchScope implements AutoCloseable {
             FieldAccess access = accessTo.apply(view);
             Coverage coverage = new Coverage(view, searcher, access, deadline, this::warnIncomplete);
             view.omissions().forEach(coverage::warn);
+            coverage.unmatched().ifPresent(this::warn);
             topics.add(new TopicIndex(view, searcher, docBase, coverage, access));
             docBase += view.reader().maxDoc();
         }

@@ -1,12 +1,10 @@
 package io.chronik.sql.table.json;
 
+import io.chronik.admin.scan.RecordKeys;
 import java.util.Arrays;
-import java.util.HexFormat;
 
 /// Shows bytes as text. Bytes that are not text have DuckDB's notation for a BLOB, so that a cast restores them.
 public final class BinaryText {
-    private static final HexFormat HEX = HexFormat.of().withUpperCase();
-
     private BinaryText() {}
 
     /// Valid UTF-8 without a zero byte stays as it is.
@@ -19,24 +17,7 @@ public final class BinaryText {
         return Arrays.copyOfRange(in, start, end);
     }
 
-    /// Like [#of], but different bytes never have the same text: text that looks like an escape is escaped too.
-    public static byte[] distinct(byte[] in, int start, int end) {
-        for (int at = start; at + 3 < end; at++) {
-            if (in[at] == '\\'
-                    && in[at + 1] == 'x'
-                    && HexFormat.isHexDigit(in[at + 2])
-                    && HexFormat.isHexDigit(in[at + 3])) return escaped(in, start, end);
-        }
-        return of(in, start, end);
-    }
-
     public static byte[] escaped(byte[] in, int start, int end) {
-        TextBuffer out = new TextBuffer(2 * (end - start));
-        for (int at = start; at < end; at++) {
-            byte b = in[at];
-            if (b >= ' ' && b <= '~' && b != '\\') out.append(b);
-            else out.append('\\').append('x').append(HEX.toHighHexDigit(b)).append(HEX.toLowHexDigit(b));
-        }
-        return out.toArray();
+        return RecordKeys.escaped(in, start, end);
     }
 }

@@ -1,6 +1,7 @@
 package io.chronik.sql.table.scan;
 
 import io.chronik.admin.scan.RecordCursor;
+import io.chronik.admin.scan.RecordKeys;
 import io.chronik.admin.schema.RecordPart;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.sql.table.json.BinaryText;
@@ -20,7 +21,7 @@ public final class RecordTexts {
 
     private RecordTexts() {}
 
-    /// A key with a schema is JSON, except that a string has no quotes.
+    /// As [RecordKeys] defines it.
     public static byte @Nullable [] key(RecordCursor record, TopicSchemas schemas) {
         if (record.keyLength() < 0) return null;
         byte[] in = record.array();
@@ -28,14 +29,11 @@ public final class RecordTexts {
         try {
             boolean mayHaveSchema = (record.keyLength() > 0 && in[start] == 0) || record.hasHeaders();
             TopicSchemas.Payload payload = mayHaveSchema ? schemas.find(RecordPart.KEY, record) : null;
-            if (payload != null) {
-                byte[] json = payload.shown();
-                return json[0] == '"' ? JsonStrings.unquote(json, 0, json.length) : json;
-            }
+            if (payload != null) return RecordKeys.ofJson(payload.shown());
         } catch (InvalidPayloadException _) {
             // The bytes still identify the key.
         }
-        return BinaryText.distinct(in, start, start + record.keyLength());
+        return RecordKeys.ofBytes(in, start, start + record.keyLength());
     }
 
     /// For a value that is not JSON.
