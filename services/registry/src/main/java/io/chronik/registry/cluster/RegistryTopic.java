@@ -8,6 +8,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.recovery.LostHistory;
+import io.chronik.metadata.recovery.Losses;
 import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.registry.state.IdLosses;
 import io.chronik.registry.store.Deadline;
@@ -44,6 +45,12 @@ public final class RegistryTopic {
                 image.partition(new TopicPartition(InternalTopics.SCHEMAS, 0))
                         .map(PartitionImage::uncleanEpoch)
                         .orElse(PartitionImage.NEVER));
+    }
+
+    /// Of the topic itself.
+    public int lossCount() {
+        return id().map(id -> Losses.count(metadata.image().recovery().losses().of(id, 0)))
+                .orElse(0);
     }
 
     /// Whether this node has won an unclean election that [#losses] is about to count.

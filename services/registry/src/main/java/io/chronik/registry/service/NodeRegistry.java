@@ -43,7 +43,7 @@ public final class NodeRegistry implements AutoCloseable {
         AuthorizedApi api = new AuthorizedApi(
                 new RegistryApi(schemas, identity, defaultLevel), cluster.security(), memory, topic::losses);
         Peers peers = new Peers(cluster.nodeId(), cluster.peers());
-        LocalCopy copy = new LocalCopy(memory);
+        LocalCopy copy = new LocalCopy(memory, topic::lossCount);
         writer = new RegistryWriter(
                 topic, peers, copy, (write, state) -> api.decide(write.caller(), write.request(), state));
         peerHandler = new PeerHandler(topic, peers, writer);

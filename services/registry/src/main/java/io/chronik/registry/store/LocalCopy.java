@@ -1,6 +1,7 @@
 package io.chronik.registry.store;
 
 import io.chronik.base.MemoryPool;
+import java.util.function.IntSupplier;
 import java.util.function.LongFunction;
 import org.apache.kafka.common.Uuid;
 
@@ -8,9 +9,12 @@ import org.apache.kafka.common.Uuid;
 /// without waiting for each other. Thread-safe.
 public final class LocalCopy {
     private final MemoryPool memory;
+    private final IntSupplier lossCount;
     private volatile Snapshot current = Snapshot.NO_TOPIC;
 
-    public LocalCopy(MemoryPool memory) {
+    /// @param lossCount of the registry's topic. A copy must not keep a schema that the next start would lack.
+    public LocalCopy(MemoryPool memory, IntSupplier lossCount) {
+        this.lossCount = lossCount;
         this.memory = memory;
         memory.add(current.state().estimatedBytes());
     }
@@ -23,7 +27,7 @@ public final class LocalCopy {
     public Snapshot catchUp(Uuid topicId, LongFunction<LogChunk> log) {
         while (true) {
             Snapshot base = current;
-            Snapshot next = LogReplay.catchUp(base, topicId, log);
+            Snapshot next = LogReplay.catchUp(base, topicId, lossCount.getAsInt(), log);
             if (publish(base, next)) {
                 return next;
             }

@@ -19,8 +19,10 @@ final class LogReplay {
 
     /// @param log reads the log of the topic `topicId` from an offset
     /// @throws RegistryUnavailableException if `log` throws it, or is a former leader's
-    static Snapshot catchUp(Snapshot base, Uuid topicId, LongFunction<LogChunk> log) {
-        Snapshot at = base.topicId().equals(topicId) ? base : Snapshot.empty(topicId);
+    static Snapshot catchUp(Snapshot base, Uuid topicId, int lossCount, LongFunction<LogChunk> log) {
+        Snapshot at = base.topicId().equals(topicId) && base.lossCount() == lossCount
+                ? base
+                : Snapshot.empty(topicId, lossCount);
         // While there is a loader, it has the records, and the state of `at` stays empty.
         StateLoader loader = at.endOffset() == 0 ? new StateLoader() : null;
         while (true) {
@@ -32,7 +34,7 @@ final class LogReplay {
             Decoded decoded = Decoded.of(chunk, at.endOffset());
             boolean hasDiverged = isBehind || chunk.uncleanEpoch() != at.uncleanEpoch();
             if (at.endOffset() > 0 && (hasDiverged || (loader == null && decoded.hasGap(at.endOffset())))) {
-                at = Snapshot.empty(topicId);
+                at = Snapshot.empty(topicId, lossCount);
                 loader = new StateLoader();
                 continue;
             }
@@ -40,9 +42,9 @@ final class LogReplay {
                 loader.add(decoded.records);
             }
             RegistryState state = loader == null ? at.state().apply(decoded.records) : at.state();
-            at = new Snapshot(topicId, chunk.uncleanEpoch(), decoded.endOffset, state);
+            at = new Snapshot(topicId, chunk.uncleanEpoch(), lossCount, decoded.endOffset, state);
             if (at.endOffset() >= chunk.highWatermark()) {
-                return loader == null ? at : new Snapshot(topicId, at.uncleanEpoch(), at.endOffset(), loader.build());
+                return loader == null ? at : at.advancedTo(at.endOffset(), loader.build());
             }
         }
     }

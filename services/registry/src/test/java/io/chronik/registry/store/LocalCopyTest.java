@@ -29,7 +29,8 @@ class LocalCopyTest {
     private final RegistryApi api =
             new RegistryApi(new ParsedSchemas(SchemaParser::parse), new Identity("cluster", "1"));
     private final MemoryPool memory = MemoryPool.unlimited(MemoryKind.SCHEMAS);
-    private final LocalCopy copy = new LocalCopy(memory);
+    private int lossCount;
+    private final LocalCopy copy = new LocalCopy(memory, () -> lossCount);
 
     /// A leader's log that returns one batch for each read.
     private final class Log {
@@ -102,6 +103,18 @@ class LocalCopyTest {
         copy.catchUp(new Uuid(2, 2), new Log().configure("b", "c")::read);
 
         assertThat(configured()).containsExactly("b", "c");
+    }
+
+    @Test
+    void loadsAgainAfterASkipOfDamagedRecords() {
+        copy.catchUp(TOPIC, new Log().configure("a", "b")::read);
+        Log skipped = new Log().configure("a", "b");
+        skipped.batchesByLastOffset.remove(0L);
+        lossCount++;
+
+        copy.catchUp(TOPIC, skipped::read);
+
+        assertThat(configured()).containsExactly("b");
     }
 
     @Test
