@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /// A share partition's state after its log has lost records.
-class LostHistoryTest {
+class LostJobsTest {
     private static final EpochStart FIRST = new EpochStart(0, 0);
 
     private final StateCluster cluster = new StateCluster(Map.of());
