@@ -44,9 +44,9 @@ final class LetterLogs {
                 .orElse(LedgerPage.NO_EPOCH);
     }
 
+    /// Whether the partition has had an election since the page was checked.
     boolean isInDoubt(LetterId start, LedgerPage page) {
-        return leaderEpoch(start) != LedgerPage.NO_EPOCH
-                && LogFacts.mayHaveDiverged(image, partitionOf(start), epochOf(start, page));
+        return leaderEpoch(start) > epochOf(start, page);
     }
 
     /// The page without the states of letters that their partition has lost, and with the epoch in which that is

@@ -24,7 +24,9 @@ final class StateCut {
     /// How far `state` is about the records of a new leader's log.
     static long validEnd(ShareGroupOffset state, ReadHistory history, LogFacts log) {
         long reached = reachedOffset(state);
-        if (log.uncleanEpoch() <= state.leaderEpoch() || reached <= 0) return reached;
+        // With `chronik.durability=page-cache`, a log can lose records without an unclean election.
+        boolean mayHaveDiverged = history.isOf(state) || log.uncleanEpoch() > state.leaderEpoch();
+        if (!mayHaveDiverged || reached <= 0) return reached;
         List<LogPosition> positions = history.isOf(state)
                 ? history.positionsUpTo(reached, log)
                 : List.of(

@@ -63,6 +63,14 @@ class LostJobsTest {
     }
 
     @Test
+    void aLogThatHasLostItsPageCacheIsNoticedWithoutAnUncleanElection() {
+        read(-1, FIRST);
+        write(0, Writes.of(60));
+
+        assertThat(read(-1, FIRST, new EpochStart(1, 50)).startOffset()).isEqualTo(50);
+    }
+
+    @Test
     void theCutIsStoredAndNotRepeated() {
         read(-1, FIRST);
         write(0, Writes.of(60));

@@ -79,13 +79,6 @@ public record LogFacts(
                         .orElse(leader.leaderEpoch()));
     }
 
-    /// False if no position that was valid in `leaderEpoch` can have diverged, so that nobody need ask the leader.
-    public static boolean mayHaveDiverged(ClusterImage image, TopicIdPartition id, int leaderEpoch) {
-        PartitionImage now = image.partition(id).orElse(null);
-        return now != null
-                && (now.uncleanEpoch() > leaderEpoch || SharedHistory.isAcrossRestore(leaderEpoch, now.leaderEpoch()));
-    }
-
     List<Loss> electionsAfter(int leaderEpoch) {
         Stream<Loss> own = leader.uncleanStart().stream()
                 .map(start -> electionOf(topicId, leader.partition(), leader.leaderEpoch(), start));

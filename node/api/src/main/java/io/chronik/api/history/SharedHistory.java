@@ -35,14 +35,9 @@ final class SharedHistory {
         return isOfOtherLeader ? Math.min(end, committedEnd(log, shared.epoch(), epoch)) : end;
     }
 
-    /// A restore and a recovery skip far more epochs than elections use.
-    static boolean isAcrossRestore(int earlierEpoch, int laterEpoch) {
-        return laterEpoch - earlierEpoch >= RecoveryPlanner.EPOCH_SKIP / 2;
-    }
-
     /// A restore that downloads a log gives its records an epoch far above any that they had.
     private static long firstNewOffset(EpochStart start, int positionEpoch, LogFacts log) {
-        if (!isAcrossRestore(positionEpoch, start.epoch())) return start.offset();
+        if (start.epoch() - positionEpoch < RecoveryPlanner.EPOCH_SKIP / 2) return start.offset();
         long restoredEnd = log.restoredEndOffset().orElse(0L);
         for (Loss election : log.electionsAfter(positionEpoch))
             restoredEnd = Math.min(restoredEnd, election.toOffset());
