@@ -19,7 +19,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
@@ -62,15 +61,6 @@ public record ClusterLogs(ClusterMetadata metadata, LocalReplicas replicas, Peer
             }
         });
         return facts;
-    }
-
-    /// Does not block. Empty unless this node is the partition's leader, and ready.
-    public Optional<LogFacts> localFacts(TopicIdPartition id) {
-        ClusterImage image = metadata.image();
-        return local(new DescribeLogs(id.topicId(), List.of(id.partition()))).stream()
-                .findFirst()
-                .filter(_ -> image.partition(id).isPresent())
-                .flatMap(leader -> image.topic(id.topicId()).map(topic -> LogFacts.of(image, topic, leader)));
     }
 
     /// Serves another node's [#facts].
