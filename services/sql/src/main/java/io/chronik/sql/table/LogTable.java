@@ -125,7 +125,8 @@ final class LogTable implements TopicTable {
         SampledTopic sample = sample(partition -> partition == range.partition());
         List<ScanColumn> all = new ArrayList<>(mentioned(_ -> true));
         all.add(ScanColumn.TOMBSTONE);
-        return scan(sample, List.of(range), all, false);
+        // A fetch at the log's end would fail.
+        return scan(sample, range.isEmpty() ? List.of() : List.of(range), all, false);
     }
 
     @Override

@@ -113,6 +113,16 @@ class CopiedTablesTest {
     }
 
     @Test
+    void aCheckOfTheColumnsFetchesNothingForItsEmptyRange() {
+        topics.append("orders", 0, 1, "k", "{\"n\":1}");
+
+        var written = new ParquetWriter(topics, Long.MAX_VALUE)
+                .write(topic, new OffsetRange(0, 0, 0), 0, directory.resolve("columns.parquet"));
+
+        assertThat(written.logBytes()).isZero();
+    }
+
+    @Test
     void rowsAndCountsAreThoseOfTheLogForAnyRecordsAndBounds() throws Exception {
         for (int seed = 0; seed < Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
