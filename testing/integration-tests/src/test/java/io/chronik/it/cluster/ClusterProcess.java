@@ -189,10 +189,15 @@ public final class ClusterProcess implements Node, AutoCloseable {
         return known;
     }
 
-    /// From now on clients come with these settings, for TLS.
-    public void clientsUse(Map<String, Object> settings) {
+    /// The next [#admin] is a new client, as one must be after a restore.
+    public void forgetAdmin() {
         if (admin != null) admin.close(Duration.ofSeconds(1));
         admin = null;
+    }
+
+    /// From now on clients come with these settings, for TLS.
+    public void clientsUse(Map<String, Object> settings) {
+        forgetAdmin();
         clientSettings = Map.copyOf(settings);
         try (DefaultSslEngineFactory keys = new DefaultSslEngineFactory()) {
             keys.configure(new AdminClientConfig(clientSettings).values());

@@ -1,0 +1,65 @@
+package io.chronik.it.history;
+
+import java.util.function.Function;
+
+/// What can happen to a log: the rows of the table. Each happens once with all nodes up, and once while a node is down.
+enum Event {
+    UNCLEAN_ELECTION(Effect.REWINDS, Outage.ONLY_REPLICA, LogEvents::uncleanElection),
+    RECOVERY(Effect.REWINDS, Outage.MAJORITY, LogEvents::recovery),
+    CLUSTER_RESTORE(Effect.REWINDS, Outage.ALL_DISKS, LogEvents::clusterRestore),
+    FORCED_PROMOTION(Effect.REPLACES, Outage.SITE, LogEvents::promotion),
+    FAILBACK(Effect.REPLACES, Outage.SITE_AND_BACK, LogEvents::promotion),
+    RESTORE_TO_TIME(Effect.REPLACES, TopicEvents::restoreToTime),
+
+    COMPACTION(Effect.REMOVES, LogEvents::compaction),
+    COMPACTION_ON_AND_OFF(Effect.REMOVES, LogEvents::compactionOnAndOff),
+    EXPIRED_TOMBSTONE(Effect.REMOVES, LogEvents::expiredTombstone),
+    SKIPPED_DAMAGE(Effect.REMOVES, LogEvents::skippedDamage),
+    ABORTED_TRANSACTION(Effect.KEEPS, row -> LogEvents.longTransaction(row, false)),
+    LONG_TRANSACTION(Effect.KEEPS, row -> LogEvents.longTransaction(row, true)),
+
+    RETENTION(Effect.REMOVES, LogEvents::retention),
+    DELETE_RECORDS(Effect.REMOVES, LogEvents::deleteRecords),
+    TIERING_OFF_AND_ON(Effect.REMOVES, LogEvents::tieringOffAndOn),
+    STORE_OUTAGE(Effect.KEEPS, LogEvents::storeOutage),
+    LOST_OBJECT(Effect.KEEPS, LogEvents::lostObject),
+
+    RECREATION(Effect.REPLACES, TopicEvents::recreation),
+    UNDELETE(Effect.INTERRUPTS, TopicEvents::undelete),
+    UNDELETE_AS(Effect.COPIES, TopicEvents::undeleteAs),
+    RESTORE(Effect.COPIES, TopicEvents::restore),
+    RESTORE_AS(Effect.COPIES, TopicEvents::restoreAs),
+    ADDED_PARTITION(Effect.KEEPS, TopicEvents::addedPartition),
+    MOVED_REPLICAS(Effect.KEEPS, TopicEvents::movedReplicas),
+
+    NEW_SCHEMA_VERSION(Effect.KEEPS, row -> row.schemas()::addField),
+    RENAMED_FIELD(Effect.KEEPS, row -> row.schemas()::renameField),
+    DELETED_SCHEMA_VERSION(Effect.KEEPS, row -> row.schemas()::replaceVersion),
+
+    GROUP_RESET(Effect.REREADS, TopicEvents::groupReset);
+
+    final Effect effect;
+    final Outage outage;
+
+    @SuppressWarnings("ImmutableEnumChecker") // The functions have no state.
+    private final Function<Row, Steps> steps;
+
+    Event(Effect effect, Function<Row, Steps> steps) {
+        this(effect, Outage.NODE, steps);
+    }
+
+    Event(Effect effect, Outage outage, Function<Row, Steps> steps) {
+        this.effect = effect;
+        this.outage = outage;
+        this.steps = steps;
+    }
+
+    Steps stepsFor(Row row) {
+        return steps.apply(row);
+    }
+
+    /// Such a topic cannot be tiered.
+    boolean compacts() {
+        return this == COMPACTION || this == COMPACTION_ON_AND_OFF || this == EXPIRED_TOMBSTONE;
+    }
+}

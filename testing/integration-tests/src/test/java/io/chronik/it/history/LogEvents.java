@@ -1,0 +1,266 @@
+package io.chronik.it.history;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.it.registry.RegistryHttp;
+import java.io.File;
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.common.TopicPartition;
+
+/// Stages the events that change a log's start, its middle or its end.
+final class LogEvents {
+    private static final List<Integer> WITHOUT_NODE_1 = List.of(Site.ABSENT, 2);
+    private static final String DAY_MS = "86400000";
+
+    private LogEvents() {}
+
+    /// Node 2 is down while the last records are written, and then is the only replica.
+    static Steps uncleanElection(Row row) {
+        return Steps.of(() -> row.moveTo(WITHOUT_NODE_1), row::writeAndFollow, () -> {
+            for (String topic : List.of(row.topic(), row.deadLetters())) {
+                Site.await("the election in " + topic).untilAsserted(() -> {
+                    row.site().run("topic elect --unclean --yes " + topic);
+                    assertThat(row.site().cluster().describe(topic).partitions())
+                            .allMatch(info ->
+                                    info.leader() != null && info.leader().id() == 2);
+                });
+            }
+        });
+    }
+
+    /// The survivor has the followers' state but no replica, so the log continues from the backup.
+    static Steps recovery(Row row) {
+        return Steps.of(() -> row.moveTo(WITHOUT_NODE_1), row::writeAndFollow, () -> {});
+    }
+
+    static Steps clusterRestore(Row row) {
+        return Steps.of(() -> {}, row::writeAndFollow, () -> {});
+    }
+
+    /// A link carries neither share groups nor the settings of tiers and tables.
+    static Steps promotion(Row row) {
+        return Steps.of(() -> {}, row::writeAndFollow, () -> {
+            row.configure(Map.of());
+            row.createQueues();
+        });
+    }
+
+    static Steps compaction(Row row) {
+        return () -> compact(row, false);
+    }
+
+    static Steps compactionOnAndOff(Row row) {
+        return () -> {
+            compact(row, true);
+            row.configure(Map.of("cleanup.policy", "delete"));
+        };
+    }
+
+    static Steps expiredTombstone(Row row) {
+        return Steps.of(
+                () -> row.configure(Map.of("cleanup.policy", "compact")),
+                row::writeAndFollow,
+                () -> compact(row, true));
+    }
+
+    /// Overwrites one key and deletes another. Afterwards the cleaner rests, so that the log stays as it is scanned.
+    private static void compact(Row row, boolean expiresTombstone) {
+        List<Entry> live = Entry.latest(row.entries());
+        Entry overwritten = live.get(0);
+        Entry deleted = live.get(1);
+        row.reminders().resetToEnd();
+        row.configure(Map.of(
+                "cleanup.policy", "compact",
+                "segment.ms", "100",
+                "min.cleanable.dirty.ratio", "0",
+                "min.compaction.lag.ms", "0",
+                "max.compaction.lag.ms", "500",
+                "delete.retention.ms", expiresTombstone ? "500" : DAY_MS));
+        row.writer().write(overwritten.partition(), overwritten.key(), false);
+        long tombstone = row.writer().write(deleted.partition(), deleted.key(), true);
+        row.writer().write(deleted.partition(), deleted.key() + tombstone, false);
+        List<Long> gone = new ArrayList<>(List.of(overwritten.serial(), deleted.serial()));
+        if (expiresTombstone) gone.add(tombstone);
+        row.site().backUp();
+        Site.await("the compaction")
+                .untilAsserted(
+                        () -> assertThat(Entry.serials(Entry.scan(row.site().cluster(), row.topic())))
+                                .doesNotContainAnyElementsOf(gone));
+        row.configure(Map.of(
+                "segment.ms",
+                DAY_MS,
+                "min.compaction.lag.ms",
+                DAY_MS,
+                "max.compaction.lag.ms",
+                DAY_MS,
+                "delete.retention.ms",
+                DAY_MS));
+    }
+
+    /// Damages a record that the store does not have yet, on all replicas. The leader stays, because a new one would
+    /// upload the record at once.
+    static Steps skippedDamage(Row row) {
+        Site site = row.site();
+        return Steps.alone(() -> row.moveTo(List.of(1, Site.ABSENT, 2)), row::writeAndFollow, () -> {
+            long serial = Collections.min(row.writer().lastWritten());
+            Entry entry = row.entries().stream()
+                    .filter(each -> each.serial() == serial)
+                    .findFirst()
+                    .orElseThrow();
+            for (int node : site.cluster().ids())
+                filesWith(site.cluster().partitionDirectory(node, row.topic(), entry.partition()), entry.key())
+                        .forEach(file -> damage(file, entry.key()));
+            Pattern advice = Pattern.compile("scrub skip " + row.topic() + " \\d+ \\d+ \\d+");
+            site.run("scrub start");
+            String status = Site.await("the scrub")
+                    .until(
+                            () -> site.run("scrub status").out(),
+                            text -> advice.matcher(text).find());
+            site.chronik(
+                    advice.matcher(status).results().findFirst().orElseThrow().group() + " --yes --force");
+        });
+    }
+
+    /// The followers wait at it, with a record behind it.
+    static Steps longTransaction(Row row, boolean commits) {
+        return new Steps() {
+            private Runnable end = () -> {};
+
+            @Override
+            public void leadUp() {
+                var producer = row.writer().transactionalProducer(row.site().cluster());
+                List<Long> serials = row.writer().begin(producer);
+                row.writer().write(0, "behind-" + serials.getFirst(), false);
+                end = () -> {
+                    try (producer) {
+                        row.writer().end(producer, serials, commits);
+                    }
+                };
+            }
+
+            @Override
+            public void happen() {
+                end.run();
+            }
+        };
+    }
+
+    /// Leaves the topic empty.
+    static Steps retention(Row row) {
+        return () -> {
+            Map<TopicPartition, Long> ends = row.offsets(OffsetSpec.latest());
+            row.reminders().resetToEnd();
+            row.configure(Map.of("retention.ms", "1"));
+            Site.await("retention")
+                    .untilAsserted(
+                            () -> assertThat(row.offsets(OffsetSpec.earliest())).isEqualTo(ends));
+            row.configure(Map.of("retention.ms", "-1"));
+        };
+    }
+
+    /// The new start is inside a batch.
+    static Steps deleteRecords(Row row) {
+        return () -> {
+            Entry first = row.entries().getFirst();
+            String command = "topic trim %s -p %d --to %d --yes";
+            if (row.isCompacted()) row.configure(Map.of("cleanup.policy", "compact,delete"));
+            row.site().chronik(command.formatted(row.topic(), first.partition(), first.offset() + 1));
+        };
+    }
+
+    /// Switching it off deletes the records that are only in the store.
+    static Steps tieringOffAndOn(Row row) {
+        return Steps.of(() -> {}, row::writeAndFollow, () -> {
+            Map<TopicPartition, Long> localStarts = row.offsets(OffsetSpec.earliestLocal());
+            row.configure(Map.of("remote.storage.enable", "false", "remote.log.delete.on.disable", "true"));
+            Site.await("the new log start")
+                    .untilAsserted(
+                            () -> assertThat(row.offsets(OffsetSpec.earliest())).isEqualTo(localStarts));
+            row.configure(Map.of("remote.storage.enable", "true"));
+        });
+    }
+
+    /// The store is unmounted until the table has failed to commit.
+    static Steps storeOutage(Row row) {
+        Path store = row.site().store();
+        Path elsewhere = store.resolveSibling("unmounted");
+        return Steps.alone(() -> {}, () -> {}, () -> {
+            move(store, elsewhere);
+            try {
+                row.writer().write(row.site().cluster(), Writer.FEW);
+                Site.await("a failing table").untilAsserted(() -> {
+                    RegistryHttp.Reply reply = row.site().http().get("/v1/iceberg");
+                    assertThat(reply.status() != 200 || reply.body().contains("failing"))
+                            .as(reply.body())
+                            .isTrue();
+                });
+            } finally {
+                move(elsewhere, store);
+            }
+        });
+    }
+
+    /// The store loses a segment that the disks still have.
+    static Steps lostObject(Row row) {
+        return Steps.of(row::writeAndFollow, () -> {}, () -> {
+            long serial = Collections.min(row.writer().lastWritten());
+            List<Path> segments = filesWith(row.site().store(), row.name() + "-key-" + serial + ".").stream()
+                    .filter(file -> !file.toString().contains("/iceberg/")
+                            && !file.toString().contains("/parquet/"))
+                    .toList();
+            assertThat(segments).as("the objects with record %d", serial).isNotEmpty();
+            segments.forEach(file -> assertThat(file.toFile().delete()).isTrue());
+            row.site().backUp();
+        });
+    }
+
+    private static List<Path> filesWith(Path directory, String text) {
+        List<Path> found = new ArrayList<>();
+        for (File file : Objects.requireNonNullElse(directory.toFile().listFiles(), new File[0])) {
+            if (file.isDirectory()) found.addAll(filesWith(file.toPath(), text));
+            else if (contentOf(file.toPath()).contains(text)) found.add(file.toPath());
+        }
+        return found;
+    }
+
+    /// Empty if a node has just deleted the file.
+    private static String contentOf(Path file) {
+        try {
+            return Files.readString(file, ISO_8859_1);
+        } catch (NoSuchFileException _) {
+            return "";
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void damage(Path file, String text) {
+        try (RandomAccessFile segment = new RandomAccessFile(file.toFile(), "rw")) {
+            segment.seek(contentOf(file).indexOf(text));
+            segment.write('#');
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static void move(Path source, Path target) {
+        try {
+            Files.move(source, target);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

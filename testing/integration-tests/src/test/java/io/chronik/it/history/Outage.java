@@ -1,0 +1,138 @@
+package io.chronik.it.history;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.it.cluster.ClusterProcess;
+import io.chronik.it.node.Node;
+import io.chronik.it.node.NodeProcess;
+import io.chronik.it.recovery.RecoverCommandLine;
+import java.nio.file.Path;
+import java.util.List;
+
+/// What happens to the nodes during an event. Afterwards node 1 serves, and [Site#ABSENT] is down.
+enum Outage {
+    /// The followers' node and the standby are killed.
+    NODE {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            leadUp.run();
+            killFollowers(site);
+        }
+    },
+
+    /// The same, after that node was the only replica in sync of the topics that node 1 does not have.
+    ONLY_REPLICA {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            site.cluster().node(2).terminate();
+            leadUp.run();
+            killFollowers(site);
+            site.cluster().start(List.of(2));
+        }
+    },
+
+    /// Only node 1 keeps its disk.
+    MAJORITY {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            leadUp.run();
+            ClusterProcess cluster = site.cluster();
+            killAll(site);
+            cluster.others(1).forEach(id -> loseDisk(cluster.node(id)));
+            RecoverCommandLine.run(List.of(cluster.node(1).dataDir()), "--yes").expectSuccess();
+            cluster.start(List.of(1)).start(List.of(2));
+            site.chronik("storage claim --force");
+        }
+    },
+
+    /// A new cluster at the same addresses is restored from the backup, and takes over the store.
+    ALL_DISKS {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            leadUp.run();
+            ClusterProcess cluster = site.cluster();
+            killAll(site);
+            for (int id : cluster.ids()) {
+                loseDisk(cluster.node(id));
+                cluster.node(id)
+                        .set("chronik.restore.url", site.storeUrl())
+                        .set("chronik.restore.allow.takeover", "true");
+            }
+            cluster.forgetAdmin();
+            cluster.start().awaitHealthy(3);
+            cluster.node(Site.ABSENT).close();
+        }
+    },
+
+    /// Another cluster of three takes over with the records and schemas that it has copied.
+    SITE {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            ClusterProcess successor = site.newCluster().start();
+            Site.link(successor, site.cluster());
+            catchUpAndPause(site, successor, rows);
+            leadUp.run();
+            successor.awaitHealthy(3);
+            site.moveTo(successor);
+            successor.node(Site.ABSENT).close();
+            site.chronik("link promote --force " + Site.LINK);
+            site.chronik("link delete " + Site.LINK);
+            site.linkAgain();
+        }
+    },
+
+    /// The standby takes over, gets records of its own, and hands the topics back.
+    SITE_AND_BACK {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            NodeProcess standby = site.standby();
+            catchUpAndPause(site, standby, rows);
+            leadUp.run();
+            site.cluster().node(Site.ABSENT).close();
+            Site.run(standby, "link promote --force " + Site.LINK).expectSuccess();
+            rows.forEach(row -> row.writer().write(standby, Writer.FEW));
+            Site.deleteGroupsAndTopics(site.cluster(), topic -> topic.startsWith("row"));
+            Site.link(site.cluster(), standby);
+            site.chronik("link promote --wait 1m " + Site.LINK);
+            site.chronik("link delete " + Site.LINK);
+            site.linkAgain();
+        }
+    };
+
+    /// @param leadUp writes the records that the event will lose
+    abstract void stage(Site site, List<Row> rows, Runnable leadUp);
+
+    /// Whether it affects every topic, so that rows with other events cannot share the cluster.
+    boolean isClusterWide() {
+        return this != NODE && this != ONLY_REPLICA;
+    }
+
+    private static void killFollowers(Site site) {
+        site.standby().close();
+        site.cluster().node(Site.ABSENT).close();
+    }
+
+    private static void killAll(Site site) {
+        site.standby().close();
+        site.liveNodes().forEach(NodeProcess::close);
+    }
+
+    /// Moved, so that a failed run keeps the files.
+    private static void loseDisk(NodeProcess node) {
+        Path kept = node.directory().resolve("lost-" + System.nanoTime());
+        assertThat(node.dataDir().toFile().renameTo(kept.toFile())).isTrue();
+    }
+
+    private static void catchUpAndPause(Site site, Node standby, List<Row> rows) {
+        String registry = "http://" + site.cluster().node(1).httpAddress();
+        Site.await("the schemas")
+                .untilAsserted(
+                        () -> Site.run(standby, "schema import " + registry).expectSuccess());
+        for (Row row : rows)
+            Site.await("the mirror")
+                    .untilAsserted(() ->
+                            assertThat(Entry.scan(standby, row.topic())).containsAll(Entry.latest(row.entries())));
+        Site.run(standby, "link verify " + Site.LINK);
+        Site.run(standby, "link pause " + Site.LINK).expectSuccess();
+    }
+}
