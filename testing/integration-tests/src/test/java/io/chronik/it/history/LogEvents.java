@@ -3,6 +3,7 @@ package io.chronik.it.history;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.registry.RegistryHttp;
 import java.io.File;
 import java.io.IOException;
@@ -110,28 +111,36 @@ final class LogEvents {
                 DAY_MS));
     }
 
-    /// Damages a record that the store does not have yet, on all replicas. The leader stays, because a new one would
-    /// upload the record at once.
+    /// Damages a record on all replicas before the store has it. The scrub finds that before an outage, after which a
+    /// leader would upload its intact copy from memory.
     static Steps skippedDamage(Row row) {
-        Site site = row.site();
-        return Steps.alone(() -> row.moveTo(List.of(1, Site.ABSENT, 2)), row::writeAndFollow, () -> {
+        Runnable leadUp = () -> {
+            row.writeAndFollow();
             long serial = Collections.min(row.writer().lastWritten());
             Entry entry = row.entries().stream()
                     .filter(each -> each.serial() == serial)
                     .findFirst()
                     .orElseThrow();
-            for (int node : site.cluster().ids())
-                filesWith(site.cluster().partitionDirectory(node, row.topic(), entry.partition()), entry.key())
+            ClusterProcess cluster = row.site().cluster();
+            for (int node : cluster.ids())
+                filesWith(cluster.partitionDirectory(node, row.topic(), entry.partition()), entry.key())
                         .forEach(file -> damage(file, entry.key()));
-            Pattern advice = Pattern.compile("scrub skip " + row.topic() + " \\d+ \\d+ \\d+");
-            site.run("scrub start");
-            String status = Site.await("the scrub")
-                    .until(
-                            () -> site.run("scrub status").out(),
-                            text -> advice.matcher(text).find());
-            site.chronik(
-                    advice.matcher(status).results().findFirst().orElseThrow().group() + " --yes --force");
-        });
+            row.site().run("scrub start");
+            advisedSkip(row);
+        };
+        return Steps.alone(
+                () -> row.moveTo(List.of(1, Site.ABSENT, 2)),
+                leadUp,
+                () -> row.site().chronik(advisedSkip(row) + " --yes --force"));
+    }
+
+    private static String advisedSkip(Row row) {
+        Pattern advice = Pattern.compile("scrub skip " + row.topic() + " \\d+ \\d+ \\d+");
+        String status = Site.await("the scrub")
+                .until(
+                        () -> row.site().run("scrub status").out(),
+                        text -> advice.matcher(text).find());
+        return advice.matcher(status).results().findFirst().orElseThrow().group();
     }
 
     /// The followers wait at it, with a record behind it.
