@@ -22,6 +22,7 @@ public final class Tags {
     public static final int TIME_LIMITS = 30_106;
     public static final int QUERY_CUT = 30_107;
     public static final int SEARCH = 30_110;
+    public static final int SEARCH_LOGS = 30_112;
     public static final int SCRUB = 30_122;
     public static final int HOLDS = 30_161;
     public static final int ICEBERG = 30_200;

@@ -12,6 +12,7 @@ import io.chronik.host.config.NodeSettings;
 import io.chronik.http.protocol.HttpError;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.search.http.SearchRoutes;
+import io.chronik.search.node.LogsService;
 import io.chronik.search.node.NodeSearch;
 import io.chronik.search.node.SearchConfig;
 import io.chronik.search.node.SearchMetrics;
@@ -65,6 +66,7 @@ public final class SearchFeature implements Service {
         context.node().lifecycle().onStop(search);
         context.node().guard().onDisabled(search::close);
         Extensions.serve(context, Tags.SEARCH, () -> new SearchService(search.get()));
+        Extensions.serve(context, Tags.SEARCH_LOGS, () -> new LogsService(context));
         Extensions.servePeers(
                 context.apis(), Tags.PEER_SEARCH, request -> search.get().onPeerRequest(request));
     }

@@ -6,7 +6,7 @@ import io.chronik.api.child.ClusterAccess;
 import io.chronik.api.history.LogFacts;
 import io.chronik.host.startup.CodecLibraries;
 import io.chronik.search.index.Indexes;
-import io.chronik.search.message.SearchRequest;
+import io.chronik.search.message.LogsRequest;
 import io.chronik.search.message.SearchResponse;
 import io.chronik.search.protocol.SearchCall;
 import io.chronik.search.query.Searches;
@@ -80,10 +80,9 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
     }
 
     private static List<LogFacts> facts(ClusterSource node, Uuid topicId, List<Integer> partitions) {
-        var request = new SearchRequest.DescribeLogs(topicId, partitions);
-        SearchResponse response =
-                node.ask(SearchRequest.EXTENSION, request, "the state of a log").orElse(null);
-        return response instanceof SearchResponse.Logs(List<LogFacts> logs) ? logs : List.of();
+        return node.ask(LogsRequest.EXTENSION, new LogsRequest(topicId, partitions), "the state of a log")
+                .map(LogsRequest.Logs::logs)
+                .orElse(List.of());
     }
 
     /// Without retries, so that one partition's failure does not hold up the others.

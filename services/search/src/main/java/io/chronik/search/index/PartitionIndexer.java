@@ -77,6 +77,13 @@ final class PartitionIndexer {
         return new Position(partition, start, next, leaderEpoch, isSuspect(), defects, oversized, handled);
     }
 
+    /// The index has every record below it that searches must find.
+    LogPosition completeEnd() {
+        return hasReturning() && facts != null
+                ? facts.positionAt(documents.latest().returning(partition).first())
+                : position().in(spec);
+    }
+
     int partition() {
         return partition;
     }

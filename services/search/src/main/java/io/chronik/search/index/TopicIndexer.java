@@ -82,9 +82,7 @@ final class TopicIndexer {
     }
 
     List<LogPosition> ends() {
-        return partitions.stream()
-                .map(partition -> partition.position().in(spec))
-                .toList();
+        return partitions.stream().map(PartitionIndexer::completeEnd).toList();
     }
 
     void startRound() {

@@ -2,7 +2,7 @@ package io.chronik.search.mapping;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.Map;
 import org.apache.lucene.index.DirectoryReader;
 import org.apache.lucene.index.DocValues;
@@ -51,9 +51,10 @@ public final class WithoutMarkers extends FilterDirectoryReader {
 
     @Override
     protected DirectoryReader doWrapDirectoryReader(DirectoryReader refreshed) throws IOException {
-        IdentityHashMap<LeafReader, LeafReader> known = new IdentityHashMap<>();
+        Map<LeafReader, LeafReader> known = new HashMap<>();
         for (LeafReaderContext leaf : leaves()) known.put(FilterLeafReader.unwrap(leaf.reader()), leaf.reader());
         var next = new WithoutMarkers(refreshed, known);
+        // The new reader keeps the map, and must not keep old segments.
         known.clear();
         return next;
     }

@@ -3,7 +3,6 @@ package io.chronik.search.message;
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
 import java.util.List;
-import org.apache.kafka.common.Uuid;
 
 /// The requests about search indexes. Bodies are the JSON of Elasticsearch's API.
 public sealed interface SearchRequest {
@@ -20,7 +19,4 @@ public sealed interface SearchRequest {
 
     /// Lists the indexes of the topics that the client may describe, on all nodes.
     record Status() implements SearchRequest {}
-
-    /// From a search process to its node, to learn what has become of its positions. It needs READ on the topic.
-    record DescribeLogs(Uuid topicId, List<Integer> partitions) implements SearchRequest {}
 }

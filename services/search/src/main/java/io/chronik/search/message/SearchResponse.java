@@ -1,6 +1,5 @@
 package io.chronik.search.message;
 
-import io.chronik.api.history.LogFacts;
 import java.util.List;
 
 public sealed interface SearchResponse {
@@ -9,9 +8,6 @@ public sealed interface SearchResponse {
 
     /// One entry for each topic and each node that keeps its index.
     record Indexes(List<IndexStatus> indexes) implements SearchResponse {}
-
-    /// Without the partitions whose leaders have not responded.
-    record Logs(List<LogFacts> logs) implements SearchResponse {}
 
     /// From the search process to its node only.
     ///

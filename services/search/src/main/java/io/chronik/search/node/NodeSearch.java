@@ -5,7 +5,6 @@ import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.client.Impersonation;
-import io.chronik.api.history.LogFacts;
 import io.chronik.net.ClientRequest;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.IndexStatus;
@@ -13,7 +12,6 @@ import io.chronik.search.message.SearchResponse;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -127,18 +125,6 @@ public final class NodeSearch implements AutoCloseable {
                         .status());
         }
         return List.copyOf(all);
-    }
-
-    /// Empty unless the caller may read the topic.
-    List<LogFacts> logs(Caller caller, Uuid topicId, List<Integer> partitions) {
-        ClientPermissions permissions = cluster.security().permissionsOf(caller);
-        return cluster.metadata()
-                .image()
-                .topic(topicId)
-                .filter(topic -> permissions.isAllowed(TopicSelector.READ.on(topic.name())))
-                .map(_ -> List.copyOf(
-                        cluster.logs().facts(topicId, Set.copyOf(partitions)).values()))
-                .orElse(List.of());
     }
 
     /// Whether every node accepts a [SearchContext] in a request.

@@ -9,9 +9,8 @@ import io.chronik.protocol.extension.Extension;
 import io.chronik.search.message.SearchRequest;
 import io.chronik.search.message.SearchResponse;
 import java.util.List;
-import org.apache.kafka.common.Uuid;
 
-/// Serves the search requests of the CLI and of the search process.
+/// Serves the search requests of the CLI.
 public record SearchService(NodeSearch search) implements SenderService<SearchRequest, SearchResponse> {
     @Override
     public Extension<SearchRequest, SearchResponse> extension() {
@@ -34,8 +33,6 @@ public record SearchService(NodeSearch search) implements SenderService<SearchRe
             case SearchRequest.Search(List<String> topics, String body) ->
                 search.search(caller, TopicSelector.of(topics), body);
             case SearchRequest.Mapping(List<String> topics) -> search.mapping(caller, TopicSelector.of(topics));
-            case SearchRequest.DescribeLogs(Uuid topicId, List<Integer> partitions) ->
-                new SearchResponse.Logs(search.logs(caller, topicId, partitions));
             case SearchRequest.Status() -> new SearchResponse.Indexes(search.indexes(caller, List.of("*")));
         };
     }
