@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 /// resolves.
 ///
 /// @param context starts with a dot
-/// @param baseName what the subjects are named after: the topic's name, unless [#BASE_NAME] is set
+/// @param names what the subjects are named after: the [#BASE_NAME] if it is set, and then the topic's name
 /// @param part `key` or `value`
-public record SchemaBinding(String context, String baseName, String part, Strategy strategy) {
+public record SchemaBinding(String context, List<String> names, String part, Strategy strategy) {
     public static final String CONTEXT = "chronik.schema.validation.context";
     public static final String BASE_NAME = "chronik.schema.subject.base";
     public static final String DEFAULT_CONTEXT = ".";
@@ -60,7 +60,9 @@ public record SchemaBinding(String context, String baseName, String part, Strate
         String context = find(settings, CONTEXT).orElse(DEFAULT_CONTEXT);
         return new SchemaBinding(
                 context.startsWith(".") ? context : "." + context,
-                find(settings, BASE_NAME).orElse(topic),
+                Stream.concat(find(settings, BASE_NAME).stream(), Stream.of(topic))
+                        .distinct()
+                        .toList(),
                 part,
                 find(settings, "chronik." + part + ".subject.name.strategy")
                         .or(() -> find(settings, "confluent." + part + ".subject.name.strategy"))
@@ -72,35 +74,48 @@ public record SchemaBinding(String context, String baseName, String part, Strate
         return Optional.ofNullable(settings.get(name)).map(String::strip).filter(value -> !value.isEmpty());
     }
 
-    /// The subject of [Strategy#TOPIC]. Like all subjects here, it has the prefix of a context other than the default.
-    public String topicSubject() {
-        return qualified(baseName + "-" + part);
+    /// The [#BASE_NAME] that a topic needs under a new name to keep its subjects. Empty if it needs none.
+    public static Optional<String> baseNameAfterRename(String from, String to, Map<String, String> settings) {
+        return Optional.of(find(settings, BASE_NAME).orElse(from)).filter(base -> !base.equals(to));
     }
 
-    /// The subject that a valid record's schema is registered under. Empty if that needs a name and it has none.
-    public Optional<String> subject(Optional<String> recordName) {
-        return subject(strategy, recordName);
+    /// The subjects of [Strategy#TOPIC]. Like all subjects here, they have the prefix of a context other than the
+    /// default.
+    public List<String> topicSubjects() {
+        return subjects(Strategy.TOPIC, Optional.empty()).toList();
     }
 
-    private Optional<String> subject(Strategy by, Optional<String> recordName) {
-        return switch (by) {
-            case TOPIC -> Optional.of(topicSubject());
-            case RECORD -> recordName.map(this::qualified);
-            case TOPIC_RECORD -> recordName.map(name -> qualified(baseName + "-" + name));
+    /// The subjects of which one has the schema of a valid record. Empty if that needs a name and it has none.
+    public List<String> subjects(Optional<String> recordName) {
+        return subjects(strategy, recordName).toList();
+    }
+
+    private Stream<String> subjects(Strategy by, Optional<String> recordName) {
+        Stream<String> unqualified = switch (by) {
+            case TOPIC -> names.stream().map(name -> name + "-" + part);
+            case RECORD -> recordName.stream();
+            case TOPIC_RECORD ->
+                recordName.stream().flatMap(record -> names.stream().map(name -> name + "-" + record));
         };
+        return unqualified.map(this::qualified);
     }
 
     /// The subjects in which readers look for a schema, in order. Without validation, a producer can use any strategy.
     public List<String> subjectsToRead(Optional<String> recordName) {
         return Stream.of(strategy, Strategy.TOPIC, Strategy.TOPIC_RECORD, Strategy.RECORD)
-                .flatMap(by -> subject(by, recordName).stream())
+                .flatMap(by -> subjects(by, recordName))
                 .distinct()
                 .toList();
     }
 
+    /// What the subjects that are named after the topic start with.
+    public List<String> prefixes() {
+        return names.stream().map(name -> qualified(name + "-")).toList();
+    }
+
     /// The subject or the context to look up an id in. A subject's alias can lead to a context with ids of its own.
     public String scopeOfIds() {
-        return strategy == Strategy.TOPIC ? topicSubject() : ":" + context + ":";
+        return strategy == Strategy.TOPIC ? topicSubjects().getFirst() : ":" + context + ":";
     }
 
     private String qualified(String name) {

@@ -92,6 +92,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short TRASHED_MIRROR_GAPS = WHOLE_COPIES;
     public static final short LOST_HISTORY = WHOLE_COPIES;
     public static final short UNKNOWN_GROUPS = WHOLE_COPIES;
+    public static final short SUBJECT_BASES = WHOLE_COPIES;
 
     public static final MetadataVersions OF_THIS_RELEASE =
             new MetadataVersions(new Supported(FIRST, WHOLE_COPIES), MetadataVersions::requiredBy);

@@ -2,8 +2,12 @@ package io.chronik.iceberg;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.iceberg.columns.FormerNames;
 import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.state.TableSettings;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.SchemaType;
+import io.chronik.sql.table.MemorySubject;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -11,6 +15,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.iceberg.expressions.Expressions;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,29 @@ class PartitioningTest {
         t.commit("{'at':'1969-12-31T23:59:59.5Z'}", "{'at':'2026-03-01T00:30:00+02:00'}", "{}", "{'at':'infinity'}");
 
         assertThat(partitions()).containsExactlyInAnyOrder(early, late, "null", "");
+    }
+
+    @Test
+    void theSettingFollowsARenamedField() throws InvalidPayloadException {
+        // Given
+        MemorySubject subject = new MemorySubject("t-value");
+        t.topics.useRegistry(subject::respond);
+        t.settings.put(TableSettings.PARTITION_BY, "land");
+        String schema = "{'type':'record','name':'R','fields':[{'type':'string',%s}]}";
+        t.topics.append(
+                "t",
+                0,
+                new SimpleRecord(
+                        1L, subject.encode(SchemaType.AVRO, schema.formatted("'name':'land'"), "{'land':'de'}")));
+        t.round();
+
+        // When
+        String renamed = schema.formatted("'name':'country','aliases':['land']");
+        t.topics.append("t", 0, new SimpleRecord(1L, subject.encode(SchemaType.AVRO, renamed, "{'country':'fr'}")));
+        t.round();
+
+        // Then
+        assertThat(partitions()).containsExactlyInAnyOrder("de", "fr");
     }
 
     @ParameterizedTest
@@ -119,7 +147,7 @@ class PartitioningTest {
         }
 
         assertThat(partitions()).containsExactlyInAnyOrder("", "1", "a", "1", "");
-        assertThat(Partitioning.of(wrong, t.version().state().decoding().columns())
+        assertThat(Partitioning.of(wrong, t.version().state().decoding().columns(), FormerNames.NONE)
                         .problems())
                 .hasSize(3);
     }

@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableSettings;
+import io.chronik.iceberg.state.TableStopped;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryResponse;
@@ -212,6 +213,30 @@ class SchemaChangesTest {
         commitRecord(renamed, "{'y':4}");
 
         assertThat(t.rows("y")).containsExactly("1", "2", "3", "4");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTableStopsWhileAnIdMeansAnotherSchemaThanInItsRows(boolean getsRecords) throws Exception {
+        // Given
+        String fields = "{'name':'x','type':'long'},{'name':'y','type':'long'}";
+        commitRecord(fields, "{'x':1,'y':2}");
+        if (getsRecords)
+            append(SchemaType.AVRO, "{'type':'record','name':'R','fields':[" + fields + "]}", "{'x':3,'y':4}");
+        MemorySubject swapped = new MemorySubject("t-value");
+        var _ = swapped.encode(
+                SchemaType.AVRO,
+                "{'type':'record','name':'R','fields':[{'name':'y','type':'long'},{'name':'x','type':'long'}]}",
+                "{'x':0,'y':0}");
+
+        // When
+        t.topics.useRegistry(swapped::respond);
+
+        // Then
+        assertThatThrownBy(t::round).isInstanceOf(TableStopped.class).hasMessageContaining("another schema");
+        t.topics.useRegistry(subject::respond);
+        t.round();
+        assertThat(t.rows("x")).isEqualTo(getsRecords ? List.of("1", "3") : List.of("1"));
     }
 
     private void listVersions(String json) {

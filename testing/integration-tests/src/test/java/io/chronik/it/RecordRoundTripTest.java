@@ -235,8 +235,7 @@ class RecordRoundTripTest {
             succeed("produce wrong --schema -k key -f " + row + " -p " + partition);
         register("wrong-value", avro.formatted("\"name\":\"email\",\"aliases\":[\"mail\"]"));
 
-        assertThat(fail("topic copy wrong wrong-a --drop-field email")).contains("under another path");
-        succeed("topic copy wrong wrong-a --drop-field email --drop-field mail");
+        succeed("topic copy wrong wrong-a --drop-field email");
         assertThat(fail("topic copy wrong wrong-a --append")).contains("a copy with other options");
         assertThat(fail("topic copy wrong wrong-b -g wrong-app")).contains("offsets that no copy has written");
         assertThat(fail("topic copy wrong wrong-wider")).contains("--repartition");

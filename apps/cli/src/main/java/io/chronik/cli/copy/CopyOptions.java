@@ -70,6 +70,10 @@ final class CopyOptions {
         return repartition;
     }
 
+    boolean isRaw() {
+        return raw;
+    }
+
     RecordChanges changes(RegistryClient registry) {
         return new RecordChanges(filter(), fields, headers, registry, raw);
     }

@@ -1,11 +1,13 @@
 package io.chronik.cli.copy;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 
 import io.chronik.admin.record.Filter;
 import io.chronik.admin.record.FilterHint;
 import io.chronik.admin.record.FilterMatcher;
 import io.chronik.admin.schema.Decoded;
+import io.chronik.admin.schema.FieldRenames;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RecordEncoders;
 import io.chronik.admin.schema.RecordPart;
@@ -102,13 +104,21 @@ final class RecordChanges {
             Decoded decoded = decoder.decode(record.topic(), RecordPart.VALUE, id, ByteBuffer.wrap(value));
             Optional<UsedSchema> schema =
                     decoded instanceof Decoded.AsJson json ? Optional.of(json.schema()) : Optional.empty();
-            FieldDropper.Result result = fields.drop(
-                    switch (decoded) {
-                        case Decoded.AsJson json -> json.json();
-                        case Decoded.Plain _, Decoded.Typed _ -> text(value);
-                        case Decoded.Undecodable(String reason) -> throw new Failure("it cannot be decoded: " + reason);
-                    });
-            result.found().forEach(path -> dropCounts.merge(path, 1L, Long::sum));
+            FieldRenames renames = schema.isPresent() ? renamesOf(record, value) : FieldRenames.NONE;
+            Map<String, String> given = new HashMap<>();
+            for (String path : fields.paths()) {
+                given.put(path, path);
+                schema.flatMap(used -> renames.pathIn(used, path)).ifPresent(own -> given.putIfAbsent(own, path));
+            }
+            FieldDropper.Result result = new FieldDropper(given.keySet())
+                    .drop(
+                            switch (decoded) {
+                                case Decoded.AsJson json -> json.json();
+                                case Decoded.Plain _, Decoded.Typed _ -> text(value);
+                                case Decoded.Undecodable(String reason) ->
+                                    throw new Failure("it cannot be decoded: " + reason);
+                            });
+            result.found().forEach(path -> dropCounts.merge(requireNonNull(given.get(path)), 1L, Long::sum));
             // Protobuf keeps fields that its schema lacks, which encoding it again leaves out.
             byte[] copy = result.found().isEmpty()
                             && schema.filter(used -> used.type() == SchemaType.PROTOBUF)
@@ -122,6 +132,18 @@ final class RecordChanges {
         } catch (Failure e) {
             throw failure(record, e);
         }
+    }
+
+    private FieldRenames renamesOf(ConsumerRecord<byte[], byte[]> record, byte[] value) {
+        return switch (decoder.typed(
+                record.topic(), RecordPart.VALUE, idOf(record, RecordPart.VALUE), ByteBuffer.wrap(value))) {
+            case Decoded.Typed typed ->
+                typed.basis()
+                        .map(basis -> decoder.renames(record.topic(), RecordPart.VALUE, basis))
+                        .orElse(FieldRenames.NONE);
+            case Decoded.Undecodable(String reason) when decoder.isRegistryUnavailable() -> throw new Failure(reason);
+            case Decoded.Undecodable _, Decoded.AsJson _, Decoded.Plain _ -> FieldRenames.NONE;
+        };
     }
 
     /// Filters and SQL read a record with the latest schema, or without its envelope, and may so still find a dropped
@@ -141,12 +163,12 @@ final class RecordChanges {
                     + " under another path; drop that too, as `chronik consume` shows it");
     }
 
-    private static @Nullable ByteBuffer idOf(ConsumerRecord<byte[], byte[]> record, RecordPart part) {
+    static @Nullable ByteBuffer idOf(ConsumerRecord<byte[], byte[]> record, RecordPart part) {
         Header id = record.headers().lastHeader(part.header());
         return id == null || id.value() == null ? null : ByteBuffer.wrap(id.value());
     }
 
-    private static Failure failure(ConsumerRecord<byte[], byte[]> record, Failure cause) {
+    static Failure failure(ConsumerRecord<byte[], byte[]> record, Failure cause) {
         return new Failure(
                 "the record at offset " + record.offset() + " of " + record.topic() + "-" + record.partition()
                         + " cannot be copied: " + cause.getMessage(),

@@ -4,6 +4,7 @@ import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.admin.group.PartitionsArgument;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.base.SchemaBinding;
 import io.chronik.commands.client.ClientCommand;
 import io.chronik.commands.client.Converters;
 import io.chronik.commands.output.Counted;
@@ -37,6 +38,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
@@ -158,7 +160,9 @@ public final class TopicCopy extends ClientCommand {
                     connection.timeoutMs(),
                     loss -> onLoss(admin, from, loss));
             RecordChanges changes = options.changes(new RegistryClient(registry::send));
+            var schemas = new CopiedSchemas(new RegistryClient(registry::send), source, target);
             Consumer<ConsumerRecord<byte[], byte[]>> sender = sender(
+                    options.isRaw() || (dryRun && into.isNew) ? _ -> {} : schemas::check,
                     CopyTarget.of(admin, target, into.partitionCount, output::warn),
                     new Placement(
                             from.partitions().size(),
@@ -169,9 +173,14 @@ public final class TopicCopy extends ClientCommand {
                     producer);
             do {
                 if (producer != null) producer.beginTransaction();
-                for (long startNs = System.nanoTime();
-                        !reader.isDone() && System.nanoTime() - startNs < TRANSACTION_NS; )
-                    reader.poll().forEach(sender);
+                try {
+                    for (long startNs = System.nanoTime();
+                            !reader.isDone() && System.nanoTime() - startNs < TRANSACTION_NS; )
+                        reader.poll().forEach(sender);
+                } catch (Failure e) {
+                    if (producer != null) abort(producer, e);
+                    throw e;
+                }
                 if (producer == null) continue;
                 requireSameTopic(admin, from);
                 producer.sendOffsetsToTransaction(progress.commitOf(reader.positions()), consumer.groupMetadata());
@@ -188,6 +197,15 @@ public final class TopicCopy extends ClientCommand {
             throw new Failure(AdminResults.reason(cause) + advice, e);
         } finally {
             consumer.close(CloseOptions.timeout(Duration.ZERO));
+        }
+    }
+
+    /// Closing a producer whose transaction has no records would wait for the request timeout.
+    private static void abort(Producer<byte[], byte[]> producer, Failure cause) {
+        try {
+            producer.abortTransaction();
+        } catch (KafkaException e) {
+            cause.addSuppressed(e);
         }
     }
 
@@ -235,6 +253,7 @@ public final class TopicCopy extends ClientCommand {
     }
 
     private Consumer<ConsumerRecord<byte[], byte[]>> sender(
+            Consumer<ConsumerRecord<byte[], byte[]>> schemaCheck,
             CopyTarget checks,
             Placement placement,
             RecordChanges changes,
@@ -244,6 +263,7 @@ public final class TopicCopy extends ClientCommand {
                 skipped++;
                 return;
             }
+            schemaCheck.accept(record);
             var copy = new ProducerRecord<>(
                     target,
                     placement.partitionOf(record),
@@ -268,7 +288,29 @@ public final class TopicCopy extends ClientCommand {
                     existing.get().topicId(), existing.get().partitions().size(), false);
         Map<String, String> configs = new HashMap<>(Topics.settingsOf(admin, source));
         configs.keySet().retainAll(INHERITED);
+        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties())) {
+            configs.putAll(new CopiedSchemas(new RegistryClient(registry::send), source, target).settingsOfTarget());
+        } catch (Failure e) {
+            if (!options.isRaw())
+                throw new Failure(
+                        "cannot look up the schemas of " + source + ": " + e.getMessage()
+                                + " (--raw copies without them)",
+                        e);
+        }
         int count = from.partitions().size();
+        try {
+            return createTarget(admin, count, configs);
+        } catch (Failure e) {
+            String base = configs.remove(SchemaBinding.BASE_NAME);
+            if (base == null || !(e.getCause() instanceof InvalidConfigurationException)) throw e;
+            Target created = createTarget(admin, count, configs);
+            output.warn("fields that the schemas of " + source + " have renamed keep their old names in " + target
+                    + " until you finalize the cluster's upgrade and set " + SchemaBinding.BASE_NAME + "=" + base);
+            return created;
+        }
+    }
+
+    private Target createTarget(Admin admin, int count, Map<String, String> configs) {
         var topic = new NewTopic(target, Optional.of(count), Optional.empty()).configs(configs);
         var created = admin.createTopics(List.of(topic), new CreateTopicsOptions().validateOnly(dryRun));
         return new Target(AdminResults.await(created.topicId(target)), count, true);

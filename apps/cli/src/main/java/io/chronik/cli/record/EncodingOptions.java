@@ -19,7 +19,8 @@ import picocli.CommandLine.Option;
 final class EncodingOptions {
     @Option(
             names = {"--schema", "--value-schema"},
-            description = "Read values as JSON, and encode them with the latest schema of the subject TOPIC-value.")
+            description =
+                    "Read values as JSON, and encode them with the latest schema of the subject TOPIC-value, in the topic's context.")
     private boolean valueSchema;
 
     @Option(
@@ -43,7 +44,8 @@ final class EncodingOptions {
 
     @Option(
             names = "--key-schema",
-            description = "Read keys as JSON, and encode them with the latest schema of the subject TOPIC-key.")
+            description =
+                    "Read keys as JSON, and encode them with the latest schema of the subject TOPIC-key, in the topic's context.")
     private boolean keySchema;
 
     @Option(names = "--key-subject", paramLabel = "SUBJECT", description = "Like --key-schema, with this subject.")
@@ -88,7 +90,7 @@ final class EncodingOptions {
     }
 
     private static String subject(BoundSubjects bound, RecordPart part, @Nullable String named) {
-        return named != null ? named : bound.binding(part).topicSubject();
+        return named != null ? named : bound.subject(part);
     }
 
     private static RecordEncoder encoder(

@@ -264,7 +264,7 @@ public final class ProduceCommand extends ConnectedCommand {
             throws IOException {
         try (Admin admin = connection.admin();
                 RegistryConnection registry = new RegistryConnection(connection.clientProperties())) {
-            var encoders = new RecordEncoders(new RegistryClient(registry::send));
+            var encoders = new RecordEncoders(new RegistryClient(registry::send), topic);
             boolean keepsPartition = partition == null && !repartition;
             OptionalInt highest;
             try {

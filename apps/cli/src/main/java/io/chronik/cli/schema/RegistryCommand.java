@@ -44,7 +44,8 @@ abstract class RegistryCommand extends ConnectedCommand {
         if (client.subjects(true).contains(subject))
             return new Failure("subject " + subject + " is soft-deleted; see `chronik schema list --deleted`", failure);
         List<String> subjects = client.subjects(false);
-        String ofTopic = SchemaBinding.ofValues(subject, Map.of()).topicSubject();
+        String ofTopic =
+                SchemaBinding.ofValues(subject, Map.of()).topicSubjects().getFirst();
         String suggestion =
                 subjects.contains(ofTopic) ? "; did you mean " + ofTopic + "?" : DidYouMean.among(subjects, subject);
         return new Failure("subject " + subject + " does not exist" + suggestion, failure);

@@ -99,8 +99,7 @@ final class DemoSchemas {
     }
 
     private RecordEncoder register(String topic, SchemaType type, String text) {
-        String subject =
-                new BoundSubjects(client, topic).binding(RecordPart.VALUE).topicSubject();
+        String subject = new BoundSubjects(client, topic).subject(RecordPart.VALUE);
         SchemaVersion version = client.register(subject, SchemaDefinition.of(type, text, List.of()), false);
         return RecordEncoder.of(client, subject, Integer.toString(version.version()), Optional.empty());
     }

@@ -11,6 +11,7 @@ import io.chronik.admin.record.FoundRecord;
 import io.chronik.admin.record.NewRecord;
 import io.chronik.admin.record.PartitionSource;
 import io.chronik.admin.record.Search;
+import io.chronik.admin.schema.RecordEncoders;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
@@ -268,7 +269,12 @@ public final class RecordRoutes {
         JsonObject sent = wasRead ? ReadRecord.unwrapped(call.parameters()) : call.parameters();
         long timestampMs = (wasRead ? Optional.<Long>empty() : sent.number("timestamp", 0, Long.MAX_VALUE))
                 .orElseGet(System::currentTimeMillis);
-        NewRecord requested = NewRecord.of(sent, timestampMs, new RegistryClient(clients.registry(call)));
+        NewRecord requested = NewRecord.of(
+                sent,
+                timestampMs,
+                new RecordEncoders(
+                        new RegistryClient(clients.registry(call)),
+                        call.parameters().text(TOPIC.name())));
         TopicAccess topic = TopicAccess.of(clients, call);
         ByteBuffer key = requested.record().key();
         int hash = key == null ? ThreadLocalRandom.current().nextInt() : Utils.murmur2(Utils.toArray(key));

@@ -2,8 +2,12 @@ package io.chronik.console.schemas;
 
 import static io.chronik.http.AccessLevel.READ;
 
+import io.chronik.admin.schema.BoundSubjects;
+import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.RegistryQueries;
+import io.chronik.base.SchemaBinding;
 import io.chronik.console.client.ClientPool;
 import io.chronik.http.Call;
 import io.chronik.http.Parameter;
@@ -44,11 +48,14 @@ public record SchemaUsageRoutes(ClientPool clients) {
     private List<SchemaUsage> list(Call call) {
         List<String> ids = List.of(call.parameters().text("ids").split(",", -1));
         if (ids.size() > MAX_IDS) throw new Failure("ids has more than " + MAX_IDS + " elements");
-        String prefix = call.parameters().find("topic").orElse("") + "-";
+        String topic = call.parameters().find("topic").orElse("");
+        SchemaBinding binding =
+                new BoundSubjects(new RegistryClient(clients.registry(call)), topic).binding(RecordPart.VALUE);
         RegistryQueries queries = new RegistryQueries(clients.registry(call));
         return ids.stream()
-                .flatMap(id -> visible(queries, parse(id), prefix + "value").stream()
-                        .sorted(Comparator.comparing(usage -> !usage.subject().startsWith(prefix)))
+                .flatMap(id -> visible(queries, parse(id), binding.scopeOfIds()).stream()
+                        .sorted(Comparator.comparing(
+                                usage -> binding.prefixes().stream().noneMatch(usage.subject()::startsWith)))
                         .limit(MAX_USAGES_PER_ID)
                         .map(usage -> new SchemaUsage(id, usage.subject(), usage.version())))
                 .toList();

@@ -5,9 +5,11 @@ import static io.chronik.http.AccessLevel.READ;
 import static io.chronik.http.AccessLevel.WRITE;
 
 import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.BoundSubjects;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.RegistryQueries;
+import io.chronik.base.SchemaBinding;
 import io.chronik.console.api.NamePage;
 import io.chronik.console.api.Sorting;
 import io.chronik.console.api.TopicRoutes;
@@ -16,11 +18,13 @@ import io.chronik.http.Call;
 import io.chronik.http.Parameter;
 import io.chronik.http.Route;
 import io.chronik.protocol.Failure;
-import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// Listing, describing and deleting subjects.
 public record SubjectRoutes(ClientPool clients) {
@@ -54,7 +58,7 @@ public record SubjectRoutes(ClientPool clients) {
                 Route.get("/v1/topics/{topic}/subjects", READ, "Lists up to 20 subjects that are named after a topic.")
                         .with(
                                 TopicRoutes.TOPIC,
-                                Parameter.text("context", "A context such as `.staging`. Default: `.`."))
+                                Parameter.text("context", "A context such as `.staging`. Default: the topic's."))
                         .jsonArray(SubjectRow.class, this::ofTopic),
                 Route.get("/v1/subjects/{subject}", READ, "Returns the version numbers of a subject.")
                         .with(SUBJECT)
@@ -111,24 +115,27 @@ public record SubjectRoutes(ClientPool clients) {
 
     /// `TOPIC-key`, `TOPIC-value` and `TOPIC-RECORD`. With a further hyphen, the subject is another topic's.
     private List<SubjectRow> ofTopic(Call call) {
-        String context = call.parameters().find("context").orElse(".");
-        String prefix = (context.equals(".") ? "" : ":" + context + ":")
-                + call.parameters().text(TopicRoutes.TOPIC.name()) + "-";
         RegistryClient registry = registry(call);
-        return new RegistryQueries(clients.registry(call))
-                .subjects(prefix, false).stream()
-                        .filter(subject -> subject.startsWith(prefix))
-                        .filter(subject -> subject.indexOf('-', prefix.length()) < 0)
-                        .sorted(usualFirst(prefix))
-                        .limit(MAX_SUBJECTS_OF_TOPIC)
-                        .map(subject -> row(registry, subject, false))
-                        .toList();
-    }
-
-    private static Comparator<String> usualFirst(String prefix) {
-        Set<String> usual = Set.of(prefix + "key", prefix + "value");
-        return Comparator.comparing((String subject) -> !usual.contains(subject))
-                .thenComparing(subject -> subject);
+        String topic = call.parameters().text(TopicRoutes.TOPIC.name());
+        Map<String, String> settings = new HashMap<>(new BoundSubjects(registry, topic).settings());
+        call.parameters().find("context").ifPresent(context -> settings.put(SchemaBinding.CONTEXT, context));
+        SchemaBinding values = SchemaBinding.ofValues(topic, settings);
+        RegistryQueries queries = new RegistryQueries(clients.registry(call));
+        List<String> listed = values.prefixes().stream()
+                .flatMap(prefix -> queries.subjects(prefix, false).stream()
+                        .filter(subject -> subject.startsWith(prefix) && subject.indexOf('-', prefix.length()) < 0)
+                        .sorted())
+                .toList();
+        // An alias is not listed, because it has no versions of its own.
+        Stream<String> usual = Stream.of(SchemaBinding.ofKeys(topic, settings), values)
+                .flatMap(binding -> binding.topicSubjects().stream())
+                .filter(subject -> listed.contains(subject)
+                        || row(registry, subject, false).latest().isPresent());
+        return Stream.concat(usual, listed.stream())
+                .distinct()
+                .limit(MAX_SUBJECTS_OF_TOPIC)
+                .map(subject -> row(registry, subject, false))
+                .toList();
     }
 
     private static SubjectRow row(RegistryClient registry, String subject, boolean deleted) {

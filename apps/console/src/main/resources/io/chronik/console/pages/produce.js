@@ -85,10 +85,10 @@ const SchemaFields = view(({ part, title, values, field }) => {
 
 const Editor = view(({ name, like, subjects }) => {
   // A new record starts with the topic's subjects, if it has them.
-  const schemaOf = (part) => ({
-    [`${part}Subject`]: `${name}-${part}`,
-    ...(!like && subjects.some(({ subject }) => subject === `${name}-${part}`) && { [`${part}Encoding`]: "subject" }),
-  });
+  const schemaOf = (part) => {
+    const own = subjects.find(({ subject }) => subject.endsWith(`-${part}`))?.subject;
+    return { [`${part}Subject`]: own ?? `${name}-${part}`, ...(!like && own && { [`${part}Encoding`]: "subject" }) };
+  };
   const [values, field, set] = useFields(() => ({
     ...editable("key", like?.key, /[\r\n]/),
     ...editable("value", like?.value, /\r/),

@@ -2,7 +2,7 @@
 import { pathOf, useData } from "../api.js";
 import { bytes, count, oneLine, perSecond } from "../format.js";
 import { byteRated, counted, Facts, rated, sized, Soft, Toned } from "../parts.js";
-import { href, withQuery } from "../place.js";
+import { href } from "../place.js";
 import { tags, useRef } from "../view.js";
 import { FORMATS, SubjectLink } from "./schema-links.js";
 import { RemoteSize } from "./storage-parts.js";
@@ -16,9 +16,7 @@ export function useTopicSchemas(name, topic) {
   const mayDescribe = topic?.may?.includes("DESCRIBE_CONFIGS") ?? Boolean(topic);
   const configs = useData(mayDescribe ? pathOf("topic", name, "/configs") : null).data;
   const settings = configs && Object.fromEntries(configs.map(({ key, value }) => [key, value]));
-  const context = settings?.["chronik.schema.validation.context"];
-  const path = withQuery(pathOf("topic", name, "/subjects"), { context: context === "." ? null : context });
-  const { data, error } = useData(topic && path, { once: true });
+  const { data, error } = useData(topic && pathOf("topic", name, "/subjects"), { once: true });
   const known = useRef();
   known.current = data ?? (error ? [] : known.current);
   return { settings, subjects: known.current, error };
@@ -34,14 +32,16 @@ function Size({ data, error }, { partitions }) {
   ];
 }
 
-function Subjects(name, { subjects, error }, session) {
+function Subjects(name, { settings, subjects, error }, session) {
   if (error) return Toned("soft", oneLine(error.message));
   if (!subjects) return "–";
   if (subjects.length > 0)
     return subjects.map(({ subject, latest }) =>
       div(SubjectLink({ subject }), latest && Toned("soft", ` ${FORMATS[latest.schemaType]} v${latest.version}`)),
     );
-  const register = a({ href: href(["schemas"], { do: "register", on: `${name}-value` }) }, "register one");
+  const context = settings?.["chronik.schema.validation.context"]?.replace(/^\./, "");
+  const on = `${context ? `:.${context}:` : ""}${name}-value`;
+  const register = a({ href: href(["schemas"], { do: "register", on }) }, "register one");
   return span({ class: "soft" }, "none", !session.readOnly && ["; ", register]);
 }
 

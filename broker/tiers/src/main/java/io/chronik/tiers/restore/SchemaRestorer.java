@@ -3,7 +3,6 @@ package io.chronik.tiers.restore;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaTopicFormat;
-import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.admin.schema.migration.Importer;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
@@ -28,12 +27,17 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 
 /// Brings a restored topic's schemas from its backup into this cluster's registry. Blocks.
-record SchemaRestorer(InternalClient client, CopyReader reader) {
+///
+/// @param allowsBaseName whether every node knows the setting that keeps a renamed topic's subjects
+record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBaseName) {
     /// Returns `topic` with the settings and notes that follow. A registry that fails does not keep the records away.
     TopicPlan restore(TopicPlan topic, RestoreSource source, boolean dryRun) {
         try {
-            List<SchemaVersion> versions = versionsIn(source);
-            return versions.isEmpty() ? topic : register(topic, versions, dryRun);
+            Map<ByteBuffer, ByteBuffer> state = registryIn(source);
+            if (state.isEmpty()) return topic;
+            SchemaTopicFormat format = RestoreRepair.format(SchemaTopicFormat.class);
+            var backup = new SchemaPlanner.Backup(format.versions(state), format.aliases(state));
+            return backup.versions().isEmpty() ? topic : register(topic, backup, dryRun);
         } catch (StoreFailure | Failure e) {
             return topic.with(
                     Map.of(),
@@ -43,11 +47,11 @@ record SchemaRestorer(InternalClient client, CopyReader reader) {
         }
     }
 
-    private TopicPlan register(TopicPlan topic, List<SchemaVersion> versions, boolean dryRun) {
+    private TopicPlan register(TopicPlan topic, SchemaPlanner.Backup backup, boolean dryRun) {
         try (RegistryConnection connection = new RegistryConnection(client.clientProperties(Impersonation.OF_NODE))) {
             RegistryClient registry = new RegistryClient(connection::send);
             RegistrySnapshot existing = RegistrySnapshot.read(registry);
-            SchemaPlanner.Plan plan = new SchemaPlanner(topic, versions, existing).plan();
+            SchemaPlanner.Plan plan = new SchemaPlanner(topic, backup, existing, allowsBaseName).plan();
             ImportPlan result = dryRun ? plan.imports() : Importer.apply(plan.imports(), registry, existing);
             if (!result.conflicts().isEmpty())
                 throw new Failure(result.conflicts().getFirst().subject() + ": "
@@ -56,9 +60,9 @@ record SchemaRestorer(InternalClient client, CopyReader reader) {
         }
     }
 
-    private List<SchemaVersion> versionsIn(RestoreSource source) {
+    private Map<ByteBuffer, ByteBuffer> registryIn(RestoreSource source) {
         Optional<TopicImage> schemas = source.point().image().topic(InternalTopics.SCHEMAS);
-        if (schemas.isEmpty()) return List.of();
+        if (schemas.isEmpty()) return Map.of();
         RemoteLog log = source.remoteLog(schemas.get().id(), 0);
         Map<ByteBuffer, ByteBuffer> state = new HashMap<>();
         reader.read(reader.segments(log, log.startOffset()), log.startOffset(), (batches, _) -> {
@@ -68,7 +72,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader) {
             }
             return true;
         });
-        return RestoreRepair.format(SchemaTopicFormat.class).versions(state);
+        return state;
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {

@@ -12,6 +12,7 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
+import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.TopicOrigin;
@@ -146,7 +147,11 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
                     planned,
                     cluster.nodeId(),
                     cluster.replicas().space().relief().usageBefore(SpaceUse.QUARANTINE));
-        TopicPlan plan = new SchemaRestorer(cluster.client(), new CopyReader(stores)).restore(planned, source, dryRun);
+        TopicPlan plan = new SchemaRestorer(
+                        cluster.client(),
+                        new CopyReader(stores),
+                        SchemaValidationCheck.allowsBaseName(cluster.metadata().image()))
+                .restore(planned, source, dryRun);
         TopicOrigin origin =
                 RestoreService.DECISION.await(cluster.metadata(), new RestoreService.Creation(plan, dryRun));
         RestoreReport report = new RestoreReport(Optional.empty(), List.of(RestoreReports.topic(plan, origin)));

@@ -5,6 +5,7 @@ import io.chronik.base.SchemaBinding.Strategy;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.internals.Topic;
 
 /// How a topic's records are validated against the schema registry. The registry's module declares these settings
 /// and acts on them. They are resolved here, because the controller must reject contradictory ones.
@@ -55,7 +56,10 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects) {
                 .or(() -> find(own, SchemaBinding.CONTEXT)
                         .filter(context -> context.contains(":"))
                         .map(_ -> "Invalid value for " + SchemaBinding.CONTEXT
-                                + ": write the name without colons, as in .staging"));
+                                + ": write the name without colons, as in .staging"))
+                .or(() -> find(own, SchemaBinding.BASE_NAME)
+                        .filter(name -> !name.isEmpty() && !Topic.isValid(name))
+                        .map(_ -> "Invalid value for " + SchemaBinding.BASE_NAME + ": write the name of a topic"));
     }
 
     /// The settings of keys or of values, each under Chronik's name and Confluent's.

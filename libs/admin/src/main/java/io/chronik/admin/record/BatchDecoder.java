@@ -268,7 +268,8 @@ public class BatchDecoder {
                 valueLength < 0 ? null : new ByteRange(array(), valueStart, valueStart + valueLength),
                 new ByteRange(array(), headersStart, position),
                 null,
-                null);
+                null,
+                RecordView.SAME_PATHS);
     }
 
     /// The current record, without a reference to the other records of its piece.

@@ -1,5 +1,6 @@
 package io.chronik.admin.record;
 
+import io.chronik.admin.schema.RecordPart;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +85,16 @@ sealed interface Condition {
     record Field(Part part, JsonField field) implements Condition {
         @Override
         public boolean holdsFor(RecordView record) {
-            return field.holdsIn(textOf(record));
+            return field.holdsIn(textOf(record)) || holdsByPresentName(record);
+        }
+
+        /// The filter may have a name that the field had before the record's own schema.
+        private boolean holdsByPresentName(RecordView record) {
+            ByteRange typed = part.typedOf(record);
+            if (typed == null) return false;
+            String path = field.path();
+            String present = record.presentPaths().apply(part == Part.KEY ? RecordPart.KEY : RecordPart.VALUE, path);
+            return !present.equals(path) && field.at(present).holdsIn(typed);
         }
 
         /// The typed form decides. The name that a renamed field has in the record's own schema works too.

@@ -19,8 +19,10 @@ public record Decoding(RecordDecoder decoder, String topic) {
 
     /// The record as filters see it, with JSON in place of the parts that have a schema, and with their typed forms.
     RecordView readable(RecordView record) {
-        ByteRange typedKey = jsonOf(decode(record, RecordPart.KEY, true), null);
-        ByteRange typedValue = jsonOf(decode(record, RecordPart.VALUE, true), null);
+        Decoded keyForm = decode(record, RecordPart.KEY, true);
+        Decoded valueForm = decode(record, RecordPart.VALUE, true);
+        ByteRange typedKey = jsonOf(keyForm, null);
+        ByteRange typedValue = jsonOf(valueForm, null);
         Decoded key = decode(record, RecordPart.KEY);
         Decoded value = decode(record, RecordPart.VALUE);
         if (typedKey == null
@@ -33,7 +35,14 @@ public record Decoding(RecordDecoder decoder, String topic) {
                 jsonOf(value, record.value()),
                 record.headers(),
                 typedKey,
-                typedValue);
+                typedValue,
+                (part, path) -> presentPath(part, part == RecordPart.KEY ? keyForm : valueForm, path));
+    }
+
+    private String presentPath(RecordPart part, Decoded form, String path) {
+        return form instanceof Decoded.Typed typed && typed.basis().isPresent()
+                ? decoder.renames(topic, part, typed.basis().get()).present(path)
+                : path;
     }
 
     private static @Nullable ByteRange jsonOf(Decoded decoded, @Nullable ByteRange otherwise) {

@@ -32,6 +32,8 @@ final class JsonField {
     /// A prefilter that is faster than parsing. It holds for all matching bytes, unless they contain escapes.
     private final Predicate<ByteRange> needed;
 
+    private volatile @Nullable JsonField moved;
+
     JsonField(String path, String operator, String text) {
         this.path = List.of(path.split("\\.", -1));
         this.operator = operator;
@@ -44,6 +46,16 @@ final class JsonField {
 
     String path() {
         return String.join(".", path);
+    }
+
+    /// The same condition on another field.
+    JsonField at(String otherPath) {
+        JsonField last = moved;
+        if (last == null || !last.path().equals(otherPath)) {
+            last = new JsonField(otherPath, operator, text);
+            moved = last;
+        }
+        return last;
     }
 
     String operator() {

@@ -3,8 +3,10 @@ package io.chronik.admin.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Objects.requireNonNull;
 
+import io.chronik.admin.schema.RecordPart;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.function.BiFunction;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.utils.Utils;
@@ -16,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param typedKey the [typed form][io.chronik.schemas.TypedReader] of a key that has a schema
 /// @param typedValue the same for the value
+/// @param presentPaths gives the path that a field of the key or the value has in its typed form
 record RecordView(
         long offset,
         long timestamp,
@@ -23,7 +26,10 @@ record RecordView(
         @Nullable ByteRange value,
         ByteRange headers,
         @Nullable ByteRange typedKey,
-        @Nullable ByteRange typedValue) {
+        @Nullable ByteRange typedValue,
+        BiFunction<RecordPart, String, String> presentPaths) {
+    static final BiFunction<RecordPart, String, String> SAME_PATHS = (_, path) -> path;
+
     private static final int MAX_VARINT_BYTES = 5;
 
     @FunctionalInterface
@@ -52,7 +58,8 @@ record RecordView(
                 whole(record.value()),
                 new ByteRange(encoded.array(), 0, encoded.position()),
                 null,
-                null);
+                null,
+                SAME_PATHS);
     }
 
     private static void write(byte @Nullable [] bytes, ByteBuffer out) {

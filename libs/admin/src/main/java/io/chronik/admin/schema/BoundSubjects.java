@@ -28,19 +28,21 @@ public final class BoundSubjects {
         this.topic = topic;
     }
 
+    /// The topic as releases read it that knew no binding.
+    public static BoundSubjects ignoringSettings(RegistryClient client, String topic) {
+        BoundSubjects subjects = new BoundSubjects(client, topic);
+        subjects.settings = Map.of();
+        return subjects;
+    }
+
     RegistryClient client() {
         return client;
     }
 
     public SchemaBinding binding(RecordPart part) {
-        Map<String, String> known = settings;
-        if (known == null) {
-            known = topic.isEmpty() ? Map.of() : client.bindingSettings(topic);
-            settings = known;
-        }
         return switch (part) {
-            case KEY -> SchemaBinding.ofKeys(topic, known);
-            case VALUE -> SchemaBinding.ofValues(topic, known);
+            case KEY -> SchemaBinding.ofKeys(topic, settings());
+            case VALUE -> SchemaBinding.ofValues(topic, settings());
         };
     }
 
@@ -49,6 +51,16 @@ public final class BoundSubjects {
         String scope = topic.isEmpty() ? "" : binding(part).scopeOfIds();
         SchemaDefinition definition = client.schema(id, id instanceof SchemaId.Guid ? target(scope) : scope);
         return client.source(definition.references().isEmpty() ? scope : target(scope), definition);
+    }
+
+    /// Empty if the registry does not have the schema, or does not give it to the user.
+    public Optional<SchemaSource> findSource(RecordPart part, SchemaId id) {
+        try {
+            return Optional.of(source(part, id));
+        } catch (Failure e) {
+            if (RegistryError.isOutage(e)) throw e;
+            return Optional.empty();
+        }
     }
 
     /// Describes an id for which [#source] has got the status 404.
@@ -80,15 +92,36 @@ public final class BoundSubjects {
                 .max(Comparator.comparingInt(RegistryQueries.Usage::version));
     }
 
+    /// The subject that is named after the topic. Of two, it is the first that exists, or else the topic's own.
+    public String subject(RecordPart part) {
+        List<String> subjects = binding(part).topicSubjects();
+        return subjects.size() > 1 && find(subjects.getFirst()).isPresent() ? subjects.getFirst() : subjects.getLast();
+    }
+
+    /// Whether the [#subject] has a version that the user may read.
+    public boolean exists(RecordPart part) {
+        return find(subject(part)).isPresent();
+    }
+
+    /// The topic's settings that its binding follows from.
+    public Map<String, String> settings() {
+        Map<String, String> known = settings;
+        if (known == null) {
+            known = topic.isEmpty() ? Map.of() : client.bindingSettings(topic);
+            settings = known;
+        }
+        return known;
+    }
+
     /// The latest version of the subject that is named after the topic.
     public Optional<SchemaVersion> latest(RecordPart part) {
-        return client.findLatest(binding(part).topicSubject());
+        return client.findLatest(subject(part));
     }
 
     /// Whether a key that starts like the prefix of this schema has it. Keys are often binary numbers, which can look
     /// like a prefix. So a subject for keys must exist, or the schema must be registered under its record's name.
     public boolean isKeySchema(SchemaId id, ParsedSchema schema) {
-        return find(binding(RecordPart.KEY).topicSubject()).isPresent()
+        return exists(RecordPart.KEY)
                 || usage(RecordPart.KEY, id, schema.recordName(List.of())).isPresent();
     }
 

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /// The present names of the fields that the versions of a topic's schemas have had. Settings and flags that name a
@@ -15,9 +16,10 @@ import java.util.stream.Stream;
 public record FieldRenames(List<Version> versions) {
     public static final FieldRenames NONE = new FieldRenames(List.of());
 
+    /// @param ids its id and its GUID
     /// @param type with the version's own names
     /// @param renames see [FormChange#renames]
-    public record Version(DataType type, Map<List<String>, String> renames) {}
+    public record Version(Set<String> ids, DataType type, Map<List<String>, String> renames) {}
 
     /// Whether a schema is known, so that a path without a [#find] result names no field of it.
     public boolean hasSchemas() {
@@ -35,30 +37,46 @@ public record FieldRenames(List<Version> versions) {
     /// The present path of the field that the latest version with this path means. Empty if no version has it.
     public Optional<List<String>> find(List<String> path) {
         return versions.stream()
-                .flatMap(version -> follow(version, version.type, List.of(), path).stream())
+                .flatMap(version -> follow(version, false, version.type, List.of(), path).stream())
                 .findFirst();
     }
 
+    /// The path by which records of this schema have the field that `path` names in any version.
+    public Optional<String> pathIn(UsedSchema schema, String path) {
+        String id = schema.guid().orElseGet(() -> schema.id().orElseThrow().toString());
+        List<String> present = List.of(present(path).split("\\.", -1));
+        return versions.stream()
+                .filter(version -> version.ids.contains(id))
+                .flatMap(version -> follow(version, true, version.type, List.of(), present).stream())
+                .findFirst()
+                .map(names -> String.join(".", names));
+    }
+
+    /// Turns the version's own names into the present ones, or back.
     private static Optional<List<String>> follow(
-            Version version, DataType type, List<String> above, List<String> path) {
+            Version version, boolean isBack, DataType type, List<String> above, List<String> path) {
         if (path.isEmpty()) return Optional.of(List.of());
         String name = path.getFirst();
         List<String> rest = path.subList(1, path.size());
         return switch (type) {
             case DataType.Struct(List<DataType.Member> members) -> {
-                List<String> former = plus(above, name);
-                yield members.stream()
-                        .filter(member -> member.name().equals(name))
-                        .findFirst()
-                        .flatMap(member -> follow(version, member.type(), former, rest))
-                        .map(below -> before(version.renames.getOrDefault(former, name), below));
+                for (DataType.Member member : members) {
+                    List<String> former = plus(above, member.name());
+                    String present = version.renames.getOrDefault(former, member.name());
+                    if (name.equals(isBack ? present : member.name()))
+                        yield follow(version, isBack, member.type(), former, rest)
+                                .map(below -> before(isBack ? member.name() : present, below));
+                }
+                yield Optional.empty();
             }
-            case DataType.ListOf(DataType element) -> follow(version, element, plus(above, FormChange.ELEMENTS), path);
+            case DataType.ListOf(DataType element) ->
+                follow(version, isBack, element, plus(above, FormChange.ELEMENTS), path);
             case DataType.MapOf(DataType value) ->
-                follow(version, value, plus(above, FormChange.ELEMENTS), rest).map(below -> before(name, below));
+                follow(version, isBack, value, plus(above, FormChange.ELEMENTS), rest)
+                        .map(below -> before(name, below));
             case DataType.Union(List<DataType> branches) ->
                 branches.stream()
-                        .flatMap(branch -> follow(version, branch, above, path).stream())
+                        .flatMap(branch -> follow(version, isBack, branch, above, path).stream())
                         .findFirst();
             case DataType.Scalar scalar -> scalar == DataType.Scalar.ANY ? Optional.of(path) : Optional.empty();
             case DataType.Decimal _ -> Optional.empty();

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Finds the versions by which the records of a topic's schema are resolved: those that follow it in its
@@ -32,7 +33,11 @@ public final class LaterVersions {
         public static final Found NONE = new Found(List.of(), Optional.empty(), SchemaLookup.digest(List.of()));
     }
 
-    private record Parsed(int id, Optional<ParsedSchema> schema, String digest) {}
+    private record Parsed(int id, Optional<String> guid, Optional<ParsedSchema> schema, String digest) {
+        Set<String> ids() {
+            return guid.map(text -> Set.of(Integer.toString(id), text)).orElse(Set.of(Integer.toString(id)));
+        }
+    }
 
     private final RegistryClient client;
     private final BoundSubjects subjects;
@@ -75,8 +80,8 @@ public final class LaterVersions {
     /// first message.
     ///
     /// @param others the subjects of the [bases][Basis] of the records, for those that are named after records
-    public FieldRenames renames(Collection<String> others) {
-        String own = subjects.target(subjects.binding(RecordPart.VALUE).topicSubject());
+    public FieldRenames renames(RecordPart part, Collection<String> others) {
+        String own = subjects.target(subjects.subject(part));
         List<FieldRenames.Version> versions = new ArrayList<>();
         for (String subject : Stream.concat(others.stream().sorted(), Stream.of(own))
                 .distinct()
@@ -85,6 +90,7 @@ public final class LaterVersions {
                 version(subject, number)
                         .schema
                         .flatMap(schema -> renames(
+                                version(subject, number),
                                 schema,
                                 like(schema, subject, numbers(subject).stream().filter(n -> n > number))))
                         .ifPresent(versions::add);
@@ -93,10 +99,24 @@ public final class LaterVersions {
         return new FieldRenames(versions);
     }
 
-    private static Optional<FieldRenames.Version> renames(ParsedSchema schema, List<ParsedSchema> later) {
+    /// A digest of the binding, and of the versions in the topic's subjects and in `others`.
+    public String digest(Collection<String> others) {
+        List<String> facts = new ArrayList<>();
+        Set<String> all = new TreeSet<>(others);
+        for (RecordPart part : RecordPart.values()) {
+            facts.add(subjects.binding(part).toString());
+            all.add(subjects.target(subjects.subject(part)));
+        }
+        for (String subject : all) facts.add(subject + listed(subject, true) + numbers(subject));
+        return SchemaLookup.digest(facts);
+    }
+
+    private static Optional<FieldRenames.Version> renames(
+            Parsed version, ParsedSchema schema, List<ParsedSchema> later) {
         try {
             TypedReader alone = schema.typedReader(List.of(), List.of());
             return Optional.of(new FieldRenames.Version(
+                    version.ids(),
                     alone.dataType(),
                     schema.typedReader(List.of(), later).changeSince(alone).renames()));
         } catch (InvalidPayloadException _) {
@@ -192,7 +212,7 @@ public final class LaterVersions {
             SchemaVersion version = client.version(subject, Integer.toString(number), true);
             SchemaSource source = client.source(subject, version.definition());
             // No program can read with an invalid version either.
-            return new Parsed(version.id(), ParsedSchemas.ifValid(source), SchemaLookup.digest(source));
+            return new Parsed(version.id(), version.guid(), ParsedSchemas.ifValid(source), SchemaLookup.digest(source));
         });
     }
 }

@@ -114,10 +114,29 @@ public final class RecordDecoder {
     /// @throws Failure if the registry does not respond
     public FieldRenames renames(String topic, Collection<String> otherSubjects) {
         try {
-            return new LaterVersions(client, topic).renames(otherSubjects);
+            return new LaterVersions(client, topic).renames(RecordPart.VALUE, otherSubjects);
         } catch (Failure e) {
             if (RegistryError.isOutage(e)) throw e;
             return FieldRenames.NONE;
+        }
+    }
+
+    /// The renames in the subject of a record that was decoded on this basis. They are cached like its schema.
+    ///
+    /// @throws Failure if the registry does not respond, and never has for them
+    public FieldRenames renames(String topic, RecordPart part, LaterVersions.Basis basis) {
+        SchemaCache.Tables tables = cache.tables();
+        SchemaCache.Subject key = new SchemaCache.Subject(topic, part, basis);
+        SchemaCache.Renames old = tables.renames.get(key);
+        if (old != null && nowMs.getAsLong() < old.expiresMs()) return old.renames();
+        SchemaCache.View view = view(tables, topic, old == null);
+        try {
+            FieldRenames renames = ask(view, all -> all.renames(part, List.of(basis.subject())), FieldRenames.NONE);
+            tables.renames.put(key, new SchemaCache.Renames(renames, view.expiresMs()), 1);
+            return renames;
+        } catch (Failure | KafkaException outage) {
+            if (old != null) return old.renames();
+            throw outage;
         }
     }
 

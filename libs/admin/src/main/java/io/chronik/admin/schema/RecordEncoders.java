@@ -24,11 +24,20 @@ public final class RecordEncoders {
     private record Choice(String subject, String version, Optional<String> message) {}
 
     private final RegistryClient client;
+    private final Optional<String> target;
     private final Map<Choice, RecordEncoder> bySubject = new HashMap<>();
     private final Map<SchemaCache.Key, ParsedSchema> byId = new HashMap<>();
 
+    /// For records that stay in the topic that they name.
     public RecordEncoders(RegistryClient client) {
         this.client = client;
+        target = Optional.empty();
+    }
+
+    /// For records that go to this topic, in which an id can mean another schema than in their own.
+    public RecordEncoders(RegistryClient client, String target) {
+        this.client = client;
+        this.target = Optional.of(target);
     }
 
     public static boolean namesSchema(JsonObject record, RecordPart part) {
@@ -79,7 +88,8 @@ public final class RecordEncoders {
         String topic = record.find("topic").orElse("");
         ParsedSchema schema = byId.computeIfAbsent(
                 new SchemaCache.Key(topic, part, id),
-                _ -> ParsedSchemas.of(new BoundSubjects(client, topic).source(part, id)));
+                _ -> ParsedSchemas.of(target.flatMap(name -> new BoundSubjects(client, name).findSource(part, id))
+                        .orElseGet(() -> new BoundSubjects(client, topic).source(part, id))));
         List<Integer> path = RegistryJson.integers(used.find("messageIndexes").orElse(""));
         byte[] payload =
                 RecordEncoder.payload(RecordEncoder.codec(schema, path), record.text(part.field()), "schema " + id);

@@ -44,6 +44,10 @@ public final class SchemaCache {
 
     record KeyUse(boolean isKeySchema, SchemaLookup answer, long expiresMs) {}
 
+    record Subject(String topic, RecordPart part, LaterVersions.Basis basis) {}
+
+    record Renames(FieldRenames renames, long expiresMs) {}
+
     /// What the renewals of a topic's entries share. Lock `versions` to use them.
     record View(LaterVersions versions, long expiresMs) {}
 
@@ -63,6 +67,7 @@ public final class SchemaCache {
         private final BoundedCache<Key, Entry> entries = new BoundedCache<>(MAX_CHARS);
         final BoundedCache<Message, Reader> readers = new BoundedCache<>(MAX_READERS);
         final BoundedCache<Message, KeyUse> keyUses = new BoundedCache<>(MAX_ENTRIES);
+        final BoundedCache<Subject, Renames> renames = new BoundedCache<>(MAX_VIEWS);
         final BoundedCache<String, View> views = new BoundedCache<>(MAX_VIEWS);
 
         /// Null if there is none that is valid at this time.

@@ -35,7 +35,12 @@ public record SchemaLookup(Kind kind, RecordPart part, String id, List<Integer> 
     }
 
     public static SchemaLookup found(RecordPart part, SchemaId id, SchemaSource source) {
-        return of(Kind.SCHEMA, part, id, digest(source));
+        return found(part, id, digest(source));
+    }
+
+    /// @param digest the answer of an earlier lookup
+    public static SchemaLookup found(RecordPart part, SchemaId id, String digest) {
+        return of(Kind.SCHEMA, part, id, digest);
     }
 
     /// @param isUnknown the registry does not have the schema, as opposed to not providing it

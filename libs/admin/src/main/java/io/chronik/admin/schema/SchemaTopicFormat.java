@@ -8,4 +8,7 @@ import java.util.Map;
 public interface SchemaTopicFormat {
     /// The versions of all subjects, given the newest value of every key.
     List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state);
+
+    /// The target of each subject that is an alias.
+    Map<String, String> aliases(Map<ByteBuffer, ByteBuffer> state);
 }

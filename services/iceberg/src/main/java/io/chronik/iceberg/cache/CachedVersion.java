@@ -5,6 +5,7 @@ import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.state.LogOrigin;
 import io.chronik.iceberg.state.TableState;
+import io.chronik.schemas.wire.SchemaId;
 import io.chronik.sql.copies.disk.VerifiedFile;
 import io.chronik.sql.copies.plan.LeaderLog;
 import io.chronik.sql.copies.query.IcebergFiles;
@@ -15,6 +16,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -81,7 +83,19 @@ record CachedVersion(TableState state, List<OffsetRange> ranges, List<LocalFile>
                 needed,
                 columns(),
                 List.copyOf(schemas),
-                state.decoding().bases());
+                state.decoding().bases(),
+                Optional.of(digestsOf(schemas)));
+    }
+
+    private Map<Integer, String> digestsOf(Set<IcebergUse.WriterSchema> schemas) {
+        Map<Integer, String> digests = new TreeMap<>();
+        for (IcebergUse.WriterSchema schema : schemas)
+            state.decoding()
+                    .columns()
+                    .origins()
+                    .flatMap(origins -> origins.digestOf(new SchemaId.Id(schema.id())))
+                    .ifPresent(digest -> digests.put(schema.id(), digest));
+        return digests;
     }
 
     private List<IcebergFiles.FieldColumn> columns() {

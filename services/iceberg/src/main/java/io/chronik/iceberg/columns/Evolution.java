@@ -41,8 +41,10 @@ public final class Evolution {
     private final Widening widening;
     private final Set<String> newColumns = new HashSet<>();
     private final Set<String> formats = new HashSet<>();
+    private final Map<String, String> digests = new HashMap<>();
     /// How often each notation has occurred, by [Origins#keyOf].
     private final Map<String, Map<String, Long>> notations = new HashMap<>();
+    private boolean hasOtherSchema;
     private boolean takesWideRecord;
     private long room;
 
@@ -58,8 +60,19 @@ public final class Evolution {
         return newColumns.contains(name) || indexes.containsKey(Optional.of(name));
     }
 
-    public synchronized void addFormat(String format) {
+    /// @param digest of its schema, if it has one
+    public synchronized void addFormat(String format, Optional<String> digest) {
         formats.add(format);
+        Optional<String> recorded =
+                Origins.schemaIdIn(format).flatMap(id -> columns.origins().flatMap(known -> known.digestOf(id)));
+        hasOtherSchema |= recorded.isPresent() && !recorded.equals(digest);
+        if (columns.origins().filter(known -> !known.formats().contains(format)).isPresent())
+            Origins.schemaIdIn(format).ifPresent(id -> digest.ifPresent(text -> digests.put(Origins.keyOf(id), text)));
+    }
+
+    /// Whether an id has meant another schema than in the table's rows.
+    public synchronized boolean hasOtherSchema() {
+        return hasOtherSchema;
     }
 
     /// For a field that has none yet. It gets the most frequent one.
@@ -130,7 +143,7 @@ public final class Evolution {
     }
 
     private Columns result(List<Field> fields) {
-        Map<String, String> usual = new HashMap<>();
+        Map<String, String> usual = new HashMap<>(digests);
         notations.forEach((key, counts) -> usual.put(
                 key,
                 Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey()));

@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// The renames that a table has followed. A restore can lose the schema versions that declared them. Pure.
@@ -28,6 +29,17 @@ public record FormerNames(Map<String, Set<String>> byName) {
             next.put(name, names);
         });
         return new FormerNames(next);
+    }
+
+    /// Whether these names, joined by dots, lead along `path`. Each can be a column's name, or a former one.
+    boolean name(List<Field> path, String names) {
+        String[] parts = names.split("\\.", -1);
+        return parts.length == path.size()
+                && IntStream.range(0, parts.length)
+                        .allMatch(i -> Stream.concat(
+                                        Stream.of(path.get(i).label()),
+                                        of(path.get(i).name()).stream())
+                                .anyMatch(parts[i]::equalsIgnoreCase));
     }
 
     /// Gives fields their former names back.

@@ -14,13 +14,23 @@ import java.util.stream.Collectors;
 ///
 /// @param formats the values that the column `_format` has had
 /// @param notations by [#keyOf], how JSON records without a raw value have written a field's times, or that
-///     its numbers are [settled][#isSettled]. Earlier releases read a notation only for a time.
+///     its numbers are [settled][#isSettled]. Also the [#digestOf] each schema. Earlier releases read a notation
+///     only for a time.
 public record Origins(Set<String> formats, Map<String, String> notations) {
     static final Origins NONE = new Origins(Set.of(), Map.of());
     private static final String SETTLED = "settled";
 
     public Optional<String> notationOf(Field field) {
         return Optional.ofNullable(notations.get(keyOf(field)));
+    }
+
+    /// Which schema the id meant when the table first had it. Empty if that was in an earlier release.
+    public Optional<String> digestOf(SchemaId id) {
+        return Optional.ofNullable(notations.get(keyOf(id)));
+    }
+
+    static String keyOf(SchemaId id) {
+        return "schema " + id;
     }
 
     /// Whether a wider type of number has been tried, and could not hold the field's rows.

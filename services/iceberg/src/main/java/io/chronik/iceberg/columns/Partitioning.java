@@ -15,7 +15,7 @@ public record Partitioning(List<PartitionTerm> terms, List<String> problems) {
     private static final Pattern BY_TIME = Pattern.compile("(?i)(year|month|day|hour)s?\\s*(?:\\(\\s*(.+?)\\s*\\))");
 
     /// @param setting such as `day(_timestamp), customer.country`
-    public static Partitioning of(String setting, Columns columns) {
+    public static Partitioning of(String setting, Columns columns, FormerNames renames) {
         List<PartitionTerm> terms = new ArrayList<>();
         List<String> problems = new ArrayList<>();
         for (String part : setting.strip().split("\\s*,\\s*(?![^(]*\\))", -1)) {
@@ -28,8 +28,11 @@ public record Partitioning(List<PartitionTerm> terms, List<String> problems) {
                             .map(Field::label)
                             .collect(Collectors.joining("."))
                             .equalsIgnoreCase(name))
-                    .map(path -> PartitionTerm.of(transform, path.getLast()))
-                    .findFirst();
+                    .findFirst()
+                    .or(() -> PartitionTerm.paths(columns.all())
+                            .filter(path -> renames.name(path, name))
+                            .findFirst())
+                    .map(path -> PartitionTerm.of(transform, path.getLast()));
             String start = "The table is not partitioned by " + part + ", because ";
             if (term.isEmpty())
                 problems.add(start

@@ -53,7 +53,7 @@ record AppendWriter(
 
         Decoding assumed = known().columns().stored().isEmpty() ? survey(parts, true) : known();
         if (assumed.holdsCommits()) return emptyResult(start, assumed);
-        List<Written> written = node.write(write(parts, assumed.columns()));
+        List<Written> written = node.write(write(parts, assumed));
         Map<Integer, Position> diverged = written.stream()
                 .flatMap(each -> each.truncated().stream())
                 .collect(Collectors.toMap(
@@ -71,7 +71,7 @@ record AppendWriter(
         Decoding needed = survey(read, false);
         if (needed.holdsCommits()) return emptyResult(start, needed);
         if (!needed.columns().equals(assumed.columns()) || !usesKnownSchemas(written, needed))
-            written = node.write(write(read, needed.columns()));
+            written = node.write(write(read, needed));
         if (!usesKnownSchemas(written, needed)) throw new Failure("a schema has changed during the commit");
         return resultOf(written, start, needed, problem);
     }
@@ -128,17 +128,19 @@ record AppendWriter(
     }
 
     private Decoding survey(List<Write.Part> parts, boolean isSample) {
-        Job job = new Job.Survey(write(parts, known().columns()), known(), isSample);
+        Job job = new Job.Survey(write(parts, known()), known(), isSample);
         return ((ChildCall.Surveyed) node.run(job)).decoding();
     }
 
-    private Write write(List<Write.Part> parts, Columns columns) {
+    private Write write(List<Write.Part> parts, Decoding decoding) {
+        Columns columns = decoding.columns();
         if (!settings.partitionBy().isEmpty() && !node.allowsFormat2())
             throw new TableStopped(TableSettings.PARTITION_BY
                     + " needs metadata version 9; finalize the upgrade, or remove the setting");
         var options = new Write.Options(
                 settings.keepsRaw().orElse(false),
-                Partitioning.of(settings.partitionBy(), columns).terms());
+                Partitioning.of(settings.partitionBy(), columns, decoding.renames())
+                        .terms());
         return new Write(
                 keys,
                 topic,

@@ -8,6 +8,7 @@ import io.chronik.iceberg.columns.Renaming;
 import io.chronik.iceberg.columns.TypeChanges;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.SchemaMeanings;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.FormChange;
 import io.chronik.sql.table.columns.ValueSchema;
@@ -29,6 +30,7 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
     private static final int MAX_PASSES = 50;
 
     public Decoding run() {
+        new SchemaMeanings(workspace.source().registry(), write.topic().name(), known).requireUnchanged();
         TopicSchemas former = workspace.schemas(write.topic().name(), Optional.of(known.bases()));
         TopicSchemas current = workspace.schemas(write.topic().name(), Optional.empty());
         SchemaChanges changes = new SchemaChanges(former, current);

@@ -54,7 +54,7 @@ public record FileWriter(Workspace workspace) {
         }
         return batches.result(
                 filesOf(uploads),
-                needsColumns.getAsBoolean(),
+                needsColumns.getAsBoolean() || findings.evolution().hasOtherSchema(),
                 findings.schemas().bases());
     }
 

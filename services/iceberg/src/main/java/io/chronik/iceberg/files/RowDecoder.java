@@ -188,7 +188,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
             formatSchema = json.schema();
             format = ValueFormat.of(json);
             formatText = format.text().getBytes(UTF_8);
-            findings.evolution().addFormat(format.text());
+            findings.evolution().addFormat(format.text(), json.schema().id().flatMap(findings.schemas()::digestOf));
         }
         boolean hasFields = json.array()[json.start()] == '{' && !(json.schema().type() instanceof DataType.MapOf);
         return new Batches.TypedValue(format, json.schema(), hasFields, json.array(), json.start(), json.end());

@@ -137,7 +137,8 @@ final class TableReports {
         if (settings.keepsRaw().equals(Optional.of(false))
                 && decoding.columns().origins().isEmpty())
             notes.add("Every row keeps its raw value, because the table was created before metadata version 9.");
-        notes.addAll(Partitioning.of(settings.partitionBy(), decoding.columns()).problems());
+        notes.addAll(Partitioning.of(settings.partitionBy(), decoding.columns(), decoding.renames())
+                .problems());
         return notes;
     }
 

@@ -51,7 +51,11 @@ public record Decoding(
                 errorRecords,
                 obstacle,
                 conversion,
-                Optional.of(formerNames.orElse(FormerNames.NONE).plus(renames)));
+                Optional.of(renames().plus(renames)));
+    }
+
+    public FormerNames renames() {
+        return formerNames.orElse(FormerNames.NONE);
     }
 
     /// A restore may have lost the schema versions that a conversion leads to. The next records plan it again.

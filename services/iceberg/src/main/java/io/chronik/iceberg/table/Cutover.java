@@ -105,7 +105,7 @@ final class Cutover {
         if (job.allowsFormat2())
             PartitionSpecs.update(
                     draft.table(),
-                    Partitioning.of(job.settings().partitionBy(), after.columns())
+                    Partitioning.of(job.settings().partitionBy(), after.columns(), after.renames())
                             .terms());
         List<DataFile> data = new ArrayList<>();
         List<DeleteFile> deletes = new ArrayList<>();

@@ -10,6 +10,7 @@ import io.chronik.iceberg.files.DeleteWriter;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.SchemaMeanings;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
 import io.chronik.iceberg.state.TableVersion;
@@ -141,6 +142,8 @@ public final class TableJob {
             }
             case Job.Purge purge -> maintenance.purge(purge);
             case Job.Sweep _ -> {
+                new SchemaMeanings(workspace.source().registry(), job.source().topic(), state.decoding())
+                        .requireUnchangedIfKnown();
                 unused = new Sweep(workspace, files, base).findUnused(job.nowMs());
                 // An external catalog knows no terms. A new snapshot makes it reject a predecessor's late commit.
                 if (job.catalog().isPresent() && !unused.isEmpty() && draft.isFirstOfTerm())
@@ -169,7 +172,7 @@ public final class TableJob {
         if (job.allowsFormat2())
             PartitionSpecs.update(
                     draft.table(),
-                    Partitioning.of(job.settings().partitionBy(), decoding.columns())
+                    Partitioning.of(job.settings().partitionBy(), decoding.columns(), decoding.renames())
                             .terms());
         List<DataFile> added = append.files().stream().map(draft::describe).toList();
         if (!job.source().isLatest() || added.isEmpty()) {

@@ -43,6 +43,20 @@ public final class StoredSchemaVersions implements SchemaTopicFormat {
         return versions;
     }
 
+    @Override
+    public Map<String, String> aliases(Map<ByteBuffer, ByteBuffer> state) {
+        Map<String, String> aliases = new HashMap<>();
+        state.forEach((key, value) -> {
+            if (decode(key, value) instanceof Change.SetConfig(SubjectName subject, Config config)
+                    && !config.get(ConfigKey.ALIAS).isEmpty())
+                aliases.put(
+                        subject.qualified(),
+                        SubjectName.parse(config.get(ConfigKey.ALIAS), subject.context())
+                                .qualified());
+        });
+        return aliases;
+    }
+
     private static Change decode(ByteBuffer key, ByteBuffer value) {
         try {
             return ChangeCodec.decode(new LogRecord(Utils.toArray(key), Utils.toArray(value)));

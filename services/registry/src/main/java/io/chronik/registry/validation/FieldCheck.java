@@ -31,12 +31,16 @@ final class FieldCheck {
     ///
     /// @param part `key` or `value`
     /// @param scope the subject or the context in which ids are looked up
-    record Requirement(Rule rule, String part, SubjectName scope) {
+    /// @param topicSubjects those that are named after the topic
+    record Requirement(Rule rule, String part, SubjectName scope, List<SubjectName> topicSubjects) {
         static Requirement of(Rule rule) {
             return new Requirement(
                     rule,
                     rule.binding().part(),
-                    SubjectName.parse(rule.binding().scopeOfIds()));
+                    SubjectName.parse(rule.binding().scopeOfIds()),
+                    rule.binding().topicSubjects().stream()
+                            .map(SubjectName::parse)
+                            .toList());
         }
 
         boolean isByTopic() {
@@ -52,8 +56,11 @@ final class FieldCheck {
         boolean isQuick(RegistryState state) {
             if (rule.level() == Level.OFF) return true;
             if (needsParsedSchema()) return false;
-            SubjectName subject = state.resolveAlias(scope);
-            return state.subject(subject).versions().size() <= MAX_QUICK_VERSIONS;
+            int versions = 0;
+            for (SubjectName subject : topicSubjects)
+                versions +=
+                        state.subject(state.resolveAlias(subject)).versions().size();
+            return versions <= MAX_QUICK_VERSIONS;
         }
     }
 
@@ -194,21 +201,22 @@ final class FieldCheck {
         }
 
         private @Nullable Violation checkSubject(List<Integer> messagePath) throws InvalidSchemaException {
-            Optional<String> name = required.rule
-                    .binding()
-                    .subject(required.isByTopic() ? Optional.empty() : parsed().recordName(messagePath));
-            if (name.isEmpty()) {
+            List<SubjectName> names = required.isByTopic()
+                    ? required.topicSubjects
+                    : required.rule.binding().subjects(parsed().recordName(messagePath)).stream()
+                            .map(SubjectName::parse)
+                            .toList();
+            if (names.isEmpty()) {
                 return new Violation(
                         FailureReason.WRONG_SUBJECT,
                         () -> about(id) + "has no record name, which the topic's subject name strategy needs.");
             }
-            SubjectName subject = state.resolveAlias(SubjectName.parse(name.get()));
-            return isIn(state.subject(subject))
-                    ? null
-                    : new Violation(
-                            FailureReason.WRONG_SUBJECT,
-                            () -> about(id) + "is not registered under the subject " + subject.qualified()
-                                    + ". Register it there, or check the producer's subject name strategy.");
+            for (SubjectName name : names) if (isIn(state.subject(state.resolveAlias(name)))) return null;
+            SubjectName subject = state.resolveAlias(names.getFirst());
+            return new Violation(
+                    FailureReason.WRONG_SUBJECT,
+                    () -> about(id) + "is not registered under the subject " + subject.qualified()
+                            + ". Register it there, or check the producer's subject name strategy.");
         }
 
         private boolean isIn(Subject subject) {

@@ -198,7 +198,11 @@ final class LogTable implements TopicTable {
                 layout().table().lacksFields(),
                 List.copyOf(counters.beyondDoubleColumns),
                 requireNonNull(sampled).bases(),
-                Optional.of(true));
+                Optional.of(true),
+                requireNonNull(sampled)
+                        .subjectsDigest()
+                        .map(digest -> new ColumnFacts.Schemas(
+                                digest, requireNonNull(sampled).lookups())));
     }
 
     ScanCounters counters() {
@@ -361,7 +365,10 @@ final class LogTable implements TopicTable {
                     .filter(range -> !range.isEmpty())
                     .toList();
             var use = new TableCopies.Use(
-                    describe(needed), isMentioned, layout().table().has(ScanColumn.Origin.FIELD), sample::isCurrent);
+                    describe(needed),
+                    isMentioned,
+                    layout().table().has(ScanColumn.Origin.FIELD),
+                    facts -> readsAlike(sample, facts));
             List<TableCopies.Replacement> replacements = context.copies().replace(topic, stable, use);
             if (replacements.isEmpty() && use.hasFields())
                 replacements = context.copies().replaceFromIceberg(topic, stable, icebergUse(sample, needed));
@@ -378,6 +385,13 @@ final class LogTable implements TopicTable {
         return sql.toString();
     }
 
+    /// An older copy does not say what it relied on, so it serves only a topic that shows no schemas.
+    private static boolean readsAlike(SampledTopic sample, ColumnFacts facts) {
+        return facts.schemas()
+                .map(schemas -> schemas.lookups().stream().allMatch(sample::isCurrent))
+                .orElseGet(() -> facts.bases().isEmpty() && sample.lookups().isEmpty());
+    }
+
     private IcebergUse icebergUse(SampledTopic sample, List<ScanColumn> needed) {
         List<String> known = ScanColumn.fieldNames(layout().table().all());
         return new IcebergUse(
@@ -387,7 +401,8 @@ final class LogTable implements TopicTable {
                         schemas.stream().allMatch(each -> sample.fits(each.id(), each.messagePath(), layout()))
                                 && (schemas.isEmpty()
                                         || (bases.containsAll(sample.bases())
-                                                && bases.stream().allMatch(sample::isCurrent))));
+                                                && bases.stream().allMatch(sample::isCurrent))),
+                sample::isCurrent);
     }
 
     private void count(TableCopies.Part part, List<ScanColumn> needed) {

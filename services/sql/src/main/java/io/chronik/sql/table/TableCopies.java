@@ -2,7 +2,6 @@ package io.chronik.sql.table;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
-import io.chronik.admin.schema.LaterVersions;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -23,12 +22,12 @@ public interface TableCopies {
     /// @param columns what the query may need; never empty. It can include [TableColumn#TOMBSTONE].
     /// @param isMentioned whether the query would use a column of this name, if the table had it
     /// @param hasFields see [ColumnFacts]
-    /// @param isCurrent whether records that were resolved on this basis read the same for this query
+    /// @param isCurrent whether the records of a copy with these facts read the same for this query
     record Use(
             List<TableColumn> columns,
             Predicate<String> isMentioned,
             boolean hasFields,
-            Predicate<LaterVersions.Basis> isCurrent) {}
+            Predicate<ColumnFacts> isCurrent) {}
 
     /// @param sql a SELECT that returns the requested columns, in their order and with their types, for exactly the
     ///     records in `parts`

@@ -11,59 +11,81 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.InvalidRequestException;
 
 /// Decides what the registry needs so that the schema ids in a restored topic's records mean what they meant.
 ///
-/// The topic's subjects are imported with their ids, under its new name. If those ids are taken, they go into a context
-/// of their own: a deserializer names its subject, and the registry then finds the id there.
+/// If the registry still has the topic's subjects, the topic stays [bound][SchemaBinding] to them. Otherwise they are
+/// imported with their ids, under its new name. If those ids are taken, they go into a context of their own: a
+/// deserializer names its subject, and the registry then finds the id there.
 public final class SchemaPlanner {
-    private static final String VALIDATION_CONTEXT = "chronik.schema.validation.context";
     private static final ImportPlan NOTHING = new ImportPlan(List.of(), List.of(), List.of(), 0);
+
+    /// @param aliases the target of each subject that is an alias
+    public record Backup(List<SchemaVersion> versions, Map<String, String> aliases) {}
 
     public record Plan(TopicPlan topic, ImportPlan imports) {}
 
+    /// @param suffix what follows the topic's name in the subject by which the topic finds the version, as `value`
+    private record Own(SchemaVersion version, String suffix) {}
+
     private final TopicPlan topic;
     private final List<SchemaVersion> backup;
+    private final Map<String, String> aliases;
     private final RegistrySnapshot existing;
     private final Map<Integer, List<SchemaVersion>> existingById;
-    private final SchemaValidationConfig validation;
+    private final SchemaBinding keys;
+    private final SchemaBinding values;
+    private final boolean allowsBaseName;
 
-    public SchemaPlanner(TopicPlan topic, List<SchemaVersion> backup, RegistrySnapshot existing) {
+    public SchemaPlanner(TopicPlan topic, Backup backup, RegistrySnapshot existing, boolean allowsBaseName) {
         this.topic = topic;
-        this.backup = backup;
+        this.backup = backup.versions;
+        this.aliases = backup.aliases;
         this.existing = existing;
         this.existingById = existing.versions().stream().collect(Collectors.groupingBy(SchemaVersion::id));
-        this.validation = SchemaValidationConfig.of(topic.origin().name(), topic.configs());
+        this.allowsBaseName = allowsBaseName;
+        keys = SchemaBinding.ofKeys(topic.origin().name(), topic.configs());
+        values = SchemaBinding.ofValues(topic.origin().name(), topic.configs());
     }
 
     /// @throws InvalidRequestException if a subject of the new name gives one of the ids another meaning
     public Plan plan() {
-        List<SchemaVersion> own = ownVersions();
-        if (own.isEmpty()) return new Plan(topic.with(Map.of(), otherMeanings()), NOTHING);
-        String context = Subjects.contextOf(own.getFirst().subject());
+        String base = values.names().stream()
+                .filter(name -> !ownVersions(name).isEmpty())
+                .findFirst()
+                .orElse(null);
+        if (base == null) return new Plan(topic.with(Map.of(), otherMeanings()), NOTHING);
+        List<Own> own = ownVersions(base);
+        String context = Subjects.contextOf(own.getFirst().version.subject());
         List<SchemaVersion> renamed = own.stream()
-                .map(version -> as(
-                        version,
-                        context
-                                + topic.name()
-                                + nameOf(version)
-                                        .substring(topic.origin().name().length())))
+                .map(each ->
+                        as(each.version, Subjects.contextOf(each.version.subject()) + topic.name() + "-" + each.suffix))
                 .toList();
         renamed.forEach(this::requireUnambiguous);
-        boolean needsSubjects = !context.isEmpty() || SchemaValidationConfig.isEnabled(topic.configs());
-        if (renamed.stream().allMatch(version -> isRegistered(version, needsSubjects))) return new Plan(topic, NOTHING);
+        boolean validates = SchemaValidationConfig.isEnabled(topic.configs());
+        TopicPlan unbased = topic.without(SchemaBinding.BASE_NAME);
+        if (own.stream().allMatch(each -> isRegistered(each.version, true))) {
+            if (base.equals(topic.name())) return new Plan(unbased, NOTHING);
+            // A serializer for a validated topic may expect its schemas under the new name.
+            if (allowsBaseName && !validates)
+                return new Plan(topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()), NOTHING);
+        }
+        if (renamed.stream().allMatch(version -> isRegistered(version, true)))
+            return new Plan(inContext(unbased, context, List.of()), NOTHING);
+
         List<SchemaVersion> wanted = withReferences(renamed);
         ImportPlan inPlace = imports(wanted);
-        if (inPlace.conflicts().isEmpty())
-            return new Plan(
-                    topic.with(
-                            Map.of(),
-                            List.of("Its schemas are registered with their ids under " + subjects(renamed) + ".")),
-                    inPlace);
+        if (inPlace.conflicts().isEmpty()) {
+            String note = "Its schemas are registered with their ids under " + subjects(renamed) + ".";
+            return new Plan(inContext(unbased, context, List.of(note)), inPlace);
+        }
+
         String apart = ".restored-" + topic.id();
         List<SchemaVersion> moved = wanted.stream()
                 .map(version -> as(version, ":" + apart + ":" + nameOf(version)))
@@ -72,35 +94,46 @@ public final class SchemaPlanner {
                 "Its schema ids or subjects mean something else here, so its schemas are registered in the context "
                         + apart + ". A consumer gets them if it names the subject (" + subjects(renamed)
                         + ") or that context, and not by the id alone.";
-        return new Plan(
-                topic.with(
-                        SchemaValidationConfig.isEnabled(topic.configs())
-                                ? Map.of(VALIDATION_CONTEXT, apart)
-                                : Map.of(),
-                        List.of(note)),
-                imports(moved));
+        return new Plan(inContext(unbased, ":" + apart + ":", List.of(note)), imports(moved));
+    }
+
+    /// A topic with the default binding needs no setting, and so can also get new schemas in the default context.
+    ///
+    /// @param prefix of the context
+    private TopicPlan inContext(TopicPlan plan, String prefix, List<String> notes) {
+        String context = prefix.isEmpty() ? SchemaBinding.DEFAULT_CONTEXT : prefix.substring(1, prefix.length() - 1);
+        boolean needsSetting = !context.equals(values.context())
+                && (SchemaValidationConfig.isEnabled(plan.configs())
+                        || SchemaBinding.SETTINGS.stream().anyMatch(plan.configs()::containsKey));
+        return plan.with(needsSetting ? Map.of(SchemaBinding.CONTEXT, context) : Map.of(), notes);
     }
 
     /// Those in the topic's context, or else in the first context that has any.
-    private List<SchemaVersion> ownVersions() {
-        NavigableMap<String, List<SchemaVersion>> byContext = backup.stream()
-                .filter(version -> isOwn(nameOf(version)))
-                .collect(Collectors.groupingBy(
-                        version -> Subjects.contextOf(version.subject()), TreeMap::new, Collectors.toList()));
+    private List<Own> ownVersions(String name) {
+        Map<String, List<SchemaVersion>> bySubject =
+                backup.stream().collect(Collectors.groupingBy(SchemaVersion::subject));
+        Set<String> subjects = new TreeSet<>(bySubject.keySet());
+        subjects.addAll(aliases.keySet());
+        NavigableMap<String, List<Own>> byContext = new TreeMap<>();
+        for (String subject : subjects) {
+            String context = Subjects.contextOf(subject);
+            if (!subject.startsWith(name + "-", context.length())) continue;
+            String suffix = subject.substring(context.length() + name.length() + 1);
+            if (!isOwn(suffix)) continue;
+            for (SchemaVersion version : bySubject.getOrDefault(aliases.getOrDefault(subject, subject), List.of()))
+                byContext.computeIfAbsent(context, _ -> new ArrayList<>()).add(new Own(version, suffix));
+        }
         return byContext.isEmpty()
                 ? List.of()
                 : byContext.getOrDefault(
-                        ":" + validation.value().binding().context() + ":",
-                        byContext.firstEntry().getValue());
+                        ":" + values.context() + ":", byContext.firstEntry().getValue());
     }
 
-    private boolean isOwn(String subject) {
-        String prefix = topic.origin().name() + "-";
-        if (subject.equals(prefix + "key") || subject.equals(prefix + "value")) return true;
-        return subject.startsWith(prefix)
-                && subject.indexOf('-', prefix.length()) < 0
-                && Stream.of(validation.key(), validation.value())
-                        .anyMatch(rule -> rule.binding().strategy() == SchemaBinding.Strategy.TOPIC_RECORD);
+    private boolean isOwn(String suffix) {
+        if (suffix.equals(keys.part()) || suffix.equals(values.part())) return true;
+        return !suffix.contains("-")
+                && Stream.of(keys, values)
+                        .anyMatch(binding -> binding.strategy() == SchemaBinding.Strategy.TOPIC_RECORD);
     }
 
     private List<String> otherMeanings() {

@@ -52,6 +52,12 @@ public record TopicPlan(
                 awaitedGroups);
     }
 
+    TopicPlan without(String config) {
+        SortedMap<String, String> rest = new TreeMap<>(configs);
+        rest.remove(config);
+        return new TopicPlan(name, id, replicationFactor, rest, partitions, origin, awaitedGroups);
+    }
+
     public TopicPlan awaiting(Optional<AwaitedGroups> groups) {
         return new TopicPlan(name, id, replicationFactor, configs, partitions, origin, groups);
     }

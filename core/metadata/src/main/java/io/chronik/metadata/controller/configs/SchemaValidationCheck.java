@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.configs;
 
+import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.SchemaValidationConfig;
@@ -19,10 +20,24 @@ public final class SchemaValidationCheck {
         if (after.isEmpty()) return;
         Optional<String> problem = SchemaValidationConfig.problem(after);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
+        checkBaseName(image, after);
         if (!SchemaValidationConfig.isEnabled(after) || SchemaValidationConfig.isEnabled(before)) return;
         if (MetadataVersions.finalized(image) < MetadataVersions.SCHEMA_REGISTRY) {
             throw new InvalidConfigurationException(
                     MetadataVersions.notFinalized(image, MetadataVersions.SCHEMA_REGISTRY, "Schema validation"));
+        }
+    }
+
+    /// Whether every node knows [SchemaBinding#BASE_NAME].
+    public static boolean allowsBaseName(ClusterImage image) {
+        return MetadataVersions.finalized(image) >= MetadataVersions.SUBJECT_BASES;
+    }
+
+    /// @throws InvalidConfigurationException if the configs have a base name that they must not have yet
+    public static void checkBaseName(ClusterImage image, Map<String, String> configs) {
+        if (configs.containsKey(SchemaBinding.BASE_NAME) && !allowsBaseName(image)) {
+            throw new InvalidConfigurationException(
+                    MetadataVersions.notFinalized(image, MetadataVersions.SUBJECT_BASES, SchemaBinding.BASE_NAME));
         }
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.metadata.controller.links;
 import static org.apache.kafka.common.config.ConfigResource.Type.TOPIC;
 import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG;
 
+import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.config.ApplyOwner;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.ConfigKey;
@@ -43,6 +44,9 @@ public final class MirrorConfigs {
         SortedMap<String, String> configs = new TreeMap<>();
         boolean isRetentionKnown = !topic.configs().isEmpty();
         for (Config config : topic.configs()) {
+            if (isBinding(config)
+                    && config.origin() == Origin.TOPIC
+                    && whyNotCopied(config).isEmpty()) configs.put(config.name(), config.value());
             if (!MirrorRules.isFollowed(config.name())) continue;
             if (whyNotCopied(config).isPresent()) isRetentionKnown &= !KEEP_EVERYTHING.containsKey(config.name());
             else if (config.origin() == Origin.TOPIC || !config.value().equals(localDefault(config.name())))
@@ -50,6 +54,11 @@ public final class MirrorConfigs {
         }
         if (!isRetentionKnown) configs.putAll(KEEP_EVERYTHING);
         return configs;
+    }
+
+    /// Whether the config says what the schema ids in the records mean. The source decides that, if it has the setting.
+    static boolean isBinding(Config config) {
+        return SchemaBinding.SETTINGS.contains(config.name());
     }
 
     /// The configs of a new mirror: the followed ones, and once, those that the topic sets of the others.
@@ -98,7 +107,7 @@ public final class MirrorConfigs {
         if (name.equals(TieringConfig.ICEBERG_ENABLE))
             return Optional.of("it would start a second table; set it here if you want one");
         if (name.endsWith(".throttled.replicas")) return Optional.of("it refers to the source's brokers");
-        if (name.startsWith("chronik.") && (name.contains(".schema.") || name.contains(".subject.")))
+        if (name.startsWith("chronik.") && name.contains(".schema.") && !isBinding(config))
             return Optional.of("it needs the source's schemas; import them, then set it here");
         return ConfigValueCheck.problem(catalog, TOPIC, name, config.value());
     }

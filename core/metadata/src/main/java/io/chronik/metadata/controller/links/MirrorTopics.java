@@ -8,6 +8,7 @@ import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Members;
+import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.controller.topics.CreatePartitions;
 import io.chronik.metadata.controller.topics.CreateTopics;
 import io.chronik.metadata.controller.topics.PartitionMutationQuota;
@@ -156,8 +157,10 @@ public final class MirrorTopics {
         Map<String, String> before = image.configOf(resource);
         Map<String, String> after = new HashMap<>(before);
         after.keySet().removeIf(MirrorRules::isFollowed);
+        source.configs().stream().filter(MirrorConfigs::isBinding).forEach(config -> after.remove(config.name()));
         after.putAll(configs.followed(source));
         if (after.equals(before)) return;
+        SchemaValidationCheck.checkBaseName(image, after);
         admission.admitConfigs(resource, before, after);
         SortedMap<String, String> set = new TreeMap<>(after);
         set.entrySet().removeIf(config -> config.getValue().equals(before.get(config.getKey())));

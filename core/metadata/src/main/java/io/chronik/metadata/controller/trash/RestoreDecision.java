@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.trash;
 
+import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.InternalTopics;
@@ -150,12 +151,26 @@ public final class RestoreDecision {
             if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
         });
         SortedMap<String, String> configs = new TreeMap<>(topic.configs());
-        if (!request.name().equals(topic.name())) configs.keySet().removeAll(SETTINGS_OF_NAME);
+        if (!request.name().equals(topic.name())) {
+            configs.keySet().removeAll(SETTINGS_OF_NAME);
+            keepSubjects(configs);
+        }
         configs.putAll(request.configs());
         SchemaValidationCheck.check(image, topic.configs(), configs);
         catalog.checkTopic(request.name(), configs);
         new TieringCheck(image, settings, catalog).checkTopic(request.name(), topic.id(), topic.configs(), configs);
         return configs;
+    }
+
+    private void keepSubjects(Map<String, String> configs) {
+        Optional<String> base = SchemaBinding.baseNameAfterRename(topic.name(), request.name(), configs);
+        configs.remove(SchemaBinding.BASE_NAME);
+        if (base.isEmpty()) return;
+        if (SchemaValidationCheck.allowsBaseName(image)) configs.put(SchemaBinding.BASE_NAME, base.get());
+        else if (image.topic(InternalTopics.SCHEMAS).isPresent())
+            warnings.add("If it has schemas, validation and readers now look for subjects of its new name. To keep its"
+                    + " subjects, finalize the cluster's upgrade and set " + SchemaBinding.BASE_NAME + "=" + base.get()
+                    + ".");
     }
 
     private List<PartitionImage> partitions(Map<String, String> configs) {

@@ -12,6 +12,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.SchemaValidationConfig;
 import io.chronik.metadata.config.SchemaValidationConfig.Level;
 import io.chronik.metadata.config.SchemaValidationConfig.Rule;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.junit.jupiter.api.Test;
@@ -40,9 +41,19 @@ class SchemaValidationCheckTest {
 
         assertThat(SchemaValidationConfig.of("t", own))
                 .isEqualTo(new SchemaValidationConfig(
-                        new Rule(Level.ID, new SchemaBinding(".staging", "t", "key", Strategy.TOPIC_RECORD)),
-                        new Rule(Level.PAYLOAD, new SchemaBinding(".staging", "t", "value", Strategy.RECORD)),
+                        new Rule(Level.ID, new SchemaBinding(".staging", List.of("t"), "key", Strategy.TOPIC_RECORD)),
+                        new Rule(Level.PAYLOAD, new SchemaBinding(".staging", List.of("t"), "value", Strategy.RECORD)),
                         true));
+    }
+
+    @Test
+    void aBaseNameWaitsUntilNoNodeWouldIgnoreIt() {
+        Map<String, String> based = Map.of(SchemaBinding.BASE_NAME, "orders");
+
+        assertThatThrownBy(() -> SchemaValidationCheck.check(FINALIZED, Map.of(), based))
+                .hasMessageContaining("chronik cluster upgrade finalize");
+        assertThatCode(() -> SchemaValidationCheck.check(at(MetadataVersions.SUBJECT_BASES), Map.of(), based))
+                .doesNotThrowAnyException();
     }
 
     @ParameterizedTest

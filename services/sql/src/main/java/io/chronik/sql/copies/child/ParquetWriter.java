@@ -116,7 +116,8 @@ public final class ParquetWriter {
     private static long layoutOf(List<TableColumn> columns, ColumnFacts facts) {
         String text = columns.stream().map(TableColumn::toString).sorted().collect(Collectors.joining("\n"))
                 + facts.bases()
-                + facts.marksDeletes().orElse(false);
+                + facts.marksDeletes().orElse(false)
+                + facts.schemas().map(ColumnFacts.Schemas::subjects).orElse("");
         return UUID.nameUUIDFromBytes(text.getBytes(UTF_8)).getMostSignificantBits();
     }
 

@@ -46,7 +46,7 @@ final class CopyReads {
         Map<String, String> stored = typesOf(contents.columns());
         Map<String, String> needed = typesOf(wanted);
         return facts.hasFields() == use.hasFields()
-                && facts.bases().stream().allMatch(use.isCurrent())
+                && use.isCurrent().test(facts)
                 && wanted.stream().allMatch(column -> canRead(column, stored.get(column.name()), facts))
                 && contents.columns().stream()
                         .filter(column -> !column.equals(TableColumn.TOMBSTONE))

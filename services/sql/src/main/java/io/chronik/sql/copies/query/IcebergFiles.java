@@ -7,6 +7,7 @@ import io.chronik.protocol.extension.Extension;
 import io.chronik.schemas.DataType;
 import io.chronik.sql.table.IcebergUse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
@@ -18,15 +19,18 @@ import org.apache.kafka.common.Uuid;
 /// @param columns one for each field of the records
 /// @param schemas of the files' records
 /// @param bases the versions by which those were resolved
+/// @param digests of the schemas that their ids meant, as far as the table has recorded that
 public record IcebergFiles(
         List<CoveredRange> ranges,
         List<CachedFile> files,
         List<FieldColumn> columns,
         List<IcebergUse.WriterSchema> schemas,
-        Set<LaterVersions.Basis> bases) {
+        Set<LaterVersions.Basis> bases,
+        Optional<Map<Integer, String>> digests) {
     public static final Extension<Request, IcebergFiles> EXTENSION =
             new Extension<>(Tags.ICEBERG_FILES, "Iceberg tables", Request.class, IcebergFiles.class);
-    public static final IcebergFiles NONE = new IcebergFiles(List.of(), List.of(), List.of(), List.of(), Set.of());
+    public static final IcebergFiles NONE =
+            new IcebergFiles(List.of(), List.of(), List.of(), List.of(), Set.of(), Optional.empty());
 
     /// In the data directory. It has a directory for each topic id.
     public static final String DIRECTORY = "iceberg/cache";

@@ -1,6 +1,9 @@
 package io.chronik.sql.copies.query;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.SchemaLookup;
+import io.chronik.schemas.wire.SchemaId;
 import io.chronik.sql.syntax.SqlNames;
 import io.chronik.sql.table.DecodingCounts;
 import io.chronik.sql.table.IcebergUse;
@@ -32,7 +35,11 @@ record IcebergReads(IcebergUse use, IcebergFiles table) {
         return !table.files().isEmpty()
                 && use.columns().stream().allMatch(column -> idOf(column).isPresent())
                 && table.columns().stream().map(IcebergFiles.FieldColumn::field).noneMatch(use.isNew())
-                && use.readsAlike().test(table.schemas(), table.bases());
+                && use.readsAlike().test(table.schemas(), table.bases())
+                && table.digests().orElse(Map.of()).entrySet().stream()
+                        .map(each ->
+                                SchemaLookup.found(RecordPart.VALUE, new SchemaId.Id(each.getKey()), each.getValue()))
+                        .allMatch(use.isCurrent());
     }
 
     /// @param whole the files whose rows are all in the ranges

@@ -3,6 +3,7 @@ package io.chronik.sql.table.scan;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.LaterVersions;
+import io.chronik.admin.schema.SchemaLookup;
 import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
@@ -11,6 +12,7 @@ import io.chronik.sql.table.columns.TopicShape;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -80,6 +82,21 @@ public final class SampledTopic {
     /// See [TopicSchemas#bases].
     public List<LaterVersions.Basis> bases() {
         return schemas.bases();
+    }
+
+    /// See [TopicSchemas#lookups].
+    public List<SchemaLookup> lookups() {
+        return schemas.lookups();
+    }
+
+    /// See [TopicSchemas#subjectsDigest].
+    public Optional<String> subjectsDigest() {
+        return schemas.subjectsDigest();
+    }
+
+    /// See [TopicSchemas#isCurrent(SchemaLookup)].
+    public boolean isCurrent(SchemaLookup lookup) {
+        return schemas.isCurrent(lookup);
     }
 
     /// See [TopicSchemas#isCurrent(LaterVersions.Basis)].

@@ -68,6 +68,7 @@ public final class TopicSchemas {
     private final Map<RecordPart, Map<SchemaId, Lookup>> lookups =
             Map.of(RecordPart.KEY, new ConcurrentHashMap<>(), RecordPart.VALUE, new ConcurrentHashMap<>());
     private final Map<Message, Reader> readers = new ConcurrentHashMap<>();
+    private final Map<SchemaId, String> digests = new ConcurrentHashMap<>();
     private final Map<SchemaId, Boolean> keySchemas = new ConcurrentHashMap<>();
     private final Set<LaterVersions.Basis> bases = ConcurrentHashMap.newKeySet();
     private final Map<LaterVersions.Basis, Boolean> checkedBases = new ConcurrentHashMap<>();
@@ -158,6 +159,23 @@ public final class TopicSchemas {
     /// All that the keys and values that were read depend on.
     public List<SchemaLookup> lookups() {
         return reliedOn.all();
+    }
+
+    /// See [LaterVersions#digest]. Empty if no record has named a schema, so that other topics need no registry.
+    Optional<String> subjectsDigest() {
+        if (lookups().isEmpty()) return Optional.empty();
+        List<String> others = bases().stream().map(LaterVersions.Basis::subject).toList();
+        return ask(() -> laterVersions.digest(others)).or(() -> Optional.of(""));
+    }
+
+    /// The digest of the schema of values that has this id. Empty if it cannot be used.
+    public Optional<String> digestOf(SchemaId id) {
+        try {
+            var _ = schema(RecordPart.VALUE, id);
+            return Optional.ofNullable(digests.get(id));
+        } catch (InvalidPayloadException _) {
+            return Optional.empty();
+        }
     }
 
     /// Whether the principal gets the same answer.
@@ -257,7 +275,9 @@ public final class TopicSchemas {
             reliedOn.add(SchemaLookup.missed(part, id, isUnknown));
             return new Lookup(null, isUnknown ? "it is " + subjects.absence(part) : AdminResults.reason(e));
         }
-        reliedOn.add(SchemaLookup.found(part, id, text));
+        SchemaLookup found = SchemaLookup.found(part, id, text);
+        reliedOn.add(found);
+        if (part == RecordPart.VALUE) digests.put(id, found.answer());
         try {
             return new Lookup(ParsedSchemas.of(text), "");
         } catch (Failure invalid) {

@@ -151,7 +151,7 @@ final class ModelLog implements CopyWriter {
             FileContents contents = new FileContents(
                     TableColumn.FIXED,
                     DecodingCounts.NONE,
-                    new ColumnFacts(false, false, List.of(), List.of(), Optional.of(true)));
+                    new ColumnFacts(false, false, List.of(), List.of(), Optional.of(true), Optional.empty()));
             return new WrittenFile(
                     fileEnd,
                     layout,

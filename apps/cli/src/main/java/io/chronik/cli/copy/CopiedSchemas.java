@@ -1,0 +1,84 @@
+package io.chronik.cli.copy;
+
+import io.chronik.admin.schema.BoundSubjects;
+import io.chronik.admin.schema.ImpossibleIds;
+import io.chronik.admin.schema.RecordPart;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.RegistryError;
+import io.chronik.base.BoundedCache;
+import io.chronik.base.SchemaBinding;
+import io.chronik.protocol.Failure;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.SchemaSource;
+import io.chronik.schemas.wire.Envelope;
+import io.chronik.schemas.wire.SchemaId;
+import io.chronik.schemas.wire.WireFormat;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import org.apache.kafka.clients.consumer.ConsumerRecord;
+
+/// Sees to it that the schema ids in copied records mean in the target what they mean in the source. One thread.
+final class CopiedSchemas {
+    private final String source;
+    private final String target;
+    private final BoundSubjects from;
+    private final BoundSubjects to;
+    private final ImpossibleIds impossibleIds;
+    private final BoundedCache<Map.Entry<RecordPart, SchemaId>, Boolean> checked = new BoundedCache<>(10_000);
+
+    CopiedSchemas(RegistryClient registry, String source, String target) {
+        this.source = source;
+        this.target = target;
+        from = new BoundSubjects(registry, source);
+        to = new BoundSubjects(registry, target);
+        impossibleIds = new ImpossibleIds(registry, System::currentTimeMillis);
+    }
+
+    /// The settings that bind a new target to the schemas of the source.
+    Map<String, String> settingsOfTarget() {
+        try {
+            Map<String, String> settings = new HashMap<>(from.settings());
+            settings.remove(SchemaBinding.BASE_NAME);
+            if (from.exists(RecordPart.VALUE)
+                    || from.exists(RecordPart.KEY)
+                    || !from.settings().isEmpty())
+                SchemaBinding.baseNameAfterRename(source, target, from.settings())
+                        .ifPresent(base -> settings.put(SchemaBinding.BASE_NAME, base));
+            return settings;
+        } catch (Failure e) {
+            if (RegistryError.isOutage(e)) throw e;
+            return Map.of();
+        }
+    }
+
+    /// @throws Failure if the target's readers would decode the record with another schema, or not at all
+    void check(ConsumerRecord<byte[], byte[]> record) {
+        for (RecordPart part : RecordPart.values()) {
+            SchemaId id = idOf(record, part).orElse(null);
+            if (id == null || checked.get(Map.entry(part, id)) != null || impossibleIds.contains(id)) continue;
+            Optional<SchemaSource> meant = from.findSource(part, id);
+            if (meant.isEmpty()) impossibleIds.onMiss();
+            else if (!to.findSource(part, id).equals(meant))
+                throw RecordChanges.failure(
+                        record,
+                        new Failure("the schema " + id + " of its " + part.field() + " is another schema or none in "
+                                + target + ". Give that topic the same " + SchemaBinding.CONTEXT + " and "
+                                + SchemaBinding.BASE_NAME + " as " + source + ", or pass --raw"));
+            checked.put(Map.entry(part, id), true, 1);
+        }
+    }
+
+    private static Optional<SchemaId> idOf(ConsumerRecord<byte[], byte[]> record, RecordPart part) {
+        byte[] data = part == RecordPart.KEY ? record.key() : record.value();
+        if (data == null) return Optional.empty();
+        ByteBuffer header = RecordChanges.idOf(record, part);
+        if (header == null && WireFormat.prefixId(ByteBuffer.wrap(data)) <= 0) return Optional.empty();
+        try {
+            return WireFormat.read(header, ByteBuffer.wrap(data)).map(Envelope::id);
+        } catch (InvalidPayloadException _) {
+            return Optional.empty();
+        }
+    }
+}

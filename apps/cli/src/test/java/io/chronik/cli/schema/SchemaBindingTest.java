@@ -1,0 +1,201 @@
+package io.chronik.cli.schema;
+
+import static io.chronik.server.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.carrier.RegistryConnection;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaDefinition;
+import io.chronik.base.SchemaBinding;
+import io.chronik.cli.SecuredNode;
+import io.chronik.schemas.SchemaType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import org.apache.kafka.common.config.ConfigResource;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("slow")
+class SchemaBindingTest {
+    private static final String ID = "{'name':'id','type':'long'}";
+    private static final String AMOUNT = "{'name':'amount','type':'long','default':0}";
+    private static final String TOTAL = "{'name':'total','type':'long','default':0,'aliases':['amount']}";
+    private static final String STAGED = " -c chronik.schema.validation.context=.staging";
+    private static final String VALIDATED = " -c chronik.value.schema.validation=payload";
+    private static final List<String> RENAMED = List.of("{id:1,total:100}", "{id:2,total:5}");
+
+    private final Path directory;
+    private final SecuredNode node;
+    private final RegistryConnection connection;
+    private final RegistryClient registry;
+
+    SchemaBindingTest(@TempDir Path directory) {
+        this.directory = directory;
+        node = new SecuredNode(
+                directory.resolve("node"),
+                "chronik.sql.nice=0",
+                "chronik.sql.parquet.settle.ms=100",
+                "chronik.backup.enable=true",
+                "chronik.storage.url=file://" + directory.resolve("store"));
+        connection = new RegistryConnection(node.cluster.properties());
+        registry = new RegistryClient(connection::send);
+    }
+
+    @AfterEach
+    void close() {
+        connection.close();
+        node.close();
+    }
+
+    @Test
+    void aTopicIsWrittenReadAndCopiedInItsContext() throws IOException {
+        // Given the same id for two schemas
+        register("orders-value", ID, AMOUNT);
+        register(":.staging:orders-value", AMOUNT, ID);
+        node.run("topic create orders -p 1" + STAGED + VALIDATED).ok();
+        node.run("topic create other -p 1").ok();
+        node.addUser("ann");
+        node.run("acl add ann read topic:orders").ok();
+        node.run("acl add ann read subject:*").ok();
+
+        // When
+        produce("orders --schema", "{'id':7,'amount':50}");
+
+        // Then
+        assertThat(unquoted(new FreshReader(node.propertiesOf("ann", "ann")).shown("orders")))
+                .containsExactly("{amount:50,id:7}");
+        node.run("topic copy orders copy").ok();
+        assertThat(typed("copy")).containsExactly("{amount:50,id:7}");
+        assertThat(node.run("topic copy orders other").failed()).contains("is another schema or none in other");
+        produce("other --records", "{'topic':'orders','value':{'amount':50,'id':7},'valueSchema':{'id':1}}");
+        assertThat(typed("other")).containsExactly("{id:7,amount:50}");
+    }
+
+    @Test
+    void renamesReachATopicThroughAnAliasAndFlagsFollowThem() throws IOException {
+        // Given
+        registry.updateConfig("orders-value", "{\"alias\":\":.shared:order\"}");
+        register("unrelated", AMOUNT, ID);
+
+        // When
+        createWithRename("orders");
+
+        // Then
+        assertThat(typed("orders")).isEqualTo(RENAMED);
+        assertThat(sum("orders")).contains("[[105]]");
+        for (String name : List.of("amount", "total")) {
+            assertThat(new FreshReader(node.cluster.properties()).read("orders", "value." + name + ">1", false))
+                    .hasSize(2);
+            node.run("topic copy orders without-" + name + " --drop-field " + name)
+                    .ok();
+            assertThat(typed("without-" + name)).containsExactly("{id:1,total:0}", "{id:2,total:0}");
+        }
+        node.run("backup now").ok();
+        node.run("topic restore orders --backup --as restored").ok();
+        assertThat(typed("restored")).isEqualTo(RENAMED);
+    }
+
+    @Test
+    void aTopicKeepsItsSubjectsUnderEveryNewName() throws IOException {
+        // Given
+        createWithRename("orders");
+        node.run("backup now").ok();
+        node.run("topic alter orders" + VALIDATED).ok();
+
+        // When
+        node.run("topic restore orders --backup --as restored").ok();
+        node.run("topic delete orders").ok();
+        node.run("topic restore orders --as second").ok();
+        node.run("topic delete second").ok();
+        node.run("topic restore second --as third").ok();
+        node.run("backup now").ok();
+        node.run("topic restore third --backup --as fourth").ok();
+
+        // Then
+        for (String topic : List.of("restored", "third", "fourth")) {
+            assertThat(typed(topic)).as(topic).isEqualTo(RENAMED);
+            produce(topic + " --schema", "{'id':3,'total':1}");
+        }
+        register("third-value", ID);
+        produce("third --subject third-value", "{'id':4}");
+    }
+
+    @Test
+    void aParquetCopyIsWrittenAgainWhenItsIdsMeanOtherSchemas() throws IOException {
+        // Given
+        register("orders-value", ID, TOTAL);
+        register(":.staging:unrelated", TOTAL, ID);
+        node.run("topic create orders -p 1 -c chronik.sql.parquet.enable=true").ok();
+        produce("orders --schema", "{'id':31,'total':47}");
+        eventually(() -> assertThat(sum("orders")).contains("[[47]]", "\"parquetRecords\":1"));
+
+        // When
+        node.run("topic alter orders" + STAGED).ok();
+
+        // Then
+        assertThat(sum("orders")).contains("[[31]]");
+        eventually(() -> assertThat(sum("orders")).contains("[[31]]", "\"parquetRecords\":1"));
+    }
+
+    @Test
+    void aMirrorFollowsTheBindingOfItsSourceButDoesNotValidate() {
+        try (var standby = new SecuredNode(directory.resolve("standby"))) {
+            // Given
+            node.run("topic create orders" + STAGED + VALIDATED).ok();
+            Supplier<Map<String, String>> mirror = () -> standby.cluster
+                    .node(1)
+                    .context()
+                    .image()
+                    .configOf(new ConfigResource(ConfigResource.Type.TOPIC, "orders"));
+            standby.run("link create old --source " + node.cluster.address(1)).ok();
+            eventually(() -> assertThat(mirror.get()).containsEntry(SchemaBinding.CONTEXT, ".staging"));
+
+            // When
+            node.run("topic alter orders -c " + SchemaBinding.CONTEXT + "=.live")
+                    .ok();
+
+            // Then
+            eventually(() -> assertThat(mirror.get()).containsEntry(SchemaBinding.CONTEXT, ".live"));
+            assertThat(mirror.get()).doesNotContainKey("chronik.value.schema.validation");
+        }
+    }
+
+    private void createWithRename(String topic) throws IOException {
+        node.run("topic create " + topic + " -p 1").ok();
+        register(topic + "-value", ID, AMOUNT);
+        produce(topic + " --schema", "{'id':1,'amount':100}");
+        register(topic + "-value", ID, TOTAL);
+        produce(topic + " --schema", "{'id':2,'total':5}");
+    }
+
+    private void register(String subject, String... fields) {
+        String text = "{'type':'record','name':'Order','fields':[" + String.join(",", fields) + "]}";
+        var _ = registry.register(
+                subject, SchemaDefinition.of(SchemaType.AVRO, text.replace('\'', '"'), List.of()), false);
+    }
+
+    private void produce(String arguments, String line) throws IOException {
+        Path file = Files.writeString(directory.resolve("line"), line.replace('\'', '"') + "\n");
+        node.run("produce " + arguments + " -f " + file).ok();
+    }
+
+    private List<String> typed(String topic) {
+        return unquoted(new FreshReader(node.cluster.properties()).typed(topic));
+    }
+
+    private String sum(String topic) throws IOException {
+        Path file = directory.resolve("result.json");
+        node.run("sql -O " + file, "SELECT sum(total)::BIGINT FROM " + topic).ok();
+        return Files.readString(file).replaceAll("\\s", "");
+    }
+
+    private static List<String> unquoted(List<String> values) {
+        return values.stream().map(value -> value.replace("\"", "")).toList();
+    }
+}
