@@ -2,14 +2,12 @@ package io.chronik.it.history;
 
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.partitioningBy;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.node.Soak;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -90,10 +88,12 @@ class EventTableTest {
 
     /// One step in three is an event for the whole cluster.
     private static List<List<Row.Case>> randomSequences(Random random) {
-        Map<Boolean, List<Event>> events =
-                Stream.of(Event.values()).collect(partitioningBy(event -> event.outage.isClusterWide()));
-        List<List<Event>> choices = Stream.generate(
-                        () -> random.nextInt(3) == 0 ? List.of(any(events.get(true), random)) : events.get(false))
+        List<Event> wide = Stream.of(Event.values())
+                .filter(event -> event.outage.isClusterWide())
+                .toList();
+        List<Event> narrow =
+                Stream.of(Event.values()).filter(event -> !wide.contains(event)).toList();
+        List<List<Event>> choices = Stream.generate(() -> random.nextInt(3) == 0 ? List.of(any(wide, random)) : narrow)
                 .limit(SEQUENCE_LENGTH)
                 .toList();
         return Stream.generate(() -> choices.stream()

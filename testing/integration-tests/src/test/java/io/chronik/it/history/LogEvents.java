@@ -184,9 +184,11 @@ final class LogEvents {
     static Steps deleteRecords(Row row) {
         return () -> {
             Entry first = row.entries().getFirst();
-            String command = "topic trim %s -p %d --to %d --yes";
+
             if (row.isCompacted()) row.configure(Map.of("cleanup.policy", "compact,delete"));
-            row.site().chronik(command.formatted(row.topic(), first.partition(), first.offset() + 1));
+            row.site()
+                    .chronik("topic trim %s -p %d --to %d --yes"
+                            .formatted(row.topic(), first.partition(), first.offset() + 1));
         };
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.it.history;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -148,7 +149,7 @@ final class Row {
     void writeAndFollow() {
         writer.write(site.cluster(), Writer.FEW);
         scan();
-        Trial.inTurns(follower -> checks.get(follower).follow());
+        Trial.inTurns(follower -> check(follower).follow());
     }
 
     List<TopicPartition> partitions() {
@@ -229,7 +230,7 @@ final class Row {
     }
 
     Check check(Follower follower) {
-        return checks.get(follower);
+        return requireNonNull(checks.get(follower));
     }
 
     Writer writer() {

@@ -26,7 +26,7 @@ final class Schemas {
     private final Map<Integer, String> used = new ConcurrentHashMap<>();
     private volatile String subject = "";
     private volatile String field = "amount";
-    private volatile int addedFields;
+    private int addedFields;
     private volatile int id;
     private volatile String rejection = "";
     private int unrelatedSchemas;

@@ -14,7 +14,7 @@ final class Table {
     private final Map<String, String> broken = new LinkedHashMap<>();
 
     synchronized void addRow(String row) {
-        failures.put(row, new EnumMap<>(Follower.class));
+        failures.putIfAbsent(row, new EnumMap<>(Follower.class));
     }
 
     synchronized void fail(String row, Follower follower, Throwable cause) {
@@ -48,11 +48,11 @@ final class Table {
     public synchronized String toString() {
         int width = failures.keySet().stream().mapToInt(String::length).max().orElse(0) + 2;
         StringBuilder text = new StringBuilder(summary() + "\n");
-        for (Follower follower : Follower.values())
-            text.append(" ".repeat(width))
-                    .append("| ".repeat(follower.ordinal()))
-                    .append(follower)
-                    .append('\n');
+        StringBuilder indent = new StringBuilder(" ".repeat(width));
+        for (Follower follower : Follower.values()) {
+            text.append(indent).append(follower).append('\n');
+            indent.append("| ");
+        }
         failures.forEach((row, cells) -> {
             text.append(row).append(" ".repeat(width - row.length()));
             for (Follower follower : Follower.values())

@@ -1,6 +1,7 @@
 package io.chronik.it.history;
 
 import static java.util.Comparator.naturalOrder;
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
@@ -19,6 +20,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// Takes sets of rows through their events, one set after the other on the same site. The rows of a set take each step
@@ -63,13 +65,14 @@ final class Trial implements AutoCloseable {
     }
 
     private void undergo(List<Row> rows, int index) {
-        Map<Row, Steps> steps = new HashMap<>();
-        rows.forEach(row -> steps.put(row, row.cases().get(index).event().stepsFor(row)));
+        Map<Row, Steps> byRow = new HashMap<>();
+        rows.forEach(row -> byRow.put(row, row.cases().get(index).event().stepsFor(row)));
+        Function<Row, Steps> steps = row -> requireNonNull(byRow.get(row));
         each(rows, row -> {
             row.effect(Effect.KEEPS);
             row.moveTo(Row.ALL_NODES);
             if (!row.isEverCompacted()) new StoredRecords(row).dropLocalRecords();
-            steps.get(row).prepare();
+            steps.apply(row).prepare();
         });
         site.backUp();
         report("prepared");
@@ -77,7 +80,7 @@ final class Trial implements AutoCloseable {
         List<Row> undisturbed = rows.stream()
                 .filter(row -> !row.cases().get(index).needsOutage())
                 .toList();
-        each(undisturbed, row -> steps.get(row).leadUp());
+        each(undisturbed, row -> steps.apply(row).leadUp());
         happen(undisturbed, steps);
         each(undisturbed, Trial::writeMore);
         compare(undisturbed, index);
@@ -89,7 +92,7 @@ final class Trial implements AutoCloseable {
                 .map(row -> outageOf(row, index))
                 .max(naturalOrder())
                 .orElseThrow();
-        outage.stage(site, others, () -> each(others, row -> steps.get(row).leadUp()));
+        outage.stage(site, others, () -> each(others, row -> steps.apply(row).leadUp()));
         report("outage " + outage);
         happen(others, steps);
         each(others.stream().filter(row -> row.cases().get(index).isNodeDown()).toList(), Trial::writeMore);
@@ -103,12 +106,13 @@ final class Trial implements AutoCloseable {
         return row.cases().get(index).event().outage;
     }
 
-    private void happen(List<Row> rows, Map<Row, Steps> steps) {
+    private void happen(List<Row> rows, Function<Row, Steps> steps) {
         for (Row row : rows)
-            if (steps.get(row).isAlone()) each(List.of(row), _ -> steps.get(row).happen());
+            if (steps.apply(row).isAlone())
+                each(List.of(row), _ -> steps.apply(row).happen());
         each(
-                rows.stream().filter(row -> !steps.get(row).isAlone()).toList(),
-                row -> steps.get(row).happen());
+                rows.stream().filter(row -> !steps.apply(row).isAlone()).toList(),
+                row -> steps.apply(row).happen());
     }
 
     private static void writeMore(Row row) {
