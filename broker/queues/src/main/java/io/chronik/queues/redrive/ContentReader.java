@@ -10,6 +10,7 @@ import io.chronik.queues.deadletter.Selection;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -130,13 +131,21 @@ final class ContentReader {
         return true;
     }
 
-    private static boolean isStillAtItsOffset(DeadLetter letter, LogFacts log) {
+    private boolean isStillAtItsOffset(DeadLetter letter, LogFacts log) {
         long endOffset = letter.offset() + 1;
         LogPosition position = letter.origin()
+                .filter(origin -> !isCopied(origin.topicId(), endOffset, log))
                 .map(origin ->
                         log.positionInEpoch(endOffset, origin.leaderEpoch()).in(origin.topicId()))
                 .orElseGet(() -> log.positionAtTime(endOffset, letter.failedMs()));
         return isInLog(position, log);
+    }
+
+    /// A mirror, and a topic that was restored by itself, have the same records under another id and other epochs.
+    private boolean isCopied(Uuid topicId, long endOffset, LogFacts log) {
+        return !topicId.equals(log.topicId())
+                && (endOffset <= log.restoredEndOffset().orElse(0L)
+                        || node.mirrored().apply(log.topicId()).equals(Optional.of(topicId)));
     }
 
     private static boolean isInLog(LogPosition position, LogFacts log) {

@@ -5,16 +5,19 @@ import io.chronik.queues.deadletter.DeadLetters;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 
 /// What the redrive queues of a node share.
 ///
 /// @param partitions where a letter is now; empty if its topic is deleted, and not in the trash
+/// @param mirrored the id at its link's source of a topic that is or was a mirror
 /// @param sources the facts of a partition that this node leads
 record RedriveContext(
         LedgerClient ledger,
         DeadLetters deadLetters,
         Function<LetterId, Optional<TopicIdPartition>> partitions,
         Function<TopicIdPartition, Optional<LogFacts>> sources,
+        Function<Uuid, Optional<Uuid>> mirrored,
         RedriveReport report) {
 
     Optional<TopicIdPartition> partitionOf(LetterId letter) {

@@ -10,6 +10,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.TrashImage;
 import io.chronik.metadata.TrashedTopic;
+import io.chronik.metadata.link.Mirror;
 import io.chronik.net.ClientRequest;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.partition.QueueSettings;
@@ -57,6 +58,7 @@ public final class Redrives implements Redriven.Factory {
                         .readOnly(id)
                         .flatMap(replica ->
                                 LogFacts.ofLocalLog(cluster.metadata().image(), replica)),
+                id -> cluster.metadata().image().links().mirror(id).map(Mirror::sourceTopicId),
                 new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
         cluster.node().lanes().every(SWEEP_MS, () -> {
             if (topic.exists()) Thread.startVirtualThread(this::sweep);

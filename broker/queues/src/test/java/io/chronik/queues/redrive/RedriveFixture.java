@@ -60,6 +60,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     Supplier<Fault> faults = () -> Fault.NONE;
     final Set<Long> keysInFlight = new HashSet<>();
     LogFacts source = sourceLog(JOBS.topicId(), -1, new EpochStart(0, 0));
+    Optional<Uuid> mirrored = Optional.empty();
     boolean copies = true;
     boolean hasLedger = true;
     int wakeUpCount;
@@ -117,8 +118,8 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     }
 
     RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {
-        RedriveContext context =
-                new RedriveContext(this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), report);
+        RedriveContext context = new RedriveContext(
+                this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), _ -> mirrored, report);
         RedriveQueue queue = new RedriveQueue(
                 context,
                 new RedriveQueue.Owner(

@@ -90,6 +90,20 @@ class RedriveTest {
     }
 
     @Test
+    void aLetterWithoutACopyFindsItsRecordInAMirror() {
+        fixture.copies = false;
+        fixture.produce(3);
+        fixture.fail(GROUP, 0, 2);
+        fixture.source = RedriveFixture.sourceLog(new Uuid(9, 9), -1, new EpochStart(4, 0));
+        fixture.mirrored = Optional.of(JOBS.topicId());
+        RedriveQueue queue = fixture.lead(GROUP, 4, PLAIN);
+
+        redrive();
+
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(3);
+    }
+
+    @Test
     void ownRecordsWaitUntilTheKeysOfAllRedrivenOnesAreKnown() {
         // Given more dead letters than fit into the window, and a ledger that is slow to tell
         failed(3);

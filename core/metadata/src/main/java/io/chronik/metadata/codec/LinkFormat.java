@@ -183,7 +183,7 @@ final class LinkFormat {
         return new Cutover(in.number("end"), in.number("sourceEnd"), in.number("lastLag"), in.int32("aborted"));
     }
 
-    private static <E extends Enum<E>> E constant(Class<E> type, String name) {
+    static <E extends Enum<E>> E constant(Class<E> type, String name) {
         try {
             return Enum.valueOf(type, name);
         } catch (IllegalArgumentException e) {

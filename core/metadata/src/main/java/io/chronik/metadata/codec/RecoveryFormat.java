@@ -46,7 +46,7 @@ final class RecoveryFormat {
             case "EndRegrowth" -> new RecoveryCommand.EndRegrowth(in.uuid("topicId"));
             case "RecordLoss" ->
                 new RecoveryCommand.RecordLoss(new Loss(
-                        Loss.Cause.valueOf(in.string("cause")),
+                        LinkFormat.constant(Loss.Cause.class, in.string("cause")),
                         in.int32("number"),
                         in.number("timeMs"),
                         in.uuid("topicId"),

@@ -23,6 +23,9 @@ import org.apache.kafka.common.Uuid;
 
 /// The internal topic that holds the registry's state in its only partition. Thread-safe.
 public final class RegistryTopic {
+    /// An election from before the upgrade was finalized is never recorded.
+    private static final long RECORDING_MS = 30_000;
+
     private final ServiceCluster cluster;
     private final ClusterMetadata metadata;
     /// The current or latest creation, which concurrent first writes share. Guarded by this.
@@ -56,9 +59,13 @@ public final class RegistryTopic {
     /// Whether this node has won an unclean election that [#losses] is about to count.
     boolean awaitsRecordOfElection() {
         ClusterImage image = metadata.image();
+        long nowMs = cluster.node().clock().nowMs();
         return LostHistory.isRecorded(image)
                 && replica()
-                        .filter(own -> own.view().uncleanStart().isPresent())
+                        .filter(own -> own.view()
+                                .uncleanStart()
+                                .filter(start -> nowMs - start.timeMs() < RECORDING_MS)
+                                .isPresent())
                         .filter(own -> image.recovery().losses().of(own.id().topicId(), 0).stream()
                                 .noneMatch(
                                         loss -> loss.leaderEpoch() == own.view().leaderEpoch()))
