@@ -2,7 +2,6 @@ package io.chronik.api;
 
 import io.chronik.api.authorization.ClientSecurity;
 import io.chronik.api.client.InternalClient;
-import io.chronik.api.history.ClusterLogs;
 import io.chronik.api.memory.ServiceMemory;
 import io.chronik.api.records.CommitPause;
 import io.chronik.api.records.LocalReplicas;
@@ -26,11 +25,6 @@ public interface ServiceCluster {
     LocalReplicas replicas();
 
     CommitPause commits();
-
-    /// For whatever follows a log, to learn what has become of its position.
-    default ClusterLogs logs() {
-        return new ClusterLogs(metadata(), replicas(), peers(), node().config());
-    }
 
     /// Connections to the other nodes.
     PeerNetwork peers();

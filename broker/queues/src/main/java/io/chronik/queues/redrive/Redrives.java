@@ -3,6 +3,7 @@ package io.chronik.queues.redrive;
 import io.chronik.admin.redrive.RedriveRequest;
 import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.api.extension.ExtensionService;
+import io.chronik.api.history.ClusterLogs;
 import io.chronik.api.history.LogFacts;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
@@ -45,7 +46,7 @@ public final class Redrives implements Redriven.Factory {
                 topic::replica,
                 () -> new LetterLogs(
                         cluster.metadata().image(),
-                        id -> Optional.ofNullable(cluster.logs()
+                        id -> Optional.ofNullable(new ClusterLogs(cluster)
                                 .facts(id.topicId(), List.of(id.partition()))
                                 .get(id.partition()))),
                 cluster.memory().pool(MemoryKind.GROUPS),

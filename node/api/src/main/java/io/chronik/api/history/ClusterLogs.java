@@ -1,16 +1,14 @@
 package io.chronik.api.history;
 
+import io.chronik.api.ServiceCluster;
 import io.chronik.api.extension.PeerCall;
-import io.chronik.api.records.LocalReplicas;
 import io.chronik.base.Tags;
-import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
@@ -26,7 +24,7 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
 /// Gets [LogFacts] from this node's replicas, and from the other leaders. Thread-safe.
-public record ClusterLogs(ClusterMetadata metadata, LocalReplicas replicas, PeerNetwork peers, NodeConfig config) {
+public record ClusterLogs(ServiceCluster cluster) {
     private static final PeerCall<DescribeLogs, LeaderLogs> CALL = new PeerCall<>(
             new Extension<>(Tags.PEER_LEADER_LOGS, "the state of logs", DescribeLogs.class, LeaderLogs.class),
             PeerNetwork.Purpose.PARQUET_COPIES,
@@ -39,8 +37,11 @@ public record ClusterLogs(ClusterMetadata metadata, LocalReplicas replicas, Peer
     /// Asks the leaders, and blocks. A partition is missing if it does not exist, or its leader does not respond or is
     /// not ready.
     public Map<Integer, LogFacts> facts(Uuid topicId, Collection<Integer> partitions) {
-        List<PartitionImage> images =
-                metadata.image().topic(topicId).map(TopicImage::partitions).orElse(List.of());
+        List<PartitionImage> images = cluster.metadata()
+                .image()
+                .topic(topicId)
+                .map(TopicImage::partitions)
+                .orElse(List.of());
         List<CompletableFuture<List<LeaderState>>> responses = new ArrayList<>();
         partitions.stream()
                 .filter(index ->
@@ -50,7 +51,7 @@ public record ClusterLogs(ClusterMetadata metadata, LocalReplicas replicas, Peer
         List<LeaderState> leaders =
                 responses.stream().flatMap(response -> response.join().stream()).toList();
 
-        ClusterImage image = metadata.image();
+        ClusterImage image = cluster.metadata().image();
         Map<Integer, LogFacts> facts = new TreeMap<>();
         image.topic(topicId).ifPresent(topic -> {
             for (LeaderState leader : leaders) {
@@ -69,20 +70,25 @@ public record ClusterLogs(ClusterMetadata metadata, LocalReplicas replicas, Peer
     }
 
     private CompletableFuture<List<LeaderState>> ask(int nodeId, DescribeLogs request) {
-        if (nodeId == config.nodeId()) return CompletableFuture.completedFuture(local(request));
-        return CALL.send(peers, nodeId, request).thenApply(LeaderLogs::logs).exceptionally(_ -> List.of());
+        if (nodeId == cluster.nodeId()) return CompletableFuture.completedFuture(local(request));
+        return CALL.send(cluster.peers(), nodeId, request)
+                .thenApply(LeaderLogs::logs)
+                .exceptionally(_ -> List.of());
     }
 
     private List<LeaderState> local(DescribeLogs request) {
-        ClusterImage image = metadata.image();
+        ClusterImage image = cluster.metadata().image();
         String name = image.topic(request.topicId()).map(TopicImage::name).orElse(null);
         if (name == null) return List.of();
-        boolean isCompacted =
-                TopicSettings.logSettings(image, name, config).compaction().enabled();
+        boolean isCompacted = TopicSettings.logSettings(
+                        image, name, cluster.node().config())
+                .compaction()
+                .enabled();
         List<LeaderState> logs = new ArrayList<>();
         for (int index : request.partitions()) {
             try {
-                replicas.readOnly(new TopicIdPartition(request.topicId(), index, name))
+                cluster.replicas()
+                        .readOnly(new TopicIdPartition(request.topicId(), index, name))
                         .map(ReadOnlyReplica::view)
                         .filter(view -> view.leading() && view.servesLatest())
                         .ifPresent(view -> logs.add(LeaderState.of(index, view, isCompacted)));

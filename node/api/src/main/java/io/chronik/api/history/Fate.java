@@ -42,7 +42,7 @@ public sealed interface Fate {
                     ? new Renamed(log.topicId(), log.topic())
                     : new OtherTopic();
         if (!seen.topic().equals(log.topic())) return new Renamed(log.topicId(), log.topic());
-        long sharedEnd = SharedHistory.endOffset(position, log);
+        long sharedEnd = position.sharedEnd(log);
         if (sharedEnd < position.offset()) return new Diverged(log.positionAt(sharedEnd));
 
         LeaderState leader = log.leader();

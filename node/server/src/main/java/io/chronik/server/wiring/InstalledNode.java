@@ -3,6 +3,7 @@ package io.chronik.server.wiring;
 import io.chronik.api.FindingKind;
 import io.chronik.api.client.InternalClient;
 import io.chronik.api.extension.Extensions;
+import io.chronik.api.history.ClusterLogs;
 import io.chronik.base.Tags;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.partitions.coordinator.Coordinators;
@@ -46,7 +47,7 @@ public record InstalledNode(JoinedNode joined, ClusterContext cluster, NodeApis 
         StatsHistory stats = new StatsHistory(resources.metrics(), resources.store(), cluster.replicas());
         cluster.sampler().add(stats);
         Extensions.servePeers(cluster.apis(), Tags.PEER_USAGE, request -> NodeUsage.respond(cluster, request));
-        Extensions.servePeers(cluster.apis().stateless(), Tags.PEER_LEADER_LOGS, cluster.logs()::respond);
+        Extensions.servePeers(cluster.apis().stateless(), Tags.PEER_LEADER_LOGS, new ClusterLogs(cluster)::respond);
         MetadataService metadata = joined.metadata();
         node.context()
                 .health()

@@ -5,6 +5,7 @@ import io.chronik.api.authorization.AdminChange;
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.extension.Sender;
 import io.chronik.api.extension.SenderService;
+import io.chronik.api.history.ClusterLogs;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.search.message.LogsRequest;
 import java.util.List;
@@ -34,7 +35,7 @@ public record LogsService(ServiceCluster cluster) implements SenderService<LogsR
                 .filter(topic -> sender.permissions().isAllowed(TopicSelector.READ.on(topic.name())))
                 .isPresent();
         if (!isReadable) return new LogsRequest.Logs(List.of());
-        return new LogsRequest.Logs(List.copyOf(cluster.logs()
+        return new LogsRequest.Logs(List.copyOf(new ClusterLogs(cluster)
                 .facts(request.topicId(), Set.copyOf(request.partitions()))
                 .values()));
     }

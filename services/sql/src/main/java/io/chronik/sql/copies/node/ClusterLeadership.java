@@ -1,6 +1,7 @@
 package io.chronik.sql.copies.node;
 
 import io.chronik.api.ServiceCluster;
+import io.chronik.api.history.ClusterLogs;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.Map;
@@ -22,7 +23,9 @@ public final class ClusterLeadership implements Leadership {
     @Override
     public Map<Integer, LeaderLog> logs(Uuid topicId, Collection<Integer> partitions) {
         Map<Integer, LeaderLog> logs = new TreeMap<>();
-        cluster.logs().facts(topicId, partitions).forEach((index, facts) -> logs.put(index, new LeaderLog(facts)));
+        new ClusterLogs(cluster)
+                .facts(topicId, partitions)
+                .forEach((index, facts) -> logs.put(index, new LeaderLog(facts)));
         return logs;
     }
 

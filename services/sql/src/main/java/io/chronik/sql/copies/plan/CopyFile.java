@@ -26,7 +26,7 @@ public record CopyFile(
             CopyFile file = new CopyFile(
                     Long.parseLong(parts.group(1)),
                     Long.parseLong(parts.group(2)),
-                    new Origin(
+                    Origin.of(
                             Long.parseLong(parts.group(3)),
                             Integer.parseInt(parts.group(4)) - 1,
                             Long.parseUnsignedLong(parts.group(5), 16),

@@ -20,7 +20,7 @@ public record LeaderLog(LogFacts facts) {
     /// The origin of a copy that starts at `offset` and is made now.
     public Origin originAt(long offset) {
         LogPosition end = facts.positionAt(highWatermark());
-        return new Origin(
+        return Origin.of(
                 end.offset() - 1,
                 end.leaderEpoch(),
                 compactionAt(offset),

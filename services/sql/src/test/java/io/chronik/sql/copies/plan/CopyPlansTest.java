@@ -90,11 +90,11 @@ class CopyPlansTest {
     }
 
     private static CopyFile sized(long start, long sizeBytes) {
-        return new CopyFile(start, start + 10, new Origin(0, 0, 0, 0), 0, 10, 0, sizeBytes, 0);
+        return new CopyFile(start, start + 10, Origin.of(0, 0, 0, 0), 0, 10, 0, sizeBytes, 0);
     }
 
     private static CopyFile file(long layout) {
-        return new CopyFile(5, 9, new Origin(11, 2, 0, 0), layout, 4, 900, 800, -2);
+        return new CopyFile(5, 9, Origin.of(11, 2, 0, 0), layout, 4, 900, 800, -2);
     }
 
     private static LeaderLog log(long sealedEnd, long end) {
