@@ -107,7 +107,10 @@ final class TestTable implements CommitContext, AutoCloseable {
                 LeaderLogs.of(range.partition(), range.start(), range.end(), range.end(), 0, cleanEndOffset, epochs);
         for (OffsetRange skip : skips)
             if (skip.partition() == range.partition()) log = LeaderLogs.skipping(log, skip.start(), skip.end());
-        log = LeaderLogs.restoredTo(log, restore.map(known -> known.endOffsets().get(range.partition())));
+        log = LeaderLogs.restoredTo(
+                log,
+                restore.map(known ->
+                        known.endOffsets().isEmpty() ? 0L : known.endOffsets().get(range.partition())));
         return LeaderLogs.ofTopic(log, topic.id(), formerIds);
     }
 

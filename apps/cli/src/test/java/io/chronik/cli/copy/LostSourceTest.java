@@ -81,7 +81,15 @@ class LostSourceTest {
         for (String topic : List.of("longer", "equal", "shorter"))
             assertThat(copy(topic, "").failed()).contains(topic + "-0 was truncated to offset 1", "--accept-loss");
         assertThat(copy("tail", " --from end").failed()).contains("tail-0 was truncated to offset 1");
-        assertThat(copy("reset", "").failed()).contains("reset-0 was truncated");
+        // It has copied no lost record, and its commit has no epoch, so the cluster moves it back.
+        eventually(() -> assertThat(AdminResults.await(cluster.admin()
+                                .listConsumerGroupOffsets("reset-to.copy-of.reset")
+                                .partitionsToOffsetAndMetadata())
+                        .values())
+                .allMatch(commit -> commit.offset() == 1));
+        produce("reset", "new1");
+        copy("reset", "").ok();
+        assertThat(values("reset-to")).containsExactly("new1");
         assertThat(copy("empty", "").ok()).contains("1 further record");
 
         for (String topic : List.of("longer", "shorter"))
