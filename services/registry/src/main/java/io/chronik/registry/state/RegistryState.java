@@ -123,7 +123,10 @@ public final class RegistryState {
 
     /// The highest id that the context has ever had, or 0.
     public int lastId(String context) {
-        return Objects.requireNonNullElse(tables.lastIds().get(context), 0);
+        int last = Objects.requireNonNullElse(tables.lastIds().get(context), 0);
+        // A skip of damaged records can take the last id, and leave its schemas.
+        SchemaId highest = tables.schemas().floorKey(new SchemaId(context, Integer.MAX_VALUE));
+        return highest != null && highest.context().equals(context) ? Math.max(last, highest.id()) : last;
     }
 
     /// A schema with the texts of everything that it refers to.

@@ -5,6 +5,7 @@ import static io.chronik.registry.api.InMemoryRegistry.json;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.registry.state.IdLosses;
+import io.chronik.registry.state.RegistryState;
 import org.junit.jupiter.api.Test;
 
 class LostIdsTest {
@@ -52,6 +53,18 @@ class LostIdsTest {
         registry.losses = new IdLosses(2, 5);
 
         assertThat(register("")).isEqualTo(lost + 100_000);
+    }
+
+    @Test
+    void aSchemaThatOutlivesTheRecordOfTheLastIdKeepsItsId() {
+        registry.losses = new IdLosses(1, -1);
+        int kept = register("");
+
+        // Only the schema's own record is left.
+        RegistryState damaged = RegistryState.EMPTY.apply(registry.log().subList(2, 3));
+
+        assertThat(damaged.schema(".", kept)).isNotNull();
+        assertThat(new IdLosses(1, -1).lastId(damaged, ".")).isGreaterThan(kept);
     }
 
     @Test
