@@ -82,6 +82,7 @@ record Checkpoint(
     ///
     /// @param checkedEnd where the index ended when the log was last described
     /// @param sweptEnd below it, the index has no marker of a tombstone that has expired
+    ///     (without compaction: no record that an earlier compaction has removed)
     record Handled(long purgedEndOffset, int lossCount, long checkedEnd, long sweptEnd) {}
 
     List<LogPosition> ends() {

@@ -111,10 +111,18 @@ final class PartitionIndexer {
         long purgedEnd = log.seen().purgedEndOffset();
         if (handled.filter(last -> purgedEnd > Math.max(last.purgedEndOffset(), last.checkedEnd()))
                 .isPresent()) suspect(start, next);
+        // A lost marker aborts records before it, also if the index had not reached it.
+        if (handled.filter(last -> log.seen().lossCount() > last.lossCount()).isPresent()) suspect(start, next);
         boolean continues = false;
         while (!continues) continues = follow(Fate.of(position().in(spec), seen(log), log), log);
         long sweptEnd =
                 next == start ? purgedEnd : handled.map(Handled::sweptEnd).orElse(start);
+        if (!spec.isCompacted()) {
+            // Compaction was on for a time, perhaps while this node was down.
+            long cleanEnd = log.leader().cleanEndOffset();
+            if (cleanEnd > sweptEnd) suspect(start, Math.clamp(cleanEnd, start, next));
+            sweptEnd = Math.max(sweptEnd, cleanEnd);
+        }
         handled = Optional.of(new Handled(purgedEnd, log.seen().lossCount(), next, sweptEnd));
         facts = log;
         end = log.leader().stableOffset();
@@ -134,7 +142,11 @@ final class PartitionIndexer {
             case Fate.Diverged(LogPosition at) -> {
                 // A lost record may have replaced an older one of its key, which has to come back.
                 boolean startsOver = spec.isCompacted() || log.leader().startOffset() < start;
-                rewind(startsOver ? Math.min(at.offset(), log.leader().startOffset()) : at.offset(), log);
+                // A lost marker leaves its transaction open or aborted, whatever the index has read of it.
+                long kept =
+                        startsOver ? log.leader().startOffset() : log.leader().stableOffset();
+                rewind(Math.min(at.offset(), kept), log);
+                suspect(start, next);
                 yield false;
             }
             case Fate.Removed removed -> {

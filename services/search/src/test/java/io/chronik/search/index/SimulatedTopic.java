@@ -47,6 +47,7 @@ final class SimulatedTopic implements TopicSource, LogSource {
 
         private long start;
         private long purgedEnd;
+        private long cleanEnd = -1;
         private final List<Loss> losses = new ArrayList<>();
         private final List<LeaderState.EpochStart> epochs = new ArrayList<>(List.of(new LeaderState.EpochStart(0, 0)));
         private int epoch;
@@ -89,6 +90,22 @@ final class SimulatedTopic implements TopicSource, LogSource {
             losses.add(new Loss(
                     Loss.Cause.SKIP, losses.size() + 1, 0, Uuid.ONE_UUID, 0, epoch, batch.base(), batch.end()));
             stable = end();
+        }
+
+        /// Loses a late batch, which stands for the marker of a transaction that has written the first.
+        void loseMarker(boolean isSkip) {
+            batches.removeFirst();
+            if (isSkip) {
+                Batch marker = batches.remove(batches.size() - 2);
+                losses.add(new Loss(Loss.Cause.SKIP, 1, 0, Uuid.ONE_UUID, 0, epoch, marker.base(), marker.end()));
+            } else {
+                batches.removeLast();
+                elect();
+            }
+        }
+
+        void compactFirstBatchAway() {
+            cleanEnd = batches.removeFirst().end();
         }
 
         /// Removes replaced records and tombstones. Like Kafka, it never touches the last batch.
@@ -155,7 +172,7 @@ final class SimulatedTopic implements TopicSource, LogSource {
                     log.end(),
                     log.end(),
                     0,
-                    -1,
+                    log.cleanEnd,
                     Optional.of(log.purgedEnd),
                     List.copyOf(log.epochs),
                     Optional.empty());

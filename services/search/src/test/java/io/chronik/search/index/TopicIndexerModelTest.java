@@ -16,6 +16,8 @@ import org.apache.lucene.index.DirectoryReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TopicIndexerModelTest {
     private static final int SEEDS = 6 * Integer.getInteger("test.scale", 1);
@@ -82,6 +84,21 @@ class TopicIndexerModelTest {
             }
             assertThat(history.documents()).isEqualTo(history.expected());
             assertThat(history.indexer.progress(0)).isEqualTo(TopicIndexer.Progress.NONE);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"skip", "truncation", "compaction"})
+    void recordsThatAnEventHasTakenFromTheMiddleOfTheLogGo(String event) throws IOException {
+        try (History history = new History(1, directory, false)) {
+            Log log = history.topic.logs.getFirst();
+            for (int i = 0; i < 4; i++) history.topic.append(log, 3, history.random);
+            history.settle();
+
+            if (event.equals("compaction")) log.compactFirstBatchAway();
+            else log.loseMarker(event.equals("skip"));
+
+            assertThat(history.settle()).isEqualTo(history.expected()).hasSizeLessThan(12);
         }
     }
 
