@@ -119,7 +119,7 @@ record AppendWriter(
             if (position.lagIn(log) > 0)
                 parts.add(new Write.Part(
                         new OffsetRange(log.partition(), position.endOffset(), log.stableOffset()),
-                        position.last().filter(last -> last.offset() >= log.startOffset()),
+                        position.lastIn(log),
                         log.cleanEndOffset() >= 0));
         }
         // A file can be full before the last partitions have had their turn.

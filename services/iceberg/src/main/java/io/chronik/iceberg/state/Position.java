@@ -126,6 +126,12 @@ public record Position(
                         Math.max(Math.max(compactedEnd, log.cleanEndOffset()), endOf(unreadSkips(log))));
     }
 
+    /// The last record that was read, unless the log has removed it or may have aborted it in a skip.
+    public Optional<Fingerprint> lastIn(LeaderLog log) {
+        return last.filter(record -> record.offset() >= log.startOffset()
+                && skipsIn(log, record.offset()).isEmpty());
+    }
+
     public long lagIn(LeaderLog log) {
         return Math.max(0, log.stableOffset() - Math.max(endOffset, log.startOffset()));
     }

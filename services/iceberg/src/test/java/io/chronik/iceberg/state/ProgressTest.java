@@ -86,6 +86,14 @@ class ProgressTest {
     }
 
     @Test
+    void aSkipOfTheLastRecordThatWasReadIsNoTruncation() {
+        var position = new Position(10, 9, 0, Optional.of(new Position.Fingerprint(9, 1)), 0);
+
+        assertThat(position.lastIn(LeaderLogs.skipping(log(0, 0, 20), 3, 5))).isPresent();
+        assertThat(position.lastIn(LeaderLogs.skipping(log(0, 0, 20), 8, 13))).isEmpty();
+    }
+
+    @Test
     void queriesGetNoRowsFromBeforeASkip() {
         Progress exact =
                 new Progress(AT_TEN.positions(), 0, 0, Optional.empty(), Optional.empty(), Optional.of(Map.of(0, 0L)));
