@@ -3,7 +3,6 @@ package io.chronik.groups.coordinator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TopicImage;
-import io.chronik.metadata.recovery.Loss;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -191,10 +190,9 @@ final class OffsetMoves {
     private long validOffset(TopicImage topic, int partition, OffsetAndMetadata offset) {
         if (offset.leaderEpoch.isPresent()
                 || image.links().readOnlyMirror(topic.id()).isPresent()) return offset.committedOffset;
-        return image.recovery().losses().of(topic.id(), partition).stream()
-                .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION && loss.timeMs() > offset.commitTimestampMs)
-                .mapToLong(Loss::toOffset)
-                .reduce(offset.committedOffset, Math::min);
+        return image.recovery()
+                .losses()
+                .validOffset(topic.id(), partition, offset.committedOffset, offset.commitTimestampMs);
     }
 
     /// Moves away the offsets under `name` whose topic is in the trash, or has another name by now.

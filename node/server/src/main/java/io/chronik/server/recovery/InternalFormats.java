@@ -19,7 +19,7 @@ public record InternalFormats(Offsets offsets, Transactions transactions, ShareS
         record Key(String group, TopicPartition partition) {}
 
         /// `topicId` is zero if it was not recorded.
-        record Commit(long offset, Uuid topicId) {}
+        record Commit(long offset, Uuid topicId, long timeMs) {}
 
         /// Empty for a record that is not an offset commit.
         Optional<Key> key(ByteBuffer key);

@@ -95,7 +95,11 @@ public final class RestoreRepair {
 
     private long restoredOffset(StoredCommit commit, TopicImage topic) {
         int partition = commit.key.partition().partition();
-        long endOffset = endOffsets.applyAsLong(topic.id(), partition);
+        // Without its epoch, a consumer would no longer find an unclean election from before the backup.
+        long endOffset = image.recovery()
+                .losses()
+                .validOffset(
+                        topic.id(), partition, endOffsets.applyAsLong(topic.id(), partition), commit.value.timeMs());
         if (commit.value.offset() <= endOffset) return commit.value.offset();
         rewound.add(new LogRepair.RewoundOffset(
                 commit.key.group(), topic.name(), partition, commit.value.offset(), endOffset));
