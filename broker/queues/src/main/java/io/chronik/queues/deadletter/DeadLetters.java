@@ -2,6 +2,7 @@ package io.chronik.queues.deadletter;
 
 import io.chronik.base.Lane;
 import io.chronik.replication.WallClock;
+import java.util.function.LongToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Opens the outboxes of a node, and holds what they share. Thread-safe.
@@ -25,15 +26,16 @@ public final class DeadLetters implements Outbox.Factory {
     }
 
     @Override
-    public Outbox open(String groupId, TopicIdPartition source, int leaderEpoch, Lane lane, Outbox.Listener listener) {
-        return new PartitionOutbox(this, new Letters(groupId, source, leaderEpoch, source), lane, listener);
+    public Outbox open(
+            String groupId, TopicIdPartition source, LongToIntFunction epochs, Lane lane, Outbox.Listener listener) {
+        return new PartitionOutbox(this, new Letters(groupId, source, epochs, source), lane, listener);
     }
 
     /// An outbox for redriven records of `source` that have failed again. Its offsets are those of their earlier
     /// dead letters in `storedIn`.
     public Outbox openForRedriven(
             String groupId, TopicIdPartition source, TopicIdPartition storedIn, Lane lane, Outbox.Listener listener) {
-        return new PartitionOutbox(this, new Letters(groupId, source, -1, storedIn), lane, listener);
+        return new PartitionOutbox(this, new Letters(groupId, source, _ -> -1, storedIn), lane, listener);
     }
 
     public DeadLetterReport report() {

@@ -6,6 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -19,9 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Builds the dead letters of one share partition. Immutable.
 ///
-/// @param leaderEpoch of `source`. A redriven record keeps that of its first failure.
+/// @param epochs the leader epoch of an offset of `source`. A redriven record keeps that of its first failure.
 /// @param storedIn where the failed records are: `source`, or for redriven ones a partition of a dead-letter topic
-record Letters(String groupId, TopicIdPartition source, int leaderEpoch, TopicIdPartition storedIn) {
+record Letters(String groupId, TopicIdPartition source, LongToIntFunction epochs, TopicIdPartition storedIn) {
     private static final int HIGH_ZSTD_LEVEL = 12;
 
     /// @param covered the first of the requested records; once `records` are durable, these are done
@@ -87,7 +88,8 @@ record Letters(String groupId, TopicIdPartition source, int leaderEpoch, TopicId
         Header[] headers = stored == null ? Record.EMPTY_HEADERS : stored.headers();
         boolean isCopy = copies && stored != null;
         int redriveCount = 0;
-        Optional<DeadLetter.Origin> origin = Optional.of(new DeadLetter.Origin(source.topicId(), leaderEpoch));
+        Optional<DeadLetter.Origin> origin =
+                Optional.of(new DeadLetter.Origin(source.topicId(), epochs.applyAsInt(offset)));
         if (isOfRedriven()) {
             DeadLetter earlier = stored == null ? null : DeadLetter.of(stored).orElse(null);
             if (stored == null || earlier == null) return null;

@@ -3,6 +3,7 @@ package io.chronik.queues.deadletter;
 import io.chronik.base.Lane;
 import io.chronik.queues.partition.DeadLetterRange;
 import java.util.Optional;
+import java.util.function.LongToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// The records of one share partition that wait for their dead letter. It never gives up on one. Use it on the lane
@@ -26,6 +27,7 @@ public interface Outbox {
 
     /// Thread-safe.
     interface Factory {
-        Outbox open(String groupId, TopicIdPartition source, int leaderEpoch, Lane lane, Listener listener);
+        /// @param epochs the leader epoch of an offset, or a later one
+        Outbox open(String groupId, TopicIdPartition source, LongToIntFunction epochs, Lane lane, Listener listener);
     }
 }

@@ -134,18 +134,16 @@ final class ContentReader {
     private boolean isStillAtItsOffset(DeadLetter letter, LogFacts log) {
         long endOffset = letter.offset() + 1;
         LogPosition position = letter.origin()
-                .filter(origin -> !isCopied(origin.topicId(), endOffset, log))
+                .filter(origin -> !isMirrored(origin.topicId(), log))
                 .map(origin ->
                         log.positionInEpoch(endOffset, origin.leaderEpoch()).in(origin.topicId()))
                 .orElseGet(() -> log.positionAtTime(endOffset, letter.failedMs()));
         return isInLog(position, log);
     }
 
-    /// A mirror, and a topic that was restored by itself, have the same records under another id and other epochs.
-    private boolean isCopied(Uuid topicId, long endOffset, LogFacts log) {
-        return !topicId.equals(log.topicId())
-                && (endOffset <= log.restoredEndOffset().orElse(0L)
-                        || node.mirrored().apply(log.topicId()).equals(Optional.of(topicId)));
+    /// A mirror has the same records under another id and other epochs.
+    private boolean isMirrored(Uuid topicId, LogFacts log) {
+        return node.mirrored().apply(log.topicId()).equals(Optional.of(topicId));
     }
 
     private static boolean isInLog(LogPosition position, LogFacts log) {

@@ -1,6 +1,7 @@
 package io.chronik.queues.runtime;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcknowledgeResult;
 import io.chronik.queues.partition.Acknowledgement;
@@ -190,13 +191,14 @@ final class ActivePartition {
 
     private Outbox outbox() {
         if (outbox == null) {
+            LeaderEpochHistory epochs = view.log().epochs();
             outbox = leadership
                     .context()
                     .deadLetters()
                     .open(
                             leadership.groupId(),
                             leadership.replica().id(),
-                            leadership.leaderEpoch(),
+                            offset -> epochs.epochAt(offset).orElse(leadership.leaderEpoch()),
                             leadership.lane(),
                             this::onCopied);
         }

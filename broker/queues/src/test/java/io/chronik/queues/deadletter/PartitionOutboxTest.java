@@ -254,7 +254,7 @@ class PartitionOutboxTest {
         return node.open(
                 "workers",
                 JOBS,
-                0,
+                _ -> 0,
                 lane,
                 (first, last) -> LongStream.rangeClosed(first, last).forEach(archived::add));
     }

@@ -61,6 +61,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     final Set<Long> keysInFlight = new HashSet<>();
     LogFacts source = sourceLog(JOBS.topicId(), -1, new EpochStart(0, 0));
     Optional<Uuid> mirrored = Optional.empty();
+    int failedEpoch;
     boolean copies = true;
     boolean hasLedger = true;
     int wakeUpCount;
@@ -114,7 +115,9 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     void fail(String group, long firstOffset, long lastOffset) {
         var range = new DeadLetterRange(firstOffset, lastOffset, 1, DeadLetterRange.Cause.REJECTED);
-        lane.execute(() -> deadLetters.open(group, JOBS, 0, lane, (_, _) -> {}).add(range));
+        lane.execute(() -> deadLetters
+                .open(group, JOBS, _ -> failedEpoch, lane, (_, _) -> {})
+                .add(range));
     }
 
     RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {

@@ -90,6 +90,18 @@ class RedriveTest {
     }
 
     @Test
+    void theLetterOfALostJobHasNoDuplicateInThatOfTheJobAtItsOffset() {
+        fixture.copies = false;
+        fixture.produce(1);
+        fixture.fail(GROUP, 0, 0);
+        fixture.failedEpoch = 2;
+        fixture.fail(GROUP, 0, 0);
+        fixture.fail(GROUP, 0, 0);
+
+        assertThat(redrive()).isEqualTo(new RedriveCounts(2, 0, 1, 0, 0, 0));
+    }
+
+    @Test
     void aLetterWithoutACopyFindsItsRecordInAMirror() {
         fixture.copies = false;
         fixture.produce(3);

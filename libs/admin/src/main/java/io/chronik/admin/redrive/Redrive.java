@@ -41,7 +41,15 @@ public final class Redrive {
     public record Step(RedriveCounts counts, Optional<Cursor> next) {}
 
     /// What the copies of one dead letter have in common.
-    private record Identity(TopicPartition source, long offset, int redriveCount, long timestampMs, int contentHash) {}
+    ///
+    /// @param origin only for a letter without content, which nothing else tells from that of a lost record
+    private record Identity(
+            TopicPartition source,
+            long offset,
+            int redriveCount,
+            long timestampMs,
+            int contentHash,
+            Optional<DeadLetter.Origin> origin) {}
 
     /// A record of the dead-letter topic. With a `letter`, its kind is up to the node.
     private record Seen(long offset, Kind kind, @Nullable Identity letter) {}
@@ -194,6 +202,7 @@ public final class Redrive {
                         letter.offset(),
                         letter.redriveCount(),
                         letter.timestampMs(),
-                        Objects.hash(record.key(), record.value())));
+                        Objects.hash(record.key(), record.value()),
+                        letter.origin().filter(_ -> !letter.isCopy())));
     }
 }

@@ -35,7 +35,7 @@ public record DeadLetter(
         Optional<Origin> origin) {
     /// Tells the failed record from one that gets its topic's name and its offset later.
     ///
-    /// @param leaderEpoch of the source partition, when the record failed
+    /// @param leaderEpoch of the record, or of its partition when it failed
     public record Origin(Uuid topicId, int leaderEpoch) {
         private static Origin parse(String text) {
             int colon = text.indexOf(':');

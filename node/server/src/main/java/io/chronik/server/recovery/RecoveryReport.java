@@ -125,9 +125,11 @@ public record RecoveryReport(
                         + " offsets."));
         if (plan.image().topic(InternalTopics.REDRIVE).isPresent()
                 && plan.partitions().stream().anyMatch(partition -> partition.status() != Status.IN_SYNC)) {
-            warnings.add("Redrives: if a dead-letter topic did not survive in sync, its new dead letters may count as"
-                    + " already redriven, so give its groups a new one. If " + InternalTopics.REDRIVE
-                    + " did not, a redrive may return dead letters a second time.");
+            String ofLetters = LostHistory.isRecorded(plan.image())
+                    ? ""
+                    : " If a dead-letter topic did not, its new dead letters may count as already redriven, so give its groups a new one.";
+            warnings.add("Redrives: if " + InternalTopics.REDRIVE
+                    + " did not survive in sync, a redrive may return dead letters a second time." + ofLetters);
         }
     }
 
