@@ -126,21 +126,35 @@ final class LogEvents {
                 filesWith(cluster.partitionDirectory(node, row.topic(), entry.partition()), entry.key())
                         .forEach(file -> damage(file, entry.key()));
             row.site().run("scrub start");
-            advisedSkip(row);
+            Site.await("the damage on all replicas that run")
+                    .until(() -> row.site()
+                                    .run("scrub status")
+                                    .out()
+                                    .lines()
+                                    .filter(line -> line.startsWith(row.topic()))
+                                    .count()
+                            >= row.site().liveNodes().size());
         };
         return Steps.alone(
                 () -> row.moveTo(List.of(1, Site.ABSENT, 2)),
                 leadUp,
-                () -> row.site().chronik(advisedSkip(row) + " --yes --force"));
+                () -> row.site().chronik(skipCommand(row) + " --yes --force"));
     }
 
-    private static String advisedSkip(Row row) {
-        Pattern advice = Pattern.compile("scrub skip " + row.topic() + " \\d+ \\d+ \\d+");
+    /// While a replica is down, the status names the offsets but advises no command.
+    private static String skipCommand(Row row) {
+        Pattern range = Pattern.compile(row.topic() + " +\\d+ +\\d+ +\\d+");
         String status = Site.await("the scrub")
                 .until(
                         () -> row.site().run("scrub status").out(),
-                        text -> advice.matcher(text).find());
-        return advice.matcher(status).results().findFirst().orElseThrow().group();
+                        text -> range.matcher(text).find());
+        return "scrub skip "
+                + range.matcher(status)
+                        .results()
+                        .findFirst()
+                        .orElseThrow()
+                        .group()
+                        .replaceAll(" +", " ");
     }
 
     /// The followers wait at it, with a record behind it.
