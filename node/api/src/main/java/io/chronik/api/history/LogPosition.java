@@ -39,8 +39,8 @@ public record LogPosition(Uuid topicId, int partition, long offset, int leaderEp
             else end = Math.min(end, firstNewOffset(start, leaderEpoch, log));
         }
         // Without an unclean election, an epoch is missing only because an older release has compacted its start away.
-        boolean isOfOtherLeader = shared != null && shared.epoch() < leaderEpoch && log.uncleanEpoch() > leaderEpoch;
-        return isOfOtherLeader ? Math.min(end, committedEnd(log, shared.epoch(), leaderEpoch)) : end;
+        if (shared == null || shared.epoch() == leaderEpoch || log.uncleanEpoch() <= leaderEpoch) return end;
+        return Math.min(end, committedEnd(log, shared.epoch(), leaderEpoch));
     }
 
     /// A restore that downloads a log gives its records an epoch far above any that they had.

@@ -26,7 +26,8 @@ final class Mirror implements Check {
     /// A link is paused so that a promotion loses records.
     @Override
     public void follow() {
-        JsonNode status = Site.await("the mirror").ignoreException(AssertionError.class).until(this::status, _ -> true);
+        JsonNode status =
+                Site.await("the mirror").ignoreException(AssertionError.class).until(this::status, _ -> true);
         if (!status.path("state").asText().equals("paused")) compare();
     }
 

@@ -104,7 +104,8 @@ public final class SchemaPlanner {
         String context = prefix.isEmpty() ? SchemaBinding.DEFAULT_CONTEXT : prefix.substring(1, prefix.length() - 1);
         boolean needsSetting = !context.equals(values.context())
                 && (SchemaValidationConfig.isEnabled(plan.configs())
-                        || SchemaBinding.SETTINGS.stream().anyMatch(plan.configs()::containsKey));
+                        || SchemaBinding.SETTINGS.stream()
+                                .anyMatch(plan.configs().keySet()::contains));
         return plan.with(needsSetting ? Map.of(SchemaBinding.CONTEXT, context) : Map.of(), notes);
     }
 
