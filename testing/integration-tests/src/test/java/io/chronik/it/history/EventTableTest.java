@@ -24,6 +24,7 @@ class EventTableTest {
     private static final int SEQUENCES_PER_SITE = 12;
 
     @Test
+    @Tag("nightly")
     void everyFollowerAgreesWithTheLogAfterEveryEvent() {
         // Given
         String all = Stream.of(Event.values()).map(Event::name).collect(joining(","));
