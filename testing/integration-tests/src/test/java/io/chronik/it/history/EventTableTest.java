@@ -4,6 +4,7 @@ import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assumptions.assumeThat;
 
 import io.chronik.it.node.Soak;
 import java.util.LinkedHashMap;
@@ -51,6 +52,9 @@ class EventTableTest {
     @Tag("nightly")
     void everyFollowerAgreesWithTheLogAfterRandomSequencesOfEvents() {
         // Given
+        assumeThat(System.getProperty("it.rows"))
+                .as("rows of the table are selected")
+                .isNull();
         long seed = Long.getLong("it.seed", System.currentTimeMillis());
         System.out.println("cluster: sequences of events, seed " + seed);
         Random random = new Random(seed);

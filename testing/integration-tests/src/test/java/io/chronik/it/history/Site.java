@@ -119,8 +119,11 @@ final class Site implements AutoCloseable {
     /// Gives the standby a new link and new mirrors, as the manual says after a failover.
     void linkAgain() {
         if (http(standby).get("/v1/links/" + LINK).status() != 404) {
-            run(standby, "link promote --force " + LINK);
-            run(standby, "link delete " + LINK).expectSuccess();
+            // The link may add the mirror of a new topic in between.
+            await("the end of the link").untilAsserted(() -> {
+                run(standby, "link promote --force " + LINK);
+                run(standby, "link delete " + LINK).expectSuccess();
+            });
         }
         deleteGroupsAndTopics(standby, _ -> true);
         link(standby, cluster);
