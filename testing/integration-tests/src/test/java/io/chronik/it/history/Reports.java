@@ -18,7 +18,7 @@ final class Reports {
         Site site = row.site();
         Site.await("an intact backup").untilAsserted(() -> site.verifyBackup().expectSuccess());
         boolean isEqual =
-                row.isEverCompacted() || Entry.scan(site.standby(), row.topic()).equals(row.entries());
+                row.isCompacted() || Entry.scan(site.standby(), row.topic()).equals(row.entries());
         Site.await("link verify").untilAsserted(() -> {
             Command.Result result =
                     Site.run(site.standby(), "link verify " + Site.LINK + " --wait 2s --topics " + row.topic());
