@@ -117,7 +117,7 @@ public record SubjectRoutes(ClientPool clients) {
     private List<SubjectRow> ofTopic(Call call) {
         RegistryClient registry = registry(call);
         String topic = call.parameters().text(TopicRoutes.TOPIC.name());
-        Map<String, String> settings = new HashMap<>(new BoundSubjects(registry, topic).settings());
+        Map<String, String> settings = new HashMap<>(visibleSettings(registry, topic));
         call.parameters().find("context").ifPresent(context -> settings.put(SchemaBinding.CONTEXT, context));
         SchemaBinding values = SchemaBinding.ofValues(topic, settings);
         RegistryQueries queries = new RegistryQueries(clients.registry(call));
@@ -136,6 +136,16 @@ public record SubjectRoutes(ClientPool clients) {
                 .limit(MAX_SUBJECTS_OF_TOPIC)
                 .map(subject -> row(registry, subject, false))
                 .toList();
+    }
+
+    /// A user who may not describe the topic gets the subjects of its name that she may read.
+    private static Map<String, String> visibleSettings(RegistryClient registry, String topic) {
+        try {
+            return new BoundSubjects(registry, topic).settings();
+        } catch (Failure e) {
+            if (RegistryError.hasStatus(e, 403)) return Map.of();
+            throw e;
+        }
     }
 
     private static SubjectRow row(RegistryClient registry, String subject, boolean deleted) {
