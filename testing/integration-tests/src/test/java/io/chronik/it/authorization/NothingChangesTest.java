@@ -51,7 +51,7 @@ class NothingChangesTest {
 
     /// A command with one of these last words only reads.
     private static final Set<String> READS = listed("""
-            list, describe, status, check, verify, get, diff, export, report, timeline, topology, trash, health, disk
+            list, describe, status, check, verify, get, diff, export, report, timeline, topology, trash, health, losses, disk
             can, whoami, names, consume, sql, search""");
 
     private static final Set<String> HARMLESS_COMMANDS = listed("""
