@@ -18,6 +18,10 @@ public record SchemaBinding(String context, List<String> names, String part, Str
     public static final String BASE_NAME = "chronik.schema.subject.base";
     public static final String DEFAULT_CONTEXT = ".";
 
+    /// Starts the name of a context into which a restore puts a topic's schemas if their ids are taken. A topic of the
+    /// default context also finds its subjects there.
+    public static final String RESTORED_CONTEXT = ".restored-";
+
     /// The topic settings that a binding follows from.
     public static final List<String> SETTINGS = List.of(
             CONTEXT,

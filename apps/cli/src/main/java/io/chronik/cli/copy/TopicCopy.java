@@ -142,7 +142,7 @@ public final class TopicCopy extends ClientCommand {
         Target into = findOrCreateTarget(admin, from);
         var consumer =
                 new KafkaConsumer<>(consumerProperties(), new ByteArrayDeserializer(), new ByteArrayDeserializer());
-        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties());
+        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties(), output::warn);
                 Producer<byte[], byte[]> producer = dryRun ? null : openProducer()) {
             // It ends an earlier run and its transaction, after which the progress is final.
             if (producer != null) producer.initTransactions();
@@ -288,7 +288,7 @@ public final class TopicCopy extends ClientCommand {
                     existing.get().topicId(), existing.get().partitions().size(), false);
         Map<String, String> configs = new HashMap<>(Topics.settingsOf(admin, source));
         configs.keySet().retainAll(INHERITED);
-        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties())) {
+        try (RegistryConnection registry = new RegistryConnection(connection.clientProperties(), output::warn)) {
             configs.putAll(new CopiedSchemas(new RegistryClient(registry::send), source, target).settingsOfTarget());
         } catch (Failure e) {
             if (!options.isRaw())

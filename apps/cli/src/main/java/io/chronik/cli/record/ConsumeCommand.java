@@ -207,7 +207,7 @@ public final class ConsumeCommand extends BaseCommand {
             // Read the end offsets first, so that every record that exists when the command starts is printed.
             EndOffsetTracker ends = exitAtEnd ? EndOffsetTracker.at(offsets.ends(selected)) : EndOffsetTracker.never();
             try (Consumer<byte[], byte[]> consumer = new KafkaConsumer<>(properties);
-                    RegistryConnection registry = new RegistryConnection(properties)) {
+                    RegistryConnection registry = new RegistryConnection(properties, this::warn)) {
                 ConsumeLoop loop = new ConsumeLoop(consumer, decoder(registry), selection, printer, ends, count);
                 if (group == null) {
                     loop.readFrom(offsets.of(from, selected));
@@ -223,7 +223,7 @@ public final class ConsumeCommand extends BaseCommand {
         Map<String, Object> properties = connection.clientProperties();
         AcknowledgeType type = AcknowledgeType.valueOf(acknowledgement.name().toUpperCase(Locale.ROOT));
         try (Admin admin = Admin.create(properties);
-                RegistryConnection registry = new RegistryConnection(properties)) {
+                RegistryConnection registry = new RegistryConnection(properties, this::warn)) {
             var queue = new ShareConsumption(admin, properties, shareGroup, selectPartitions(admin), this::warn);
             queue.prepare(isGiven("--from") ? Optional.of(from) : Optional.empty());
             return queue.run(

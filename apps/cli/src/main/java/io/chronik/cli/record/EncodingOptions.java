@@ -11,6 +11,7 @@ import io.chronik.protocol.Failure;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -73,9 +74,9 @@ final class EncodingOptions {
     }
 
     /// Fetches the schemas. Without any of the options, nothing is fetched.
-    LineEncoder encoder(String topic, Supplier<Map<String, Object>> properties) {
+    LineEncoder encoder(String topic, Supplier<Map<String, Object>> properties, Consumer<String> warnings) {
         if (!encodesKeys() && !encodesValues()) return new LineEncoder(null, null);
-        try (RegistryConnection registry = new RegistryConnection(properties.get())) {
+        try (RegistryConnection registry = new RegistryConnection(properties.get(), warnings)) {
             RegistryClient client = new RegistryClient(registry::send);
             BoundSubjects bound = new BoundSubjects(client, topic);
             return new LineEncoder(

@@ -166,7 +166,7 @@ public final class ProduceCommand extends ConnectedCommand {
         long firstNonUtf8Line = 0;
         try (InputStream in = open();
                 Producer<byte[], byte[]> producer = new KafkaProducer<>(properties())) {
-            LineEncoder encoder = encoding.encoder(topic, connection::clientProperties);
+            LineEncoder encoder = encoding.encoder(topic, connection::clientProperties, output::warn);
             if (wholeRecords) {
                 stopped = sendRecords(producer, in, parsedHeaders, report);
             } else if (format.readsWholeInput()) {
@@ -263,7 +263,7 @@ public final class ProduceCommand extends ConnectedCommand {
             Producer<byte[], byte[]> producer, InputStream in, Supplier<List<Header>> headers, ProduceReport report)
             throws IOException {
         try (Admin admin = connection.admin();
-                RegistryConnection registry = new RegistryConnection(connection.clientProperties())) {
+                RegistryConnection registry = new RegistryConnection(connection.clientProperties(), output::warn)) {
             var encoders = new RecordEncoders(new RegistryClient(registry::send), topic);
             boolean keepsPartition = partition == null && !repartition;
             OptionalInt highest;

@@ -9,6 +9,7 @@ import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.base.SchemaBinding;
 import io.chronik.cli.SecuredNode;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.wire.SchemaId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -124,6 +125,66 @@ class SchemaBindingTest {
         }
         register("third-value", ID);
         produce("third --subject third-value", "{'id':4}");
+    }
+
+    @Test
+    void aRenameInTheSubjectOfTheNewNameReachesTheOldRecords() throws IOException {
+        // Given
+        node.run("topic create orders -p 1").ok();
+        register("orders-value", ID, AMOUNT);
+        produce("orders --schema", "{'id':1,'amount':100}");
+        node.run("topic copy orders copy").ok();
+        node.run("topic delete orders").ok();
+        node.run("topic restore orders --as second").ok();
+
+        // When
+        register("second-value", ID, AMOUNT);
+        register("second-value", ID, TOTAL);
+        register("copy-value", ID, TOTAL);
+
+        // Then
+        for (String topic : List.of("second", "copy")) {
+            assertThat(typed(topic)).as(topic).containsExactly(RENAMED.getFirst());
+            produce(topic + " --schema", "{'id':2,'total':5}");
+            assertThat(sum(topic)).contains("[[105]]");
+            assertThat(new FreshReader(node.cluster.properties()).read(topic, "value.amount>1", false))
+                    .hasSize(2);
+        }
+    }
+
+    @Test
+    void aSubjectOfTheSameNameInAnotherContextDecodesNothing() throws IOException {
+        // Given records with the ids 1 and 2, of which the default context has the first
+        register("Order", ID, AMOUNT);
+        register(":.a:orders-value", AMOUNT, ID);
+        register(":.a:orders-value", TOTAL, ID);
+        node.run("topic create orders -p 1").ok();
+        produce("orders --subject Order", "{'id':7,'amount':50}");
+        produce("orders --subject :.a:orders-value", "{'id':8,'total':60}");
+
+        // Then
+        assertThat(typed("orders")).containsExactly("{id:7,amount:50}", "{}");
+        assertThat(registry.schema(new SchemaId.Id(2), "orders-value").text())
+                .as("for a deserializer")
+                .contains("total");
+
+        // When a restore has put the topic's schemas apart
+        register(":.restored-x:orders-value", TOTAL, ID);
+
+        // Then
+        assertThat(typed("orders")).containsExactly("{total:7,id:50}", "{}");
+    }
+
+    @Test
+    void aParquetCopyForgetsTheRenamesOfARemovedAlias() throws IOException {
+        registry.updateConfig("orders-value", "{\"alias\":\"shared\"}");
+        createWithRename("orders");
+        node.run("topic alter orders -c chronik.sql.parquet.enable=true").ok();
+        eventually(() -> assertThat(sum("orders")).contains("[[105]]", "\"parquetRecords\":2"));
+
+        registry.deleteConfig("orders-value");
+
+        assertThat(sum("orders")).contains("[[5]]");
     }
 
     @Test

@@ -17,6 +17,7 @@ import io.chronik.schemas.wire.SchemaId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Supplier;
 
 /// Finds the subjects and versions of the schemas that records name by id or GUID.
 public record SchemaUsageRoutes(ClientPool clients) {
@@ -37,8 +38,12 @@ public record SchemaUsageRoutes(ClientPool clients) {
 
     /// Empty if the user may read none of the schema's subjects. `subject` selects the context of an id.
     static List<RegistryQueries.Usage> visible(RegistryQueries queries, SchemaId id, String subject) {
+        return visible(() -> queries.usages(id, subject));
+    }
+
+    private static List<RegistryQueries.Usage> visible(Supplier<List<RegistryQueries.Usage>> usages) {
         try {
-            return queries.usages(id, subject);
+            return usages.get();
         } catch (Failure e) {
             if (RegistryError.hasStatus(e, 403)) return List.of();
             throw e;
@@ -49,11 +54,10 @@ public record SchemaUsageRoutes(ClientPool clients) {
         List<String> ids = List.of(call.parameters().text("ids").split(",", -1));
         if (ids.size() > MAX_IDS) throw new Failure("ids has more than " + MAX_IDS + " elements");
         String topic = call.parameters().find("topic").orElse("");
-        SchemaBinding binding =
-                new BoundSubjects(new RegistryClient(clients.registry(call)), topic).binding(RecordPart.VALUE);
-        RegistryQueries queries = new RegistryQueries(clients.registry(call));
+        BoundSubjects subjects = new BoundSubjects(new RegistryClient(clients.registry(call)), topic);
+        SchemaBinding binding = subjects.binding(RecordPart.VALUE);
         return ids.stream()
-                .flatMap(id -> visible(queries, parse(id), binding.scopeOfIds()).stream()
+                .flatMap(id -> visible(() -> subjects.usages(RecordPart.VALUE, parse(id))).stream()
                         .sorted(Comparator.comparing(
                                 usage -> binding.prefixes().stream().noneMatch(usage.subject()::startsWith)))
                         .limit(MAX_USAGES_PER_ID)

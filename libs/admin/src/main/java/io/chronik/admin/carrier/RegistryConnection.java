@@ -8,8 +8,11 @@ import io.chronik.protocol.extension.BootstrapConnection;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.UnsupportedVersionException;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
@@ -18,6 +21,7 @@ import org.apache.kafka.common.message.DescribeConfigsRequestData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.DescribeConfigsRequest;
 import org.apache.kafka.common.requests.DescribeConfigsResponse;
+import org.jspecify.annotations.Nullable;
 
 /// Sends requests to the schema registry of a cluster, through the first bootstrap server that responds. It
 /// connects on first use. Thread-safe; requests are sent one at a time.
@@ -26,9 +30,17 @@ public final class RegistryConnection implements AutoCloseable {
     private static final int TIMEOUT_MS = 30_000;
 
     private final BootstrapConnection connection;
+    private final @Nullable Consumer<String> warnings;
+    private final Set<String> assumedTopics = new HashSet<>();
 
     /// `properties` are admin client properties, including TLS and SASL.
     public RegistryConnection(Map<String, Object> properties) {
+        this(properties, null);
+    }
+
+    /// @param warnings hears of each topic whose schema context is assumed. If it is null, none is.
+    public RegistryConnection(Map<String, Object> properties, @Nullable Consumer<String> warnings) {
+        this.warnings = warnings;
         connection = new BootstrapConnection(properties, TIMEOUT_MS);
     }
 
@@ -76,14 +88,16 @@ public final class RegistryConnection implements AutoCloseable {
         return BindingRequest.response(own);
     }
 
+    /// The list of contexts lacks those in which the user may read nothing, so even a single one proves nothing.
     private RegistryResponse bindingWithoutConfigs(String topic) {
+        String reason = "the schema context of the topic " + topic + " is unknown: the node at " + connection.address()
+                + " runs an earlier release, which tells it only with DESCRIBE_CONFIGS on the topic";
         RegistryResponse contexts = send(RegistryRequest.of("GET", "contexts"));
         if (!contexts.isOk()) return contexts;
-        if (JsonObject.scalars(contexts.body()).size() <= 1) return BindingRequest.response(Map.of());
-        return RegistryResponse.error(
-                403,
-                "the schema context of the topic " + topic + " is unknown: the node at " + connection.address()
-                        + " runs an earlier release, which tells it only with DESCRIBE_CONFIGS on the topic");
+        if (warnings == null || JsonObject.scalars(contexts.body()).size() > 1)
+            return RegistryResponse.error(403, reason);
+        if (assumedTopics.add(topic)) warnings.accept(reason + "; using the default context");
+        return BindingRequest.response(Map.of());
     }
 
     private RegistryResponse responseIn(DescribeClusterResponseData carrier) {

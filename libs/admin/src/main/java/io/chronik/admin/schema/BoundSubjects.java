@@ -20,19 +20,24 @@ public final class BoundSubjects {
     private final RegistryClient client;
     private final String topic;
     private final Map<String, Optional<String>> targets = new ConcurrentHashMap<>();
+    private final boolean ignoresSettings;
     private volatile @Nullable Map<String, String> settings;
+    private volatile @Nullable Boolean hasContexts;
 
     /// @param topic empty for the default context
     public BoundSubjects(RegistryClient client, String topic) {
+        this(client, topic, false);
+    }
+
+    private BoundSubjects(RegistryClient client, String topic, boolean ignoresSettings) {
+        this.ignoresSettings = ignoresSettings;
         this.client = client;
         this.topic = topic;
     }
 
     /// The topic as releases read it that knew no binding.
     public static BoundSubjects ignoringSettings(RegistryClient client, String topic) {
-        BoundSubjects subjects = new BoundSubjects(client, topic);
-        subjects.settings = Map.of();
-        return subjects;
+        return new BoundSubjects(client, topic, true);
     }
 
     RegistryClient client() {
@@ -48,9 +53,14 @@ public final class BoundSubjects {
 
     /// The schema that `id` means in a record of the topic.
     public SchemaSource source(RecordPart part, SchemaId id) {
-        String scope = topic.isEmpty() ? "" : binding(part).scopeOfIds();
-        SchemaDefinition definition = client.schema(id, id instanceof SchemaId.Guid ? target(scope) : scope);
+        TopicIds ids = ids(part);
+        String scope = ids.scope();
+        SchemaDefinition definition = id instanceof SchemaId.Guid ? client.schema(id, target(scope)) : ids.schema(id);
         return client.source(definition.references().isEmpty() ? scope : target(scope), definition);
+    }
+
+    private TopicIds ids(RecordPart part) {
+        return new TopicIds(client, topic.isEmpty() ? "" : binding(part).scopeOfIds(), ignoresSettings);
     }
 
     /// Empty if the registry does not have the schema, or does not give it to the user.
@@ -66,21 +76,35 @@ public final class BoundSubjects {
     /// Describes an id for which [#source] has got the status 404.
     public String absence(RecordPart part) {
         String context = binding(part).context();
-        return context.equals(SchemaBinding.DEFAULT_CONTEXT)
-                ? "not in the registry"
-                : "not in the topic's schema context " + context;
+        if (!context.equals(SchemaBinding.DEFAULT_CONTEXT)) return "not in the topic's schema context " + context;
+        return hasContexts()
+                ? "not in the default schema context (" + SchemaBinding.CONTEXT + " gives the topic another)"
+                : "not in the registry";
+    }
+
+    private boolean hasContexts() {
+        Boolean known = hasContexts;
+        try {
+            if (known == null) known = !client.contexts().isEmpty();
+        } catch (Failure _) {
+            // It only words a message.
+            known = false;
+        }
+        hasContexts = known;
+        return known;
+    }
+
+    /// The versions that have the schema which `id` means in a record of the topic, in any subject.
+    public List<RegistryQueries.Usage> usages(RecordPart part, SchemaId id) {
+        return ids(part).usages(id);
     }
 
     /// The last version that has this schema, in the first of the topic's subjects that has it.
     public Optional<RegistryQueries.Usage> usage(RecordPart part, SchemaId id, Optional<String> recordName) {
-        SchemaBinding binding = binding(part);
-        List<RegistryQueries.Usage> usages = client.usages(id, binding.scopeOfIds());
-        for (String subject : binding.subjectsToRead(recordName)) {
-            String target = target(subject);
-            Optional<RegistryQueries.Usage> found = last(
-                            target.equals(subject) ? usages : client.usages(id, subject), target::equals)
-                    // The registry looks in other contexts for a subject that names none.
-                    .or(() -> last(usages, other -> other.endsWith(":" + subject)));
+        List<RegistryQueries.Usage> usages = usages(part, id);
+        for (String subject : binding(part).subjectsToRead(recordName)) {
+            Optional<RegistryQueries.Usage> found = last(usages, target(subject)::equals)
+                    .or(() -> last(usages, other -> TopicIds.restoredAs(other).equals(Optional.of(subject))));
             if (found.isPresent()) return found;
         }
         return Optional.empty();
@@ -92,10 +116,40 @@ public final class BoundSubjects {
                 .max(Comparator.comparingInt(RegistryQueries.Usage::version));
     }
 
-    /// The subject that is named after the topic. Of two, it is the first that exists, or else the topic's own.
+    /// The subject in which the versions of this one go on, because the topic has got another name or was restored.
+    Optional<String> successor(RecordPart part, String subject) {
+        SchemaBinding binding = binding(part);
+        List<String> prefixes = binding.prefixes();
+        Optional<String> next =
+                TopicIds.restoredAs(subject).filter(_ -> binding.context().equals(SchemaBinding.DEFAULT_CONTEXT));
+        if (next.isEmpty() && prefixes.size() > 1) {
+            String first = binding.topicSubjects().getFirst();
+            next = Optional.of(target(first).equals(subject) ? first : subject)
+                    .filter(name -> name.startsWith(prefixes.getFirst()))
+                    .map(name -> prefixes.getLast()
+                            + name.substring(prefixes.getFirst().length()));
+        }
+        return next.flatMap(this::find).filter(found -> !found.equals(subject));
+    }
+
+    /// The subject that is named after the topic. Of two, it is the topic's own, unless only the other exists or that
+    /// also has the own one's latest schema.
     public String subject(RecordPart part) {
         List<String> subjects = binding(part).topicSubjects();
-        return subjects.size() > 1 && find(subjects.getFirst()).isPresent() ? subjects.getFirst() : subjects.getLast();
+        String own = subjects.getLast();
+        Optional<String> base = subjects.size() > 1 ? find(subjects.getFirst()) : Optional.empty();
+        if (base.isEmpty()) return own;
+        boolean hasGoneOn = find(own)
+                .flatMap(client::findLatest)
+                .filter(latest -> client.usages(new SchemaId.Id(latest.id()), latest.subject()).stream()
+                        .noneMatch(usage -> usage.subject().equals(base.get())))
+                .isPresent();
+        return hasGoneOn ? own : subjects.getFirst();
+    }
+
+    /// The subjects that are named after the topic, with aliases resolved. The topic's own is the last.
+    List<String> targets(RecordPart part) {
+        return binding(part).topicSubjects().stream().map(this::target).toList();
     }
 
     /// Whether the [#subject] has a version that the user may read.
@@ -107,7 +161,7 @@ public final class BoundSubjects {
     public Map<String, String> settings() {
         Map<String, String> known = settings;
         if (known == null) {
-            known = topic.isEmpty() ? Map.of() : client.bindingSettings(topic);
+            known = topic.isEmpty() || ignoresSettings ? Map.of() : client.bindingSettings(topic);
             settings = known;
         }
         return known;
@@ -126,7 +180,7 @@ public final class BoundSubjects {
     }
 
     /// The subject that has the versions of `subject`, which is another one if that is an alias.
-    String target(String subject) {
+    private String target(String subject) {
         return subject.equals(Subjects.contextOf(subject)) || subject.equals(":.:")
                 ? subject
                 : find(subject).orElse(subject);

@@ -10,27 +10,36 @@ import io.chronik.schemas.wire.SchemaId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the versions by which the records of a topic's schema are resolved: those that follow it in its
-/// [subject][BoundSubjects#usage]. It asks the registry once for each subject and version, so an object is one view of
-/// the registry. Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
+/// [subject][BoundSubjects#usage], and then those that only its [successor][BoundSubjects#successor] has. It asks the
+/// registry once for each subject and version, so an object is one view of the registry.
+/// Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
 public final class LaterVersions {
     /// The typed form of a schema's records changes only with this, or by [LaterVersions#dependsOnDeleted].
     ///
     /// @param latestId of the subject's latest version
     public record Basis(String subject, int latestId) {}
 
-    /// @param basis empty if later versions cannot matter, or if the schema is in none of the subjects
+    /// @param bases of the subject and its successor. Empty if later versions cannot matter, or if the schema is in
+    ///     none of the subjects.
     /// @param digest of the versions
-    public record Found(List<ParsedSchema> versions, Optional<Basis> basis, String digest) {
-        public static final Found NONE = new Found(List.of(), Optional.empty(), SchemaLookup.digest(List.of()));
+    public record Found(List<ParsedSchema> versions, List<Basis> bases, String digest) {
+        public static final Found NONE = new Found(List.of(), List.of(), SchemaLookup.digest(List.of()));
+
+        /// That of the schema's own subject.
+        public Optional<Basis> basis() {
+            return bases.stream().findFirst();
+        }
     }
 
     private record Parsed(int id, Optional<String> guid, Optional<ParsedSchema> schema, String digest) {
@@ -44,6 +53,7 @@ public final class LaterVersions {
     private final Optional<Set<Basis>> pinned;
     private final Map<String, List<Integer>> numbers = new HashMap<>();
     private final Map<RegistryQueries.Usage, Parsed> parsed = new HashMap<>();
+    private final Set<String> joined = new HashSet<>();
 
     public LaterVersions(RegistryClient client, String topic) {
         this(client, topic, Optional.empty());
@@ -65,34 +75,53 @@ public final class LaterVersions {
         Optional<RegistryQueries.Usage> own = subjects.usage(part, id, schema.recordName(messagePath));
         if (own.isEmpty()) return Found.NONE;
         String subject = own.get().subject();
-        List<Integer> live = numbers(subject);
-        List<Integer> later =
-                live.stream().filter(number -> number > own.get().version()).toList();
+        List<Parsed> later = after(part, subject, own.get().version());
+        Optional<String> successor =
+                subjects.successor(part, subject).filter(next -> !numbers(next).isEmpty());
         return new Found(
-                like(schema, subject, later.stream()),
-                Optional.of(new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id)),
-                SchemaLookup.digest(later.stream()
-                        .map(number -> version(subject, number).digest)
-                        .toList()));
+                like(schema, later.stream()),
+                Stream.concat(Stream.of(subject), successor.stream())
+                        .map(this::basisOf)
+                        .toList(),
+                SchemaLookup.digest(later.stream().map(Parsed::digest).toList()));
     }
 
-    /// The renames in the subject that is named after the topic, and in `others`. Of a Protobuf schema, it covers the
-    /// first message.
+    private Basis basisOf(String subject) {
+        List<Integer> live = numbers(subject);
+        return new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id);
+    }
+
+    /// A serializer registers its schema under the topic's new name too, which does not make it a later one.
+    private List<Parsed> after(RecordPart part, String subject, int number) {
+        List<Integer> live = numbers(subject);
+        Stream<Parsed> later = versions(subject, live.stream().filter(other -> other > number));
+        String next = subjects.successor(part, subject).orElse(null);
+        if (next == null) return later.toList();
+        joined.addAll(List.of(subject, next));
+        int last = Math.max(number, live.isEmpty() ? 0 : live.getLast());
+        Set<String> known = versions(subject, listed(subject, true).stream().filter(other -> other <= last))
+                .map(Parsed::digest)
+                .collect(Collectors.toSet());
+        return Stream.concat(
+                        later, versions(next, numbers(next).stream()).filter(added -> !known.contains(added.digest)))
+                .toList();
+    }
+
+    /// The renames in the subjects that are named after the topic, and in `others`. Of a Protobuf schema, it covers
+    /// the first message.
     ///
     /// @param others the subjects of the [bases][Basis] of the records, for those that are named after records
     public FieldRenames renames(RecordPart part, Collection<String> others) {
-        String own = subjects.target(subjects.subject(part));
         List<FieldRenames.Version> versions = new ArrayList<>();
-        for (String subject : Stream.concat(others.stream().sorted(), Stream.of(own))
+        for (String subject : Stream.concat(others.stream().sorted(), subjects.targets(part).stream())
+                .flatMap(each -> Stream.concat(subjects.successor(part, each).stream(), Stream.of(each)))
                 .distinct()
                 .toList()) {
             for (int number : listed(subject, true).reversed()) {
                 version(subject, number)
                         .schema
                         .flatMap(schema -> renames(
-                                version(subject, number),
-                                schema,
-                                like(schema, subject, numbers(subject).stream().filter(n -> n > number))))
+                                version(subject, number), schema, like(schema, after(part, subject, number).stream())))
                         .ifPresent(versions::add);
             }
         }
@@ -105,7 +134,7 @@ public final class LaterVersions {
         Set<String> all = new TreeSet<>(others);
         for (RecordPart part : RecordPart.values()) {
             facts.add(subjects.binding(part).toString());
-            all.add(subjects.target(subjects.subject(part)));
+            all.addAll(subjects.targets(part));
         }
         for (String subject : all) facts.add(subject + listed(subject, true) + numbers(subject));
         return SchemaLookup.digest(facts);
@@ -173,6 +202,8 @@ public final class LaterVersions {
     public boolean dependsOnDeleted(String subject) {
         List<Integer> live = numbers(subject);
         if (live.isEmpty() || live.size() == live.getLast()) return false;
+        // The comparison below covers only the versions of one subject.
+        if (joined.contains(subject)) return true;
         List<Integer> all = listed(subject, true).stream()
                 .filter(number -> number <= live.getLast())
                 .toList();
@@ -192,8 +223,8 @@ public final class LaterVersions {
     private boolean readsAlike(ParsedSchema schema, String subject, List<Integer> some, List<Integer> others) {
         if (schema.type() != SchemaType.AVRO) return schema.type() == SchemaType.JSON;
         try {
-            FormChange change = schema.typedReader(List.of(), like(schema, subject, others.stream()))
-                    .changeSince(schema.typedReader(List.of(), like(schema, subject, some.stream())));
+            FormChange change = schema.typedReader(List.of(), like(schema, versions(subject, others.stream())))
+                    .changeSince(schema.typedReader(List.of(), like(schema, versions(subject, some.stream()))));
             return change.renames().isEmpty() && change.extent() == FormChange.Extent.NONE;
         } catch (InvalidPayloadException _) {
             return false;
@@ -201,10 +232,14 @@ public final class LaterVersions {
     }
 
     /// Those of the versions that have the format of `schema`.
-    private List<ParsedSchema> like(ParsedSchema schema, String subject, Stream<Integer> versions) {
-        return versions.flatMap(number -> version(subject, number).schema.stream())
+    private List<ParsedSchema> like(ParsedSchema schema, Stream<Parsed> versions) {
+        return versions.flatMap(version -> version.schema.stream())
                 .filter(version -> version.type() == schema.type())
                 .toList();
+    }
+
+    private Stream<Parsed> versions(String subject, Stream<Integer> numbers) {
+        return numbers.map(number -> version(subject, number));
     }
 
     private Parsed version(String subject, int number) {

@@ -96,6 +96,13 @@ public final class RegistryClient {
 
     /// @param subject selects the context; may be empty
     public SchemaDefinition schema(SchemaId id, String subject) {
+        return locate(id, subject).definition();
+    }
+
+    /// @param subject the one of the requested name in which the registry has found the schema
+    record Located(SchemaDefinition definition, Optional<String> subject) {}
+
+    Located locate(SchemaId id, String subject) {
         RegistryRequest request = switch (id) {
             case SchemaId.Guid(UUID guid) ->
                 Subjects.contextOf(subject).isEmpty()
@@ -106,7 +113,10 @@ public final class RegistryClient {
                 yield subject.isEmpty() ? byId : byId.withParameter("subject", subject);
             }
         };
-        return calls.call(request, body -> SchemaDefinition.of(JsonObject.parse(body)));
+        return calls.call(request, body -> {
+            JsonObject json = JsonObject.parse(body);
+            return new Located(SchemaDefinition.of(json), json.find("subject"));
+        });
     }
 
     /// The topic's settings that its [io.chronik.base.SchemaBinding] follows from.

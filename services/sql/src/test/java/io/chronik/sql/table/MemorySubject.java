@@ -38,6 +38,7 @@ public final class MemorySubject {
         if (status != 200) return RegistryResponse.error(status, "rejected");
         List<String> path = request.path();
         if (path.getFirst().equals("topics")) return RegistryResponse.ok("{}");
+        if (path.equals(List.of("contexts"))) return RegistryResponse.ok("[]");
         if (path.contains("max-id")) return RegistryResponse.ok(Json.line(Map.of("maxId", schemas.size())));
         if (path.getFirst().equals("subjects") && !path.get(1).equals(name))
             return RegistryResponse.error(40401, "Subject not found");

@@ -137,7 +137,7 @@ public final class TopicSchemas {
         ParsedSchema schema = schema(RecordPart.VALUE, id);
         Optional<LaterVersions.Found> later = ask(() -> laterVersions.of(RecordPart.VALUE, id, schema, messagePath));
         reliedOn.add(SchemaLookup.typed(RecordPart.VALUE, id, messagePath, later.orElse(LaterVersions.Found.NONE)));
-        later.flatMap(LaterVersions.Found::basis).ifPresent(bases::add);
+        later.map(LaterVersions.Found::bases).ifPresent(bases::addAll);
         TypedReader typed = schema.typedReader(
                 messagePath, later.map(LaterVersions.Found::versions).orElse(List.of()));
         return readers.computeIfAbsent(
