@@ -4,6 +4,7 @@ import static io.chronik.search.SearchCluster.ENABLED;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.harness.Deadline;
 import io.chronik.protocol.AdminResults;
 import io.chronik.server.TestCluster;
@@ -134,6 +135,29 @@ class SearchHistoryTest {
         eventually(() -> http.get(ofBoth).isError(404, "search_context_missing_exception", "pages-b"));
         cluster.set("pages-a", "chronik.search.analyzer", "english");
         eventually(() -> http.get(ofA).isError(404, "search_context_missing_exception", "have changed"));
+    }
+
+    @Test
+    void nowIsTheSameOnAllPagesOfAScroll() {
+        // Given records that are younger than two seconds for a short time
+        cluster.nodes.createTopic("recent", 1, ENABLED);
+        eventually(() -> assertThat(complete("/recent/_count")).isZero());
+        String young = "{'size':1,'query':{'range':{'_timestamp':{'gte':'now-2s'}}}}";
+        JsonNode first;
+        do {
+            cluster.produce("recent", "one", "two");
+            first = http.post("/recent/_search?scroll=1m", young).ok();
+        } while (first.path("hits").at("/total/value").asInt() < 2);
+
+        // When
+        eventually(() ->
+                assertThat(http.post("/recent/_search", young).hits("/_id")).isEmpty());
+
+        // Then
+        assertThat(http.get("/_search/scroll?scroll_id="
+                                + first.path("_scroll_id").asText())
+                        .hits("/_id"))
+                .hasSize(1);
     }
 
     @Test

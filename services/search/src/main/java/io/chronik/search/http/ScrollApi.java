@@ -46,7 +46,7 @@ final class ScrollApi {
         TIE_BREAKERS.forEach(sort::add);
         body.set("sort", sort);
         if (!body.has("track_total_hits")) body.put("track_total_hits", true);
-        return page(exchange, exchange.topics(), body, JsonTrees.object());
+        return page(exchange, exchange.topics(), body, JsonTrees.object(), System.currentTimeMillis());
     }
 
     private static ArrayNode sortKeys(JsonNode given) {
@@ -81,7 +81,8 @@ final class ScrollApi {
                 exchange,
                 new TopicSelector(topics, state.path("ignore_unavailable").asBoolean()),
                 body,
-                state.get(SearchContext.SCROLL) instanceof ObjectNode relied ? relied : JsonTrees.object());
+                state.get(SearchContext.SCROLL) instanceof ObjectNode relied ? relied : JsonTrees.object(),
+                state.path(SearchContext.NOW_MS).asLong(System.currentTimeMillis()));
     }
 
     /// There is nothing to free.
@@ -94,10 +95,14 @@ final class ScrollApi {
     }
 
     /// @param relied by topic, what the earlier pages have relied on
-    private static Response page(SearchExchange exchange, TopicSelector topics, ObjectNode body, ObjectNode relied) {
+    private static Response page(
+            SearchExchange exchange, TopicSelector topics, ObjectNode body, ObjectNode relied, long nowMs) {
         boolean isChecked = exchange.node().knowsContexts();
         ObjectNode request = body.deepCopy();
-        if (isChecked) request.putObject(SearchContext.MEMBER).set(SearchContext.SCROLL, relied);
+        if (isChecked)
+            request.putObject(SearchContext.MEMBER)
+                    .put(SearchContext.NOW_MS, nowMs)
+                    .set(SearchContext.SCROLL, relied);
         ObjectNode result = search(exchange, topics, request);
         JsonNode reported = result.withObjectProperty("chronik").remove(SearchContext.SCROLL);
         for (var topic : relied.properties()) {
@@ -114,7 +119,7 @@ final class ScrollApi {
         body.remove(List.of("aggs", "aggregations"));
         ObjectNode state = JsonTrees.object().put("ignore_unavailable", topics.ignoresUnavailable());
         topics.expressions().forEach(state.putArray("topics")::add);
-        state.set("body", body);
+        state.put(SearchContext.NOW_MS, nowMs).set("body", body);
         state.set(SearchContext.SCROLL, reported == null ? relied : reported);
         ObjectNode response = JsonTrees.object()
                 .put(

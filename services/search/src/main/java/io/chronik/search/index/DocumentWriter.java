@@ -18,6 +18,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import org.apache.kafka.common.utils.Utils;
 import org.apache.lucene.util.BytesRef;
 import org.jspecify.annotations.Nullable;
 
@@ -26,21 +27,24 @@ final class DocumentWriter {
     /// The terms of one document must fit into the heap.
     private static final int MAX_RECORD_BYTES = 4 << 20;
 
+    /// See [KeyEntry].
+    record Identity(BytesRef hash, long encoding) {}
+
     /// A record that is ready to be written, except for its embedding.
     ///
     /// @param identity null unless the record replaces earlier ones with its key
-    /// @param mapped null for a delete in a compacted topic
+    /// @param mapped null for a delete in a compacted topic, and for a record there that has no key
     /// @param knownEmbedding null unless the previous index had one for the text
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     record Change(
             RecordAddress address,
             long timestampMs,
-            @Nullable BytesRef identity,
+            @Nullable Identity identity,
             @Nullable MappedRecord mapped,
             boolean isUndecodable,
             float @Nullable [] knownEmbedding) {
-        KeyEntry entry(KeyEntry.State state) {
-            return new KeyEntry(address.partition(), address.offset(), timestampMs, state);
+        KeyEntry entry(Identity key, KeyEntry.State state) {
+            return new KeyEntry(address.partition(), key.encoding(), address.offset(), timestampMs, state);
         }
 
         /// Empty unless the endpoint is needed.
@@ -68,7 +72,7 @@ final class DocumentWriter {
         spec = checkpoint.spec();
         schemas = new IndexSchemas(spec, checkpoint.schemas().orElse(inherited));
         mapper = new RecordMapper(schemas.namedFields(), checkpoint.mapping(), checkpoint.unmatched());
-        latest = new LatestRecords(store, mapper);
+        latest = new LatestRecords(store, mapper, schemas.hasKeySchemas());
         vectors = schemas.namedFields().vectors(checkpoint.dimensions()).orElse(null);
     }
 
@@ -113,10 +117,10 @@ final class DocumentWriter {
         ByteBuffer value = record.value();
         var address = new RecordAddress(record.partition(), record.offset());
         long timestampMs = Math.max(-1, record.timestampMs());
-        BytesRef identity = spec.isCompacted() && key != null
-                ? KeyEntry.hash(RecordText.keyIdentity(decoder, spec.topic(), key, record.headers()))
-                : null;
-        if (identity != null && value == null) return new Change(address, timestampMs, identity, null, false, null);
+        Identity identity = spec.isCompacted() && key != null ? identityOf(key, record, decoder) : null;
+        // A record without a key is from before compaction, which drops it. `latest.TOPIC` lacks it too.
+        if (spec.isCompacted() && (key == null || value == null))
+            return new Change(address, timestampMs, identity, null, false, null);
         boolean isTooLarge = record.keyLength() + record.valueLength() > MAX_RECORD_BYTES;
         RecordText text = isTooLarge
                 ? new RecordText(null, null, true, List.of())
@@ -135,12 +139,17 @@ final class DocumentWriter {
                 store.previous().embeddings().find(mapped.embeddedText()));
     }
 
+    private Identity identityOf(ByteBuffer key, RecordCursor record, RecordDecoder decoder) {
+        byte[] text = RecordText.keyIdentity(decoder, spec.topic(), key, record.headers());
+        return new Identity(KeyEntry.hash(text), KeyEntry.encodingOf(Utils.toArray(key), text));
+    }
+
     /// @param embedding null unless the record has a text to embed
     Defects write(Change change, float @Nullable [] embedding) throws IOException {
         MappedRecord mapped = change.mapped();
-        BytesRef identity = change.identity();
+        Identity identity = change.identity();
         if (mapped == null) {
-            if (identity != null) latest.put(identity, change.entry(KeyEntry.State.DELETE), List.of());
+            if (identity != null) latest.put(identity.hash(), change.entry(identity, KeyEntry.State.DELETE), List.of());
             return Defects.NONE;
         }
         float[] vector = embedding == null ? change.knownEmbedding() : embedding;
@@ -148,7 +157,7 @@ final class DocumentWriter {
         boolean isRejected = vector != null && !addVector(vector, mapped);
         if (isRejected) mapped.fields().add(Gap.REJECTED_VECTOR.field(""));
         if (identity == null) store.add(mapped.fields());
-        else latest.put(identity, change.entry(KeyEntry.State.SHOWN), mapped.fields());
+        else latest.put(identity.hash(), change.entry(identity, KeyEntry.State.SHOWN), mapped.fields());
         return new Defects(change.isUndecodable() ? 1 : 0, mapped.skippedFields(), isRejected ? 1 : 0);
     }
 

@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.schema.RecordDecoder;
+import io.chronik.admin.schema.RecordPart;
 import io.chronik.admin.schema.SchemaLookup;
 import io.chronik.admin.schema.SchemaLookups;
 import io.chronik.protocol.Failure;
@@ -55,6 +56,10 @@ final class IndexSchemas {
     /// Records must be decoded by the result.
     RecordDecoder watch(RecordDecoder decoder) {
         return decoder.reportingTo(lookups::add);
+    }
+
+    boolean hasKeySchemas() {
+        return lookups.all().stream().anyMatch(lookup -> lookup.part() == RecordPart.KEY && lookup.isFoundSchema());
     }
 
     void onSubject(String subject) {

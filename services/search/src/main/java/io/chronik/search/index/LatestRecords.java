@@ -1,13 +1,11 @@
 package io.chronik.search.index;
 
-import io.chronik.admin.scan.RecordKeys;
 import io.chronik.base.Cap;
 import io.chronik.search.mapping.KeyEntry;
 import io.chronik.search.mapping.KeyEntry.State;
 import io.chronik.search.mapping.RecordMapper;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,15 +33,18 @@ final class LatestRecords {
 
     private boolean isReaderStale = true;
     private boolean needsReview = true;
-    private boolean hasSeveralPartitions;
 
-    LatestRecords(IndexStore store, RecordMapper mapper) {
+    /// Whether a key can have several entries, for partitions or for schema ids.
+    private boolean hasRivals;
+
+    LatestRecords(IndexStore store, RecordMapper mapper, boolean hasKeySchemas) {
+        hasRivals = hasKeySchemas;
         this.store = store;
         this.mapper = mapper;
     }
 
     void onPartitionCount(int count) {
-        hasSeveralPartitions = count > 1;
+        hasRivals |= count > 1;
     }
 
     /// Call it after documents were deleted by their offsets.
@@ -60,7 +61,8 @@ final class LatestRecords {
 
     /// @param document the fields of the record, which count only if it is the latest and no delete
     void put(BytesRef key, KeyEntry record, List<IndexableField> document) throws IOException {
-        if (!hasSeveralPartitions) {
+        hasRivals |= record.encoding() != KeyEntry.PLAIN;
+        if (!hasRivals) {
             isReaderStale = true;
             write(key, record, document);
             return;
@@ -68,9 +70,9 @@ final class LatestRecords {
         List<KeyEntry> before = find(key);
         List<KeyEntry> entries = new ArrayList<>(List.of(record));
         for (KeyEntry other : before) {
-            if (other.partition() != record.partition()) entries.add(other);
+            if (!other.competesWith(record)) entries.add(other);
         }
-        KeyEntry latest = Collections.max(entries, RecordKeys.PRECEDENCE);
+        KeyEntry latest = KeyEntry.latestOf(entries);
         for (int i = 0; i < entries.size(); i++) {
             KeyEntry entry = entries.get(i);
             boolean loses = entry.state() == State.SHOWN && !entry.equals(latest);
@@ -89,14 +91,13 @@ final class LatestRecords {
 
     /// Finds the records that have become the latest, because those that shadowed them were removed.
     void review() throws IOException {
-        if (!needsReview || !hasSeveralPartitions) return;
+        if (!needsReview || !hasRivals) return;
         forget();
         returning.clear();
         DirectoryReader reader = acquire();
         try {
             IndexReader all = FilterDirectoryReader.unwrap(reader);
-            KeyEntry.forEachShadowed(
-                    all, key -> noteIfReturning(Collections.max(KeyEntry.find(all, key), RecordKeys.PRECEDENCE)));
+            KeyEntry.forEachShadowed(all, key -> noteIfReturning(KeyEntry.latestOf(KeyEntry.find(all, key))));
         } finally {
             reader.decRef();
         }

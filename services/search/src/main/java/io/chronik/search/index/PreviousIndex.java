@@ -11,6 +11,7 @@ import io.chronik.admin.schema.SchemaLookups;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.history.LogPosition;
+import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.search.mapping.Analyzers;
 import io.chronik.search.mapping.IndexView;
@@ -40,7 +41,7 @@ final class PreviousIndex implements Closeable {
     private static final int READ_BYTES = 1 << 20;
 
     /// One review reads a partition at most this often. Beyond that, a search uses the new index.
-    private static final int MAX_READS = 4;
+    private static final Cap MAX_READS = Cap.of("search.review.reads", 4, 1);
 
     private final KnownEmbeddings embeddings = new KnownEmbeddings();
 
@@ -192,7 +193,7 @@ final class PreviousIndex implements Closeable {
             throws IOException {
         RecordDecoder decoder = source.decoder();
         OffsetRange rest = unread;
-        for (int reads = 0; reads < MAX_READS && !rest.isEmpty(); reads++) {
+        for (int reads = 0; !rest.isEmpty() && !MAX_READS.isReachedBy(reads); reads++) {
             RecordCursor cursor = source.read(topic, rest, READ_BYTES);
             while (cursor.next()) {
                 ByteBuffer key = cursor.key();

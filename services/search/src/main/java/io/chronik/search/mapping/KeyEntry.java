@@ -6,7 +6,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.apache.lucene.document.BinaryDocValuesField;
 import org.apache.lucene.document.Field;
 import org.apache.lucene.document.NumericDocValuesField;
@@ -28,13 +31,20 @@ import org.apache.lucene.util.StringHelper;
 
 /// The last record of a key in one partition of a compacted topic. Unless it is [State#SHOWN], its document is a
 /// marker, which has only the key's hash and the record's address and timestamp, and which searches do not see.
-public record KeyEntry(int partition, long offset, long timestampMs, State state) implements RecordKeys.Last {
+///
+/// @param encoding tells apart the bytes that have the key's text, as compaction does. See [#encodingOf].
+public record KeyEntry(int partition, long encoding, long offset, long timestampMs, State state)
+        implements RecordKeys.Last {
     /// The doc values that only markers have.
     static final String MARKER = "marker";
+
+    /// The encoding of a key without a schema.
+    public static final long PLAIN = 0;
 
     private static final String TERM = "key";
     private static final String SHADOWED_KEY = "shadowed";
     private static final int HASH_BYTES = 16;
+    private static final int PLAIN_TERM_BYTES = HASH_BYTES + Integer.BYTES;
 
     public enum State {
         SHOWN,
@@ -49,6 +59,25 @@ public record KeyEntry(int partition, long offset, long timestampMs, State state
         return new BytesRef(Arrays.copyOf(Digests.sha256().digest(text), HASH_BYTES));
     }
 
+    /// @param text as [RecordKeys] defines it
+    public static long encodingOf(byte[] bytes, byte[] text) {
+        if (Arrays.equals(text, RecordKeys.ofBytes(bytes, 0, bytes.length))) return PLAIN;
+        return ByteBuffer.wrap(Digests.sha256().digest(bytes)).getLong() | 1;
+    }
+
+    /// The entry of the record that [RecordKeys] calls the latest.
+    public static KeyEntry latestOf(List<KeyEntry> entries) {
+        Map<Integer, KeyEntry> lasts = new HashMap<>();
+        for (KeyEntry entry : entries)
+            lasts.merge(entry.partition, entry, (one, other) -> one.offset > other.offset ? one : other);
+        return Collections.max(lasts.values(), RecordKeys.PRECEDENCE);
+    }
+
+    /// Whether compaction keeps only one of the two records.
+    public boolean competesWith(KeyEntry other) {
+        return partition == other.partition && encoding == other.encoding;
+    }
+
     /// @param reader with its markers
     public static List<KeyEntry> find(IndexReader reader, BytesRef key) throws IOException {
         List<KeyEntry> entries = new ArrayList<>();
@@ -61,7 +90,7 @@ public record KeyEntry(int partition, long offset, long timestampMs, State state
                     term = found.next()) {
                 PostingsEnum docs = found.postings(null, PostingsEnum.NONE);
                 while (docs.nextDoc() != DocIdSetIterator.NO_MORE_DOCS) {
-                    if (isLive(leaf, docs.docID())) entries.add(read(reader, leaf, docs.docID()));
+                    if (isLive(leaf, docs.docID())) entries.add(read(reader, leaf, docs.docID(), term));
                 }
             }
         }
@@ -83,14 +112,22 @@ public record KeyEntry(int partition, long offset, long timestampMs, State state
         return live == null || live.get(doc);
     }
 
-    private static KeyEntry read(IndexReader reader, LeafReaderContext leaf, int doc) throws IOException {
+    private static KeyEntry read(IndexReader reader, LeafReaderContext leaf, int doc, BytesRef term)
+            throws IOException {
+        long encoding = term.length == PLAIN_TERM_BYTES
+                ? PLAIN
+                : ByteBuffer.wrap(term.bytes).getLong(term.offset + PLAIN_TERM_BYTES);
         RecordAddress address = RecordAddress.of(reader, leaf.docBase + doc);
         var times = DocValues.getSortedNumeric(leaf.reader(), FieldKind.DATE.luceneName(Mapping.TIMESTAMP));
         var markers = DocValues.getNumeric(leaf.reader(), MARKER);
         State state = State.SHOWN;
         if (markers.advanceExact(doc)) state = markers.longValue() == 1 ? State.SHADOWED : State.DELETE;
         return new KeyEntry(
-                address.partition(), address.offset(), times.advanceExact(doc) ? times.nextValue() : -1, state);
+                address.partition(),
+                encoding,
+                address.offset(),
+                times.advanceExact(doc) ? times.nextValue() : -1,
+                state);
     }
 
     public RecordAddress address() {
@@ -98,17 +135,16 @@ public record KeyEntry(int partition, long offset, long timestampMs, State state
     }
 
     public KeyEntry shadowed() {
-        return new KeyEntry(partition, offset, timestampMs, State.SHADOWED);
+        return new KeyEntry(partition, encoding, offset, timestampMs, State.SHADOWED);
     }
 
-    /// Identifies the key within the partition.
+    /// Identifies the key's bytes within the partition.
     public Term term(BytesRef key) {
-        return new Term(
-                TERM,
-                new BytesRef(ByteBuffer.allocate(HASH_BYTES + Integer.BYTES)
-                        .put(key.bytes, key.offset, key.length)
-                        .putInt(partition)
-                        .array()));
+        ByteBuffer bytes = ByteBuffer.allocate(PLAIN_TERM_BYTES + (encoding == PLAIN ? 0 : Long.BYTES))
+                .put(key.bytes, key.offset, key.length)
+                .putInt(partition);
+        if (encoding != PLAIN) bytes.putLong(encoding);
+        return new Term(TERM, new BytesRef(bytes.array()));
     }
 
     /// The fields by which [#find] knows the entry, apart from its address and timestamp.

@@ -54,6 +54,11 @@ public record NamedFields(IndexSpec spec, Map<String, String> renames) {
         return withPresent(spec.vectors().map(IndexSpec.Vectors::embeddedFields).orElse(List.of()));
     }
 
+    /// Where a record can have its vector.
+    List<String> vectorPaths() {
+        return withPresent(spec.vectors().map(IndexSpec.Vectors::field).stream().toList());
+    }
+
     /// @param dimensions 0 until they are known
     public Optional<VectorField> vectors(int dimensions) {
         return spec.vectors().map(given -> new VectorField(present(given.field()), dimensions, given.similarity()));

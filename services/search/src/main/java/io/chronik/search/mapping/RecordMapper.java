@@ -24,7 +24,7 @@ public final class RecordMapper {
     private final Mapping initial;
 
     private final List<String> embedded;
-    private final @Nullable String vectorPath;
+    private final List<String> vectorPaths;
     private final int maxChars;
     private final Map<String, MappedField> fields = new HashMap<>();
     private boolean hasChanged;
@@ -41,13 +41,13 @@ public final class RecordMapper {
         mapping = known;
 
         embedded = named.embedded();
-        vectorPath = named.vectors(0).map(VectorField::path).orElse(null);
+        vectorPaths = named.vectorPaths();
         maxChars = Analyzers.maxChars(named.spec().analyzer());
         known.fields().keySet().forEach(this::field);
         field(Mapping.PARTITION).own().use(FieldKind.LONG);
         field(Mapping.OFFSET).own().use(FieldKind.LONG);
         field(Mapping.TIMESTAMP).own().use(FieldKind.DATE);
-        if (vectorPath != null) field(vectorPath).own().use(FieldKind.VECTOR);
+        named.vectors(0).ifPresent(vectors -> field(vectors.path()).own().use(FieldKind.VECTOR));
         publish();
     }
 
@@ -63,7 +63,7 @@ public final class RecordMapper {
 
     /// @param timestampMs negative if the record has none
     public MappedRecord map(RecordAddress address, long timestampMs, RecordText record) {
-        RecordValues values = RecordValues.of(record, vectorPath);
+        RecordValues values = RecordValues.of(record, vectorPaths);
         List<IndexableField> document = place(address, timestampMs);
         if (!unmatched.isEmpty())
             unmatched = unmatched.stream().filter(path -> !has(values, path)).toList();
@@ -81,7 +81,7 @@ public final class RecordMapper {
     }
 
     private boolean has(RecordValues values, String configured) {
-        if (values.vector() != null && named.present(configured).equals(vectorPath)) return true;
+        if (values.vector() != null && vectorPaths.contains(configured)) return true;
         List<String> paths = List.of(configured, named.present(configured));
         return values.values().stream().anyMatch(value -> isSelected(paths, value.path()));
     }

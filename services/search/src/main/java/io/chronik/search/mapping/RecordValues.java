@@ -51,20 +51,20 @@ final class RecordValues {
         }
     }
 
-    private final @Nullable String vectorPath;
+    private final List<String> vectorPaths;
     private final List<Value> values = new ArrayList<>();
     private float @Nullable [] vector;
     private int skipped;
 
-    private RecordValues(@Nullable String vectorPath) {
-        this.vectorPath = vectorPath;
+    private RecordValues(List<String> vectorPaths) {
+        this.vectorPaths = vectorPaths;
     }
 
-    static RecordValues of(RecordText record, @Nullable String vectorPath) {
-        RecordValues result = new RecordValues(vectorPath);
+    static RecordValues of(RecordText record, List<String> vectorPaths) {
+        RecordValues result = new RecordValues(vectorPaths);
         String value = record.value();
         if (value != null && !result.readJson(value, record.type())) {
-            result = new RecordValues(vectorPath);
+            result = new RecordValues(vectorPaths);
             result.add(new Value(Mapping.VALUE, false, Form.STRING, value, 0));
         }
         for (var header : record.headers()) {
@@ -148,7 +148,7 @@ final class RecordValues {
     private void read(JsonParser json, String path, boolean overflows, DataType type, int depth) throws IOException {
         JsonToken token = json.currentToken();
         if (token == JsonToken.VALUE_NULL) return;
-        if (!overflows && path.equals(vectorPath)) {
+        if (!overflows && vectorPaths.contains(path)) {
             float[] next = readVector(json);
             vector = vector == null ? next : new float[0];
             return;

@@ -10,5 +10,8 @@ public final class SearchContext {
     /// For one part of a search that is split between nodes: how long ago the first part began.
     public static final String ELAPSED_MS = "elapsed_ms";
 
+    /// For a page of a scroll: the value of `now` in date math, which is that of the first page.
+    public static final String NOW_MS = "now_ms";
+
     private SearchContext() {}
 }

@@ -7,8 +7,10 @@ import io.chronik.protocol.Json;
 import io.chronik.search.mapping.IndexView;
 import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.message.SearchResponse;
+import io.chronik.search.protocol.SearchContext;
 import io.chronik.search.query.request.Deadline;
 import io.chronik.search.query.request.Element;
+import io.chronik.search.query.request.Numbers;
 import io.chronik.search.query.scope.EmptyIndex;
 import io.chronik.search.query.scope.FieldAccess;
 import io.chronik.search.query.scope.SearchScope;
@@ -38,7 +40,7 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
     public SearchResponse.Reply search(TopicSource log, boolean readsAllSchemas, List<String> topics, String body) {
         try {
             Element request = SearchRun.parse(body);
-            Deadline deadline = new Deadline(clock, request.find("timeout"));
+            Deadline deadline = new Deadline(clock, request.find("timeout"), fixedNowMs(request));
             List<SourceTopic> readable = new ArrayList<>();
             for (String topic : new TreeSet<>(topics))
                 readable.add(log.find(topic).orElseThrow(() -> notFound(topic)));
@@ -71,7 +73,7 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
 
     /// @param log reads in the caller's name; null if the caller may read all schemas
     public SearchResponse.Reply mapping(@Nullable TopicSource log, List<String> topics) {
-        Deadline deadline = new Deadline(clock, Optional.empty());
+        Deadline deadline = new Deadline(clock, Optional.empty(), Optional.empty());
         Map<String, Object> response = new TreeMap<>();
         for (String topic : topics) {
             try (IndexView index = indexes.open(topic)) {
@@ -93,6 +95,12 @@ public record Searches(IndexView.Source indexes, InstantSource clock) {
             }
         }
         return new SearchResponse.Reply(200, Json.line(response));
+    }
+
+    private static Optional<Long> fixedNowMs(Element request) {
+        return request.find(SearchContext.MEMBER)
+                .flatMap(context -> context.find(SearchContext.NOW_MS))
+                .map(now -> Numbers.saturated(now.number()));
     }
 
     private static SearchRefused refusal(Exception e) {

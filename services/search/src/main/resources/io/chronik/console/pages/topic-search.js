@@ -143,7 +143,10 @@ function IndexState(name, indexes) {
     bytes(best.sizeBytes),
     best.lagOffsets > 0 && `${some(best.lagOffsets, "offset")} behind`,
   ];
+  const unmatched = best.unmatchedFields;
   return [
+    unmatched.length > 0 &&
+      Notice("warn", `No record has these fields, which the search settings name: ${oneLine(unmatched.join(", "))}`),
     indexes.map(({ node, problem }) => problem && Notice("warn", `The index on node ${node}: ${oneLine(problem)}`)),
     details(
       summary(said.filter(Boolean).join(" · ")),

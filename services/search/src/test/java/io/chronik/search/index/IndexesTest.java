@@ -129,6 +129,18 @@ class IndexesTest {
     }
 
     @Test
+    void recordWithoutAKeyFromBeforeCompactionIsLeftOut() throws IOException {
+        Uuid id = topics.create("t", 1).id();
+        topics.append("t", 0, 1, null, "{\"id\":0}");
+        topics.append("t", 0, 1, "k", "{\"id\":1}");
+
+        specs = List.of(new IndexSpec("t", id, true, "standard", List.of(), Optional.empty()));
+
+        eventually(() -> assertThat(status("t").state()).isEqualTo(IndexStatus.State.READY));
+        assertThat(contents("t")).containsExactly("0:1=1");
+    }
+
+    @Test
     void changedSettingsRebuildTheIndex() throws IOException {
         IndexSpec plain = text("t");
         specs = List.of(plain);
@@ -142,7 +154,7 @@ class IndexesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"tombstone", "newer value", "retention", "field"})
+    @ValueSource(strings = {"tombstone", "newer value", "tombstone beyond one review", "retention", "field"})
     void previousIndexServesDuringARebuildUntilItHasErasedData(String erasure) throws IOException {
         // Given
         Uuid id = topics.create("t", 1).id();
@@ -165,8 +177,10 @@ class IndexesTest {
                     assertThat(view.omissions()).anyMatch(omission -> omission.contains("the previous one"));
                 }
             });
+        if (erasure.endsWith("review"))
+            for (int i = 0; i < 40; i++) topics.append("t", 0, 1, "large" + i, "x".repeat(600_000));
         if (erasure.equals("retention")) topics.deleteBefore("t", 0, 1);
-        else if (fields.isEmpty()) topics.append("t", 0, 1, "k499", erasure.equals("tombstone") ? null : "{}");
+        else if (fields.isEmpty()) topics.append("t", 0, 1, "k499", erasure.startsWith("tombstone") ? null : "{}");
         else eventually(() -> indexes.open("t").close());
         assertThat(contents("t")).hasSizeLessThan(499);
     }

@@ -9,10 +9,14 @@ import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.admin.schema.RecordDecoder;
 import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaCache;
 import io.chronik.api.history.LeaderState;
 import io.chronik.api.history.LogFacts;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.protocol.Failure;
+import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.protocol.RegistryResponse;
+import io.chronik.schemas.wire.WireFormat;
 import io.chronik.search.protocol.LogSource;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
@@ -31,12 +35,18 @@ import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.utils.Utils;
+import org.apache.kafka.common.utils.internals.ByteUtils;
 import org.jspecify.annotations.Nullable;
 
 /// One topic with leader epochs, whose partitions can be truncated, compacted and taken offline.
 final class SimulatedTopic implements TopicSource, LogSource {
     /// @param id unique in the topic; negative for a tombstone
-    record Entry(long offset, String key, long id, long timestampMs) {}
+    /// @param schemaId of the key, or 0 for plain text
+    record Entry(long offset, String key, int schemaId, long id, long timestampMs) {
+        String stored() {
+            return schemaId + ":" + key;
+        }
+    }
 
     private record Batch(long base, long end, int epoch, List<Entry> entries) {}
 
@@ -112,12 +122,12 @@ final class SimulatedTopic implements TopicSource, LogSource {
         void compact() {
             if (batches.isEmpty()) return;
             Map<String, Long> latest = new HashMap<>();
-            entries().forEach(entry -> latest.put(entry.key(), entry.offset()));
+            entries().forEach(entry -> latest.put(entry.stored(), entry.offset()));
             for (Batch batch : batches.subList(0, batches.size() - 1)) {
                 for (Entry entry : batch.entries()) {
                     if (entry.id() < 0) purgedEnd = Math.max(purgedEnd, entry.offset() + 1);
                 }
-                batch.entries().removeIf(e -> e.id() < 0 || e.offset() != latest.getOrDefault(e.key(), -1L));
+                batch.entries().removeIf(e -> e.id() < 0 || e.offset() != latest.getOrDefault(e.stored(), -1L));
             }
             batches.removeIf(batch -> batch.entries().isEmpty());
             stable = end();
@@ -126,6 +136,8 @@ final class SimulatedTopic implements TopicSource, LogSource {
 
     final List<Log> logs = new ArrayList<>();
     final Uuid id = Uuid.randomUuid();
+    boolean hasKeySchemas;
+    private final RecordDecoder decoder = new RecordDecoder(registry(), new SchemaCache(), () -> 0);
     private long lastId;
 
     void append(Log log, int count, RandomGenerator random) {
@@ -136,6 +148,7 @@ final class SimulatedTopic implements TopicSource, LogSource {
             entries.add(new Entry(
                     log.end() + i,
                     "k".repeat(key == 0 ? 40_000 : 1) + key,
+                    hasKeySchemas ? random.nextInt(3) : 0,
                     random.nextInt(4) == 0 ? -1 : ++lastId,
                     random.nextInt(4)));
         }
@@ -209,12 +222,13 @@ final class SimulatedTopic implements TopicSource, LogSource {
 
     @Override
     public RecordDecoder decoder() {
-        return RecordDecoder.NONE;
+        return decoder;
     }
 
     @Override
     public RegistryClient registry() {
-        throw new UnsupportedOperationException();
+        String everyId = "{'subject':'t-key','version':1,'id':1,'schema':'\\'string\\''}".replace('\'', '"');
+        return new RegistryClient(request -> RegistryResponse.ok(everyId));
     }
 
     @Override
@@ -235,11 +249,19 @@ final class SimulatedTopic implements TopicSource, LogSource {
                 -1,
                 batch.epoch())) {
             for (Entry entry : batch.entries())
-                builder.appendWithOffset(
-                        entry.offset(), entry.timestampMs(), entry.key().getBytes(UTF_8), value(entry));
+                builder.appendWithOffset(entry.offset(), entry.timestampMs(), key(entry), value(entry));
             builder.overrideLastOffset(batch.end() - 1);
             return builder.build();
         }
+    }
+
+    private static byte[] key(Entry entry) {
+        byte[] text = entry.key().getBytes(UTF_8);
+        if (entry.schemaId() == 0) return text;
+        ByteBuffer avro = ByteBuffer.allocate(ByteUtils.sizeOfVarint(text.length) + text.length);
+        ByteUtils.writeVarint(text.length, avro);
+        return WireFormat.withPrefix(
+                entry.schemaId(), SchemaType.AVRO, List.of(), avro.put(text).array());
     }
 
     private static byte @Nullable [] value(Entry entry) {

@@ -30,6 +30,7 @@ class TopicIndexerModelTest {
     void indexEqualsTheLogAfterCrashesFailoversTruncationSkipsRetentionAndCompaction() throws IOException {
         for (int seed = 0; seed < SEEDS; seed++) {
             try (History history = new History(seed, directory.resolve("seed-" + seed), seed % 2 == 0)) {
+                history.topic.hasKeySchemas = seed % 4 == 0;
                 for (int phase = 0; phase < 8; phase++) {
                     for (int step = 0; step < 60; step++) history.step();
                     assertThat(history.settle())
@@ -99,6 +100,22 @@ class TopicIndexerModelTest {
             else log.loseMarker(event.equals("skip"));
 
             assertThat(history.settle()).isEqualTo(history.expected()).hasSizeLessThan(12);
+        }
+    }
+
+    @Test
+    void recordReturnsWhenATombstoneWithAnotherSchemaIdExpires() throws IOException {
+        try (History history = new History(1, directory, true)) {
+            Log log = history.topic.logs.getFirst();
+            history.topic.hasKeySchemas = true;
+            for (int i = 0; i < 30; i++) history.topic.append(log, 3, history.random);
+            assertThat(history.settle()).isEqualTo(history.expected());
+            history.indexer.commit();
+            history.crash();
+
+            log.compact();
+
+            assertThat(history.settle()).isEqualTo(history.expected());
         }
     }
 

@@ -43,7 +43,7 @@ final class AggregationContext {
     }
 
     Dates dates(Element options) {
-        return new Dates(options, scope.deadline().startMs());
+        return new Dates(options, scope.deadline().nowMs());
     }
 
     /// A column for each type that the `field` has, the most common first. With `missing`, only the first.

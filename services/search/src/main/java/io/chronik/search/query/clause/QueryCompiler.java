@@ -33,7 +33,7 @@ public final class QueryCompiler {
     /// @param defaultK the number of neighbours of a `knn` clause that has no `k`
     public QueryCompiler(SearchScope scope, TopicIndex topic, int defaultK) {
         this.topic = topic;
-        nowMs = scope.deadline().startMs();
+        nowMs = scope.deadline().nowMs();
         budget = new ClauseBudget(scope.deadline());
         values = new ValueQueries(topic, budget, new Dates(nowMs));
         texts = new TextQueries(topic, budget, values, scope.deadline());

@@ -58,7 +58,7 @@ record FieldSortKey(
         if (options.has("format") && type != ValueType.DATE && !field.kinds().isEmpty())
             throw options.get("format").invalid("applies to dates only");
         boolean isDescending = options.choice("order", "asc", "desc").equals("desc");
-        Dates dates = new Dates(options, scope.deadline().startMs());
+        Dates dates = new Dates(options, scope.deadline().nowMs());
         Element missing = options.find("missing").orElse(new Element("missing", "_last"));
         return new FieldSortKey(
                 field.path(),

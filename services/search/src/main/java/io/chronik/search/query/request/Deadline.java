@@ -10,11 +10,13 @@ public final class Deadline {
 
     private final InstantSource clock;
     private final long startMs;
+    private final long nowMs;
     private final long requestedMs;
 
-    public Deadline(InstantSource clock, Optional<Element> timeout) {
+    public Deadline(InstantSource clock, Optional<Element> timeout, Optional<Long> fixedNowMs) {
         this.clock = clock;
         startMs = clock.millis();
+        nowMs = fixedNowMs.orElse(startMs);
         requestedMs = timeout.map(Durations::parseMs).orElse(MAX_TIMEOUT_MS);
         if (requestedMs < 1) throw SearchRefused.invalid("[timeout] must be at least 1ms.");
     }
@@ -25,8 +27,8 @@ public final class Deadline {
     }
 
     /// The value of `now` in date math.
-    public long startMs() {
-        return startMs;
+    public long nowMs() {
+        return nowMs;
     }
 
     public long elapsedMs() {
