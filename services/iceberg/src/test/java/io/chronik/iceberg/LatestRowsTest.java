@@ -1,9 +1,13 @@
 package io.chronik.iceberg;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.iceberg.state.TableStopped;
+import io.chronik.schemas.InvalidPayloadException;
+import io.chronik.schemas.SchemaType;
+import io.chronik.sql.table.MemorySubject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,6 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -18,10 +23,12 @@ import org.junit.jupiter.api.io.TempDir;
 class LatestRowsTest {
     private final Path directory;
     private final TestTable t;
+    private final MemorySubject keys = new MemorySubject("t-key");
 
     LatestRowsTest(@TempDir Path directory) {
         this.directory = directory;
         t = new TestTable(directory);
+        t.topics.useRegistry(keys::respond);
         t.settings.put("chronik.iceberg.mode", "latest");
     }
 
@@ -56,6 +63,57 @@ class LatestRowsTest {
         t.maxOffsets = 1;
         for (int i = 0; i < 10; i++) t.round();
         assertThat(t.rows("_key, _offset")).containsExactly("other|8");
+    }
+
+    @Test
+    @Tag("slow")
+    void aKeyIsTheSameUnderAnotherSchemaIdAlsoIfItsSchemaCameLate() throws InvalidPayloadException {
+        // Given
+        keys.status = 404;
+        appendKey("", "ann", 1);
+        appendKey("", "bob", 1);
+        t.round();
+
+        // When
+        keys.status = 200;
+        appendKey(",'doc':'again'", "ann", 2);
+        t.round();
+
+        // Then
+        assertThat(t.rows("_key, n")).containsExactly("{\"name\":\"bob\"}|1", "{\"name\":\"ann\"}|2");
+    }
+
+    @Test
+    @Tag("slow")
+    void keysThatTurnOutToBeTheSameStopTheTable() throws InvalidPayloadException {
+        keys.status = 404;
+        appendKey("", "ann", 1);
+        appendKey(",'doc':'again'", "ann", 2);
+        t.round();
+
+        keys.status = 200;
+
+        assertThatThrownBy(t::round).isInstanceOf(TableStopped.class).hasMessageContaining("without their schema");
+    }
+
+    @Test
+    @Tag("slow")
+    void anIdThatMeansAnotherKeySchemaStopsTheTable() throws InvalidPayloadException {
+        appendKey("", "ann", 1);
+        t.round();
+
+        var other = new MemorySubject("t-key");
+        byte[] key = other.encode(SchemaType.AVRO, "'string'", "'bob'");
+        t.topics.useRegistry(other::respond);
+        t.topics.append("t", 0, new SimpleRecord(1, key, "{}".getBytes(UTF_8)));
+
+        assertThatThrownBy(t::round).isInstanceOf(TableStopped.class).hasMessageContaining("another schema");
+    }
+
+    private void appendKey(String attributes, String name, int n) throws InvalidPayloadException {
+        String schema = "{'type':'record','name':'K','fields':[{'name':'name','type':'string'" + attributes + "}]}";
+        byte[] key = keys.encode(SchemaType.AVRO, schema, "{'name':'" + name + "'}");
+        t.topics.append("t", 0, new SimpleRecord(n, key, ("{\"n\":" + n + "}").getBytes(UTF_8)));
     }
 
     @Test

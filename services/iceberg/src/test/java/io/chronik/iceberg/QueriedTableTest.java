@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.schema.RegistryTransport;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.cache.CachedTable;
 import io.chronik.iceberg.call.Job;
@@ -12,6 +13,7 @@ import io.chronik.iceberg.state.TableSettings;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.copies.query.IcebergFiles;
@@ -239,6 +241,36 @@ class QueriedTableTest {
                 : subject.respond(request));
 
         assertUses(records, ROWS);
+    }
+
+    @Test
+    void rowsThatAnAliasHasRenamedComeFromTheLogOnceItIsGone() throws Exception {
+        // Given
+        var shared = new MemorySubject("shared");
+        RegistryTransport aliased = request -> shared.respond(new RegistryRequest(
+                request.method(),
+                request.path().stream()
+                        .map(step -> step.replace("t-value", "shared"))
+                        .toList(),
+                request.query(),
+                request.body()));
+        String schema = "{'type':'record','name':'R','fields':[{'type':'long','name':%s}]}";
+        byte[] old = shared.encode(SchemaType.AVRO, schema.formatted("'m'"), "{'m':100}");
+        append(old);
+        append(shared.encode(SchemaType.AVRO, schema.formatted("'n','aliases':['m']"), "{'n':5}"));
+        t.topics.useRegistry(aliased);
+        commit();
+        assertUses(2, ROWS);
+
+        // When
+        t.topics.useRegistry(shared::respond);
+
+        // Then
+        assertUses(0, ROWS);
+        append(old);
+        commit();
+        t.topics.useRegistry(aliased);
+        assertUses(0, ROWS);
     }
 
     @Test

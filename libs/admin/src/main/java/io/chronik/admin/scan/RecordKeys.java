@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HexFormat;
 
-/// The definition of a key that SQL's `latest.TOPIC` and the search index of a compacted topic share.
+/// The definition of a key for SQL's `latest.TOPIC`, Iceberg's mode `latest` and search in a compacted topic.
 ///
 /// Two records have the same key if their keys have the same text, whatever their partitions and schema ids are. In a
 /// partition, the record with the highest offset is a key's last. [#PRECEDENCE] decides between the partitions.
@@ -19,9 +19,6 @@ public final class RecordKeys {
     /// Of the last records of a key in its partitions, the greatest is the latest.
     public static final Comparator<Last> PRECEDENCE =
             Comparator.comparingLong(Last::timestampMs).thenComparingInt(Last::partition);
-
-    /// [#PRECEDENCE] over the columns of a topic, with the latest record first.
-    public static final String PRECEDENCE_IN_SQL = "_timestamp DESC NULLS LAST, _partition DESC";
 
     private static final JsonFactory JSON = JsonFactories.create();
     private static final HexFormat HEX = HexFormat.of().withUpperCase();
@@ -35,6 +32,11 @@ public final class RecordKeys {
     }
 
     private RecordKeys() {}
+
+    /// [#PRECEDENCE] over the columns of a topic, with the latest record first.
+    public static String precedenceInSql(String partitionColumn) {
+        return "_timestamp DESC NULLS LAST, " + partitionColumn + " DESC";
+    }
 
     /// The text of a key that has a schema, in UTF-8: its JSON, except that a string has no quotes.
     public static byte[] ofJson(byte[] json) {

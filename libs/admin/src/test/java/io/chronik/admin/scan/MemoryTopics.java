@@ -80,6 +80,13 @@ public final class MemoryTopics implements TopicSource {
         log(topic, partition).batchesByLastOffset.remove(lastOffset);
     }
 
+    /// Loses the records from a batch on, so that their offsets are used again.
+    public synchronized void truncate(String topic, int partition, long baseOffset) {
+        Log log = log(topic, partition);
+        log.batchesByLastOffset.tailMap(baseOffset).clear();
+        log.end = baseOffset;
+    }
+
     public synchronized void takeOffline(String topic, int partition) {
         log(topic, partition).isOffline = true;
     }

@@ -33,7 +33,9 @@ record CachedVersion(TableState state, List<OffsetRange> ranges, List<LocalFile>
         boolean isUsable = state.format() <= TableState.FORMAT
                 && state.reads(origin)
                 && !state.source().isLatest()
-                && columns.origins().isPresent()
+                && columns.origins()
+                        .filter(origins -> !origins.hasMixedSubjects())
+                        .isPresent()
                 && columns.stored().stream().allMatch(field -> field.member().isPresent());
         return isUsable
                 ? logs.stream()

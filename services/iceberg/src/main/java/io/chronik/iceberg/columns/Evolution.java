@@ -5,6 +5,7 @@ import io.chronik.sql.table.columns.ScanColumn;
 import io.chronik.sql.table.columns.TopicShape;
 import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.json.JsonScanner;
+import io.chronik.sql.table.scan.KeyForm;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -68,6 +69,22 @@ public final class Evolution {
         hasOtherSchema |= recorded.isPresent() && !recorded.equals(digest);
         if (columns.origins().filter(known -> !known.formats().contains(format)).isPresent())
             Origins.schemaIdIn(format).ifPresent(id -> digest.ifPresent(text -> digests.put(Origins.keyOf(id), text)));
+    }
+
+    /// @param subject the one by whose later versions records of the format are resolved
+    public synchronized void addSubject(String format, Optional<String> subject) {
+        digests.put(Origins.keyOf(format, subject.orElse("")), "");
+    }
+
+    /// For a table of latest rows.
+    ///
+    /// @param digest of the schema by which such keys are decoded
+    public synchronized void addKeyForm(KeyForm form, Optional<String> digest) {
+        StoredKeys stored = StoredKeys.of(columns);
+        hasOtherSchema |= digest.filter(now -> stored.differ(form, now)).isPresent();
+        if (digest.isEmpty() && (stored.hasBinaryKeys() || new StoredKeys(digests).hasBinaryKeys())) return;
+        Map.Entry<String, String> entry = StoredKeys.entry(form, digest);
+        digests.put(entry.getKey(), entry.getValue());
     }
 
     /// Whether an id has meant another schema than in the table's rows.

@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 ///
 /// @param formats the values that the column `_format` has had
 /// @param notations by [#keyOf], how JSON records without a raw value have written a field's times, or that
-///     its numbers are [settled][#isSettled]. Also the [#digestOf] each schema. Earlier releases read a notation
-///     only for a time.
+///     its numbers are [settled][#isSettled]. Also the [#digestOf] each schema, the subjects of each format, and
+///     the [StoredKeys]. Earlier releases read a notation only for a time.
 public record Origins(Set<String> formats, Map<String, String> notations) {
     static final Origins NONE = new Origins(Set.of(), Map.of());
     private static final String SETTLED = "settled";
@@ -31,6 +31,19 @@ public record Origins(Set<String> formats, Map<String, String> notations) {
 
     static String keyOf(SchemaId id) {
         return "schema " + id;
+    }
+
+    /// Whether the rows of one format were resolved in different subjects, as when an alias has come or gone.
+    public boolean hasMixedSubjects() {
+        return formats.stream()
+                .anyMatch(format -> notations.keySet().stream()
+                                .filter(key -> key.startsWith(keyOf(format, "")))
+                                .count()
+                        > 1);
+    }
+
+    static String keyOf(String format, String subject) {
+        return "subject of " + format + " " + subject;
     }
 
     /// Whether a wider type of number has been tried, and could not hold the field's rows.

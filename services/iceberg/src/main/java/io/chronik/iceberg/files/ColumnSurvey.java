@@ -5,9 +5,11 @@ import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Evolution;
 import io.chronik.iceberg.columns.Renaming;
+import io.chronik.iceberg.columns.StoredKeys;
 import io.chronik.iceberg.columns.TypeChanges;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.KeyMeanings;
 import io.chronik.iceberg.state.SchemaMeanings;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.FormChange;
@@ -38,7 +40,8 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
         Decoding start = withoutLostRenames(changes, formats);
         if (write.options().isPresent()) start = start.remembering(changes.renames(formats));
         Renaming renaming = new Renaming(changes.renames(formats));
-        Columns renamed = renaming.apply(start.columns());
+        Columns renamed = new KeyMeanings(current).follow(renaming.apply(start.columns()));
+        boolean decodesKeys = StoredKeys.of(known.columns()).areDecodedIn(StoredKeys.of(renamed));
         boolean movesValues = renaming.movesValues() || changes.movesValues(formats);
         FormChange.Extent extent = movesValues ? FormChange.Extent.VALUES : changes.extent(formats);
         boolean changesValues = extent == FormChange.Extent.VALUES;
@@ -55,7 +58,7 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
                 .forEach(basis -> bySubject.put(basis.subject(), basis));
         Set<LaterVersions.Basis> bases = new LinkedHashSet<>(bySubject.values());
         boolean refills = extent != FormChange.Extent.NONE || mayReadDifferently(formats, bases);
-        if (changesValues || !new TypeChanges(known.columns(), columns).keepFiles()) {
+        if (changesValues || decodesKeys || !new TypeChanges(known.columns(), columns).keepFiles()) {
             var target = new Conversion.Target(
                     columns, bases, refills || known.conversion().isPresent() || columns.needsRepair(), movesValues);
             return start.with(Optional.of(Conversion.to(Optional.of(target))));

@@ -1,5 +1,6 @@
 package io.chronik.iceberg.files;
 
+import io.chronik.admin.scan.RecordKeys;
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.columns.Columns;
 import java.nio.file.Path;
@@ -17,7 +18,8 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions. Offsets
     /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has
     /// survived.
-    private static final String FIND_LOSERS = """
+    private static final String FIND_LOSERS =
+            """
             CREATE TABLE rivals AS
                 WITH touched AS (FROM keys SEMI JOIN new_keys USING ($KEY))
                 SELECT *, EXISTS (FROM deleted d WHERE d.file = touched.file AND d.pos = touched.pos) AS is_deleted
@@ -28,9 +30,9 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
                     QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY file >= $ADDED, is_deleted, _offset DESC) = 1),
                 winners AS (
                     FROM lasts QUALIFY NOT is_tombstone AND rank() OVER (
-                        PARTITION BY $KEY ORDER BY _timestamp DESC NULLS LAST, _kafka_partition DESC) = 1)
+                        PARTITION BY $KEY ORDER BY $PRECEDENCE) = 1)
                 SELECT file, pos FROM rivals ANTI JOIN winners USING (file, pos) WHERE NOT is_deleted;
-            DROP TABLE rivals""";
+            DROP TABLE rivals""".replace("$PRECEDENCE", RecordKeys.precedenceInSql("_kafka_partition"));
 
     private static final String COLLECT_POSITIONS = """
             CREATE TABLE positions AS

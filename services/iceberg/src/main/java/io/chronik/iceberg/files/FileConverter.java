@@ -6,6 +6,7 @@ import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Evolution;
 import io.chronik.iceberg.columns.NumberColumns;
 import io.chronik.iceberg.columns.PartitionTerm;
+import io.chronik.iceberg.columns.StoredKeys;
 import io.chronik.iceberg.columns.TypeChanges;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.TableState;
@@ -80,7 +81,7 @@ public final class FileConverter {
     /// DuckDB alone is several times as fast. A double holds every integer of 15 digits.
     private boolean canCast(LocalCopies local, Database database, Columns to) {
         TypeChanges types = new TypeChanges(from, to);
-        if (target.movesValues() || !types.areCasts()) return false;
+        if (target.movesValues() || decodesKeys(to) || !types.areCasts()) return false;
         String isLong = types.retyped().stream()
                 .map(field -> " OR regexp_matches(" + SqlNames.quoted(field.label()) + "::VARCHAR, '[0-9]{16}')")
                 .collect(Collectors.joining());
@@ -90,10 +91,14 @@ public final class FileConverter {
                 ResultSet::next);
     }
 
+    private boolean decodesKeys(Columns to) {
+        return StoredKeys.of(from).areDecodedIn(StoredKeys.of(to));
+    }
+
     private Database.LocalFile decode(LocalCopies local, Database reader, Columns to, Evolution evolution) {
         return reader.query(StoredBatches.select(rows(local, from), from), result -> {
             var rows = new RowFunction(
-                    new StoredBatches(result, from, to, changes),
+                    new StoredBatches(result, from, to, changes, decodesKeys(to)),
                     new RowRules(to, isLatest, false),
                     new Findings(schemas, evolution));
             try (Database writer = workspace.openDatabase()) {

@@ -15,9 +15,11 @@ import io.chronik.sql.table.columns.ValueSchema;
 import io.chronik.sql.table.json.JsonScanner;
 import io.chronik.sql.table.json.MemberPositions;
 import io.chronik.sql.table.scan.ColumnWriter;
+import io.chronik.sql.table.scan.KeyForm;
 import io.chronik.sql.table.scan.RecordJson;
 import io.chronik.sql.table.scan.RecordTexts;
 import io.chronik.sql.table.scan.ScanCounters;
+import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
@@ -76,6 +78,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
     private final StringBuilder error = new StringBuilder();
     private ValueSchema lastSchema = ValueSchema.NONE;
     private @Nullable ValueSchema formatSchema;
+    private @Nullable KeyForm keyForm;
     private ValueFormat format = ValueFormat.JSON;
     private byte[] formatText = {};
     private Batches.@Nullable Batch batch;
@@ -134,6 +137,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         for (Batches.Batch each = batches.next(); each != null; each = batches.next()) {
             while (each.next()) {
                 error.setLength(0);
+                noteKey(each);
                 Batches.TypedValue value = read(each.record());
                 if (value == null || (rules.isLatest() && json.isDelete())) continue;
                 var _ = writeTyped(0, each, value) && isRestorable(value);
@@ -156,6 +160,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         writers[OFFSET].setLong(row, from.offset());
         writeTimestamp(row, from);
         long valueBytes = writeValue(row, from);
+        noteKey(from);
         byte[] key = from.key(findings.schemas());
         writeRaw(RAW_KEY, row, key, record.array(), record.keyStart(), record.keyLength());
         if (!error.isEmpty()) writers[ERROR].setText(row, error.toString().getBytes(UTF_8));
@@ -163,6 +168,14 @@ final class RowDecoder implements DuckDBTableFunctionState {
                 + valueBytes
                 + setText(KEY, row, key)
                 + setText(HEADERS, row, from.headers());
+    }
+
+    private void noteKey(Batches.Batch from) {
+        if (!rules.isLatest() || from.stored() != null || from.record().keyLength() < 0) return;
+        KeyForm form = TopicSchemas.keyFormOf(from.record());
+        if (form.equals(keyForm)) return;
+        keyForm = form;
+        findings.evolution().addKeyForm(form, findings.schemas().digestOf(form));
     }
 
     private long writeValue(int row, Batches.Batch from) {
@@ -189,6 +202,9 @@ final class RowDecoder implements DuckDBTableFunctionState {
             format = ValueFormat.of(json);
             formatText = format.text().getBytes(UTF_8);
             findings.evolution().addFormat(format.text(), json.schema().id().flatMap(findings.schemas()::digestOf));
+            if (format.isBinary())
+                format.readerIn(findings.schemas())
+                        .ifPresent(reader -> findings.evolution().addSubject(format.text(), reader.subject()));
         }
         boolean hasFields = json.array()[json.start()] == '{' && !(json.schema().type() instanceof DataType.MapOf);
         return new Batches.TypedValue(format, json.schema(), hasFields, json.array(), json.start(), json.end());

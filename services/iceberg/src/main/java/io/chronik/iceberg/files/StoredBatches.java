@@ -17,6 +17,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -46,10 +47,12 @@ final class StoredBatches implements Batches {
     private final Columns table;
     private final Columns renamed;
     private final SchemaChanges changes;
+    private final boolean decodesKeys;
     private boolean hasMore = true;
 
     /// @param result of [#select]
-    StoredBatches(ResultSet result, Columns table, Columns target, SchemaChanges changes) {
+    StoredBatches(ResultSet result, Columns table, Columns target, SchemaChanges changes, boolean decodesKeys) {
+        this.decodesKeys = decodesKeys;
         renamed = table.withMembersOf(target);
         this.table = table;
         this.changes = changes;
@@ -63,10 +66,15 @@ final class StoredBatches implements Batches {
                         + " IS NOT TRUE THEN 'json' END, NULL::VARCHAR";
         return """
                 SELECT _kafka_partition, _offset, _key, to_json(_headers)::VARCHAR, coalesce(_error, ''),
-                    coalesce(epoch_ms(_timestamp), -1), coalesce(_raw, encode(_value)),
-                    CASE WHEN starts_with(%1$s, '\\x') THEN TRY_CAST(%1$s AS BLOB) ELSE encode(%1$s) END,
-                    coalesce(_raw_key, encode(_key)), CASE WHEN _raw IS NOT NULL THEN _value END, %2$s, %3$s
-                FROM (%4$s)""".formatted("_headers['" + RecordPart.VALUE.header() + "']", ColumnJson.select(table), origin, rows);
+                    coalesce(epoch_ms(_timestamp), -1), coalesce(_raw, encode(_value)), %s,
+                    coalesce(_raw_key, encode(_key)), CASE WHEN _raw IS NOT NULL THEN _value END, %s, %s, %s
+                FROM (%s)""".formatted(
+                        idHeader(RecordPart.VALUE), ColumnJson.select(table), origin, idHeader(RecordPart.KEY), rows);
+    }
+
+    private static String idHeader(RecordPart part) {
+        return "CASE WHEN starts_with(%1$s, '\\x') THEN TRY_CAST(%1$s AS BLOB) ELSE encode(%1$s) END"
+                .formatted("_headers['" + part.header() + "']");
     }
 
     @Override
@@ -90,10 +98,11 @@ final class StoredBatches implements Batches {
                         result.getString(13),
                         result.getString(14)));
                 byte[] value = result.getBytes(7);
-                byte[] schemaId = result.getBytes(8);
-                Header[] headers = schemaId == null
-                        ? new Header[0]
-                        : new Header[] {new RecordHeader(RecordPart.VALUE.header(), schemaId)};
+                Header[] headers = Stream.of(
+                                new RecordHeader(RecordPart.VALUE.header(), result.getBytes(8)),
+                                new RecordHeader(RecordPart.KEY.header(), result.getBytes(15)))
+                        .filter(header -> header.value() != null)
+                        .toArray(Header[]::new);
                 records.add(new SimpleRecord(0, result.getBytes(9), value, headers));
                 bytes += rows.getLast().typed().length() + (value == null ? 0L : value.length);
             }
@@ -110,11 +119,17 @@ final class StoredBatches implements Batches {
                 rows,
                 new ColumnJson(table),
                 new ColumnJson(renamed),
-                changes);
+                changes,
+                decodesKeys);
     }
 
     private record Stored(
-            RecordCursor record, List<Row> rows, ColumnJson columns, ColumnJson renamed, SchemaChanges changes)
+            RecordCursor record,
+            List<Row> rows,
+            ColumnJson columns,
+            ColumnJson renamed,
+            SchemaChanges changes,
+            boolean decodesKeys)
             implements Batch, StoredRow {
         private Row row() {
             return rows.get((int) record.offset());
@@ -142,7 +157,7 @@ final class StoredBatches implements Batches {
 
         @Override
         public byte @Nullable [] key(TopicSchemas schemas) {
-            return utf8(row().key());
+            return decodesKeys ? RecordTexts.key(record, schemas) : utf8(row().key());
         }
 
         @Override

@@ -34,7 +34,7 @@ public record Workspace(
     }
 
     /// @param pinned empty for the registry's latest versions
-    TopicSchemas schemas(String topic, Optional<Set<LaterVersions.Basis>> pinned) {
+    public TopicSchemas schemas(String topic, Optional<Set<LaterVersions.Basis>> pinned) {
         return new TopicSchemas(new LogReads(source), topic, pinned);
     }
 

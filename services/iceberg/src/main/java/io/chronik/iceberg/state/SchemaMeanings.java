@@ -23,20 +23,7 @@ public record SchemaMeanings(RegistryClient registry, String topic, Decoding kno
                     .flatMap(origins -> origins.digestOf(id))
                     .or(() -> digestOf(earlier, id));
             if (is.isPresent() && was.isPresent() && !is.equals(was))
-                throw new TableStopped("the table's rows with the schema " + id + " were decoded with another schema"
-                        + " than the topic's context and aliases give it now; change those back, or set "
-                        + TableSettings.NAME + " to start another table, which keeps this one");
-        }
-    }
-
-    /// For work that needs no registry.
-    ///
-    /// @throws TableStopped like [#requireUnchanged]
-    public void requireUnchangedIfKnown() {
-        try {
-            requireUnchanged();
-        } catch (Failure _) {
-            // The next check may succeed.
+                throw TableStopped.misread("the table's rows with the schema " + id + " were decoded");
         }
     }
 

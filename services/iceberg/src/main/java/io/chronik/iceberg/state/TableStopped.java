@@ -28,4 +28,16 @@ public final class TableStopped extends RuntimeException {
     public static TableStopped resumable(String cause) {
         return new TableStopped(cause + "; chronik iceberg resume keeps its rows and continues with the present log");
     }
+
+    /// @param decoded names what was decoded
+    public static TableStopped misread(String decoded) {
+        return needsAnotherTable(decoded
+                + " with another schema than the topic's context and aliases give it now; change those back, or");
+    }
+
+    /// @param reason ends so that an instruction can follow
+    public static TableStopped needsAnotherTable(String reason) {
+        return new TableStopped(
+                reason + " set " + TableSettings.NAME + " to start another table, which keeps this one");
+    }
 }

@@ -10,6 +10,7 @@ import io.chronik.iceberg.files.DeleteWriter;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.KeyMeanings;
 import io.chronik.iceberg.state.SchemaMeanings;
 import io.chronik.iceberg.state.TableState;
 import io.chronik.iceberg.state.TableStopped;
@@ -142,8 +143,7 @@ public final class TableJob {
             }
             case Job.Purge purge -> maintenance.purge(purge);
             case Job.Sweep _ -> {
-                new SchemaMeanings(workspace.source().registry(), job.source().topic(), state.decoding())
-                        .requireUnchangedIfKnown();
+                requireSameSchemas(state.decoding());
                 unused = new Sweep(workspace, files, base).findUnused(job.nowMs());
                 // An external catalog knows no terms. A new snapshot makes it reject a predecessor's late commit.
                 if (job.catalog().isPresent() && !unused.isEmpty() && draft.isFirstOfTerm())
@@ -157,6 +157,17 @@ public final class TableJob {
                 .gather(Gatherers.windowFixed(1_000))
                 .forEach(keys -> workspace.store().call(new StoreCall.DeleteObjects(keys)));
         return result;
+    }
+
+    /// A sweep needs no registry, and the next check may succeed.
+    private void requireSameSchemas(Decoding decoding) {
+        String topic = job.source().topic();
+        try {
+            new SchemaMeanings(workspace.source().registry(), topic, decoding).requireUnchanged();
+            var _ = new KeyMeanings(workspace.schemas(topic, Optional.empty())).follow(decoding.columns());
+        } catch (Failure _) {
+            // The registry does not respond.
+        }
     }
 
     private void convert(Draft draft) {

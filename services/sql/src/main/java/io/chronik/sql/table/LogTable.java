@@ -115,7 +115,7 @@ final class LogTable implements TopicTable {
                 + " QUALIFY row_number() OVER (PARTITION BY _key, _partition ORDER BY _offset DESC) = 1";
         if (ranges.size() > 1) {
             last = "SELECT * FROM (" + last + ") QUALIFY row_number() OVER" + " (PARTITION BY _key ORDER BY "
-                    + RecordKeys.PRECEDENCE_IN_SQL + ") = 1";
+                    + RecordKeys.precedenceInSql("_partition") + ") = 1";
         }
         return "SELECT * EXCLUDE (_tombstone) FROM (" + last + ") WHERE NOT _tombstone";
     }
@@ -328,7 +328,12 @@ final class LogTable implements TopicTable {
         List<OffsetRange> ranges = new ArrayList<>(fixed);
         if (!partitions.isEmpty()) ranges.addAll(reads.call(source -> source.ranges(topic, partitions)));
         ranges.sort(Comparator.comparingInt(OffsetRange::partition));
-        return new SampledTopic(reads, topic, List.copyOf(ranges), context::isNamed, keepsRecords);
+        return new SampledTopic(
+                reads,
+                topic,
+                List.copyOf(ranges),
+                context::isNamed,
+                wanted -> keepsRecords ? context.copies().logs(topic, wanted) : List.of());
     }
 
     private List<OffsetRange> within(SampledTopic sample, ScanBounds bounds) {
@@ -400,7 +405,7 @@ final class LogTable implements TopicTable {
                 (schemas, bases) ->
                         schemas.stream().allMatch(each -> sample.fits(each.id(), each.messagePath(), layout()))
                                 && (schemas.isEmpty()
-                                        || (bases.containsAll(sample.bases())
+                                        || (bases.equals(Set.copyOf(sample.bases()))
                                                 && bases.stream().allMatch(sample::isCurrent))),
                 sample::isCurrent);
     }

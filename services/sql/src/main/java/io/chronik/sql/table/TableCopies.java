@@ -2,6 +2,7 @@ package io.chronik.sql.table;
 
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.api.history.LogFacts;
 import java.util.List;
 import java.util.function.Predicate;
 
@@ -16,6 +17,11 @@ public interface TableCopies {
 
     /// The same with the files of the topic's Iceberg table.
     default List<Replacement> replaceFromIceberg(SourceTopic topic, List<OffsetRange> ranges, IcebergUse use) {
+        return List.of();
+    }
+
+    /// What tells whether earlier findings are still true. It lacks the partitions whose leaders do not respond.
+    default List<LogFacts> logs(SourceTopic topic, List<Integer> partitions) {
         return List.of();
     }
 

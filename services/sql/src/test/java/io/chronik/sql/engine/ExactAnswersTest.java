@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.api.history.LeaderState.EpochStart;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
 import io.chronik.sql.message.SqlColumn;
 import io.chronik.sql.message.SqlQuery;
 import java.nio.file.Path;
@@ -12,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.BeforeEach;
@@ -20,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The odd records are far from both ends of topics that are too large for their sample to have them.
 @Tag("slow")
@@ -38,6 +43,10 @@ class ExactAnswersTest {
     /// Single quotes stand for double quotes.
     private void create(String topic, IntFunction<String> value) {
         topics.create(topic, 1);
+        fill(topic, value);
+    }
+
+    private void fill(String topic, IntFunction<String> value) {
         for (int first = 0; first < RECORDS; first += 100) {
             topics.append(
                     topic,
@@ -167,6 +176,29 @@ class ExactAnswersTest {
                 assertThat(engine.lines(query.formatted(topic))).as(query).containsExactly(answers.get(query));
             }
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"election", "skip", "compaction"})
+    void findingsGoWithTheirRecords(String event) {
+        // Given
+        create("t", "1", "'lost'");
+        SqlQuery query = SqlQuery.of("SELECT typeof(max(v)) FROM t");
+        assertThat(engine.run(query).lines()).containsExactly("VARCHAR");
+
+        // When
+        topics.truncate("t", 0, 0);
+        fill("t", _ -> "{'v':1}");
+        var first = new EpochStart(0, 0);
+        UnaryOperator<LeaderLog> history = log -> switch (event) {
+            case "skip" -> LeaderLogs.skipping(log, ODD, ODD + 1);
+            case "compaction" -> LeaderLogs.of(0, 0, RECORDS, RECORDS, 0, ODD + 1, List.of(first));
+            default -> LeaderLogs.of(0, 0, RECORDS, RECORDS, 0, -1, List.of(first, new EpochStart(1, 100)));
+        };
+
+        // Then
+        assertThat(TestEngine.Result.of(engine.start(query, history)).lines()).containsExactly("BIGINT");
+        assertThat(engine.run(query).lines()).as("without the event").containsExactly("VARCHAR");
     }
 
     @Test

@@ -3,7 +3,12 @@ package io.chronik.sql.engine;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.TopicSource;
+import io.chronik.api.history.LeaderState.EpochStart;
+import io.chronik.api.history.LogFacts;
 import io.chronik.protocol.Failure;
+import io.chronik.sql.copies.plan.LeaderLog;
+import io.chronik.sql.copies.plan.LeaderLogs;
+import io.chronik.sql.copies.query.CopiesRequest;
 import io.chronik.sql.copies.query.IcebergFiles;
 import io.chronik.sql.copies.query.QueryCopies;
 import io.chronik.sql.message.SqlError;
@@ -17,6 +22,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -58,14 +64,38 @@ public record TestEngine(TopicSource source, Path temporary, QueryLimits limits)
         this(source, temporary, new QueryLimits(2, 256 << 20, 256 << 20, false));
     }
 
+    private List<LogFacts> facts(CopiesRequest.DescribeLogs wanted, UnaryOperator<LeaderLog> history) {
+        return source.topics().stream()
+                .filter(topic -> topic.id().equals(wanted.topicId()))
+                .flatMap(topic -> source.ranges(topic, wanted.partitions()).stream())
+                .map(range -> LeaderLogs.of(
+                        range.partition(),
+                        range.start(),
+                        range.end(),
+                        range.end(),
+                        0,
+                        -1,
+                        List.of(new EpochStart(0, 0))))
+                .map(log -> LeaderLogs.ofTopic(history.apply(log), wanted.topicId(), List.of())
+                        .facts())
+                .toList();
+    }
+
     public RunningQuery start(SqlQuery query) {
+        return start(query, log -> log);
+    }
+
+    /// @param history what has happened to each log
+    RunningQuery start(SqlQuery query, UnaryOperator<LeaderLog> history) {
         return start(
                 query,
                 new QueryCopies(
                         temporary.resolve("sql"),
                         temporary,
-                        _ -> {
-                            throw new Failure("there are no copies");
+                        request -> {
+                            if (!(request instanceof CopiesRequest.DescribeLogs wanted))
+                                throw new Failure("there are no copies");
+                            return new CopiesRequest.Found(List.of(), Optional.of(facts(wanted, history)));
                         },
                         _ -> IcebergFiles.NONE));
     }

@@ -74,7 +74,9 @@ public record LeaderLog(LogFacts facts) {
     /// Each replica is compacted at its own times, so the number also changes with the leader epoch.
     long compactionAt(long offset) {
         if (cleanEndOffset() < 0) return 0;
-        long progress = offset < sealedEndOffset() ? cleanEndOffset() + 1 : 0;
+        // A pass that only removes tombstones and markers leaves the clean end where it is.
+        long purgedEnd = facts.leader().purgedEndOffset().orElse(0L);
+        long progress = offset < sealedEndOffset() ? cleanEndOffset() + purgedEnd + 1 : 0;
         return ((leaderEpoch() + 1L) << COMPACTION_EPOCH_SHIFT) + progress;
     }
 

@@ -1,10 +1,12 @@
 package io.chronik.sql.copies.query;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.api.history.LogFacts;
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.sql.copies.plan.CopyFile;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /// What the child of a query asks its node, in the name of the query's principal.
@@ -20,8 +22,15 @@ public sealed interface CopiesRequest {
     /// Reports that a file lacks a column, so that the node looks at the topic's columns again.
     record CheckColumns(Uuid topicId) implements CopiesRequest {}
 
-    record Found(List<Entry> files) {
+    record DescribeLogs(Uuid topicId, List<Integer> partitions) implements CopiesRequest {}
+
+    /// @param logs for [DescribeLogs]
+    record Found(List<Entry> files, Optional<List<LogFacts>> logs) {
         public static final Found NONE = new Found(List.of());
+
+        public Found(List<Entry> files) {
+            this(files, Optional.empty());
+        }
     }
 
     /// @param modifiedNs the file's modification time when its checksum was verified

@@ -4,6 +4,7 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.storage.StorageStatus.Use;
 import io.chronik.api.child.ClusterAccess;
+import io.chronik.api.history.LogFacts;
 import io.chronik.protocol.Failure;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.protocol.extension.ExtensionClient;
@@ -135,6 +136,18 @@ public final class QueryCopies implements TableCopies, AutoCloseable {
             (file.isWhole() ? whole : others).add(link.get());
         }
         return List.of(reads.replacement(whole, others));
+    }
+
+    @Override
+    public List<LogFacts> logs(SourceTopic topic, List<Integer> partitions) {
+        try {
+            return node.apply(new CopiesRequest.DescribeLogs(topic.id(), partitions))
+                    .logs()
+                    .orElse(List.of());
+        } catch (Failure _) {
+            // The query finds everything itself.
+            return List.of();
+        }
     }
 
     /// @throws Failure if a file has changed since the query took it

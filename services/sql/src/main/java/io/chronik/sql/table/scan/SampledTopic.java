@@ -4,6 +4,7 @@ import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.LaterVersions;
 import io.chronik.admin.schema.SchemaLookup;
+import io.chronik.api.history.LogFacts;
 import io.chronik.base.Cap;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.InvalidPayloadException;
@@ -14,6 +15,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -30,7 +32,7 @@ public final class SampledTopic {
     final TopicSchemas schemas;
     private final List<OffsetRange> ranges;
     private final Predicate<String> isRequired;
-    private final boolean keepsRecords;
+    private final EarlierFindings earlier;
     private final TopicShape shape;
     private final TopicSampler sampler;
     private final double bytesPerOffset;
@@ -41,24 +43,28 @@ public final class SampledTopic {
     /// Blocks.
     ///
     /// @param isRequired whether the query names a field
-    /// @param keepsRecords whether records leave the log only at its start, so that findings stay true
+    /// @param logs asks the leaders of partitions. Without their facts, the query shares no findings with others.
     public SampledTopic(
             LogReads reads,
             SourceTopic topic,
             List<OffsetRange> ranges,
             Predicate<String> isRequired,
-            boolean keepsRecords) {
+            Function<List<Integer>, List<LogFacts>> logs) {
         this.reads = reads;
         this.topic = topic;
         this.ranges = ranges;
         this.isRequired = isRequired;
-        this.keepsRecords = keepsRecords;
         schemas = new TopicSchemas(reads, topic.name());
         shape = new TopicShape(isRequired);
         sampler = new TopicSampler(reads, topic, schemas, shape);
         sampler.sample(ranges);
         bytesPerOffset = sampler.bytesPerOffset();
         if (sampler.hasReadAll()) surveyed.addAll(ranges);
+        earlier = new EarlierFindings(
+                topic.id(),
+                sampler.hasReadAll()
+                        ? List.of()
+                        : logs.apply(ranges.stream().map(OffsetRange::partition).toList()));
     }
 
     public List<OffsetRange> ranges() {
@@ -142,13 +148,12 @@ public final class SampledTopic {
     /// Adds what this query has found, and keeps it for later ones.
     public void learn(List<Finding> findings) {
         findings.forEach(this::add);
-        if (keepsRecords && mayUseSchemas() && !findings.isEmpty()) EarlierFindings.add(topic.id(), findings);
+        if (mayUseSchemas()) earlier.add(findings);
     }
 
     /// Adds what earlier queries have found within these ranges.
     public void recall(List<OffsetRange> within) {
-        if (!keepsRecords) return;
-        for (Finding finding : EarlierFindings.within(topic.id(), within)) {
+        for (Finding finding : earlier.within(within)) {
             if (finding.shape().schemas().stream().allMatch(schemas::isCurrent)) add(finding);
         }
     }

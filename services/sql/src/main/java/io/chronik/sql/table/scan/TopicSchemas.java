@@ -54,7 +54,8 @@ public final class TopicSchemas {
         }
     }
 
-    public record Reader(TypedReader typed, ValueSchema schema) {}
+    /// @param subject the one whose later versions resolve the records
+    public record Reader(TypedReader typed, ValueSchema schema, Optional<String> subject) {}
 
     private record Message(SchemaId id, List<Integer> path) {}
 
@@ -68,7 +69,7 @@ public final class TopicSchemas {
     private final Map<RecordPart, Map<SchemaId, Lookup>> lookups =
             Map.of(RecordPart.KEY, new ConcurrentHashMap<>(), RecordPart.VALUE, new ConcurrentHashMap<>());
     private final Map<Message, Reader> readers = new ConcurrentHashMap<>();
-    private final Map<SchemaId, String> digests = new ConcurrentHashMap<>();
+    private final Map<Map.Entry<RecordPart, SchemaId>, String> digests = new ConcurrentHashMap<>();
     private final Map<SchemaId, Boolean> keySchemas = new ConcurrentHashMap<>();
     private final Set<LaterVersions.Basis> bases = ConcurrentHashMap.newKeySet();
     private final Map<LaterVersions.Basis, Boolean> checkedBases = new ConcurrentHashMap<>();
@@ -107,16 +108,47 @@ public final class TopicSchemas {
     @Nullable
     Payload find(RecordPart part, RecordCursor record) throws InvalidPayloadException {
         ByteBuffer data = Objects.requireNonNull(part == RecordPart.KEY ? record.key() : record.value());
-        ByteBuffer header = null;
-        for (var candidate : record.headers()) {
-            if (candidate.key().equals(part.header()) && candidate.value() != null)
-                header = ByteBuffer.wrap(candidate.value());
-        }
+        ByteBuffer header = idHeader(part, record);
         if (header == null && WireFormat.prefixId(data) <= 0) return null;
         Envelope envelope = WireFormat.read(header, data).orElseThrow();
         if (header == null && part == RecordPart.KEY && !isKeySchema(envelope.id())) return null;
         ParsedSchema schema = schema(part, envelope.id());
         return new Payload(envelope.id(), schema, envelope.body(schema.type()));
+    }
+
+    private static @Nullable ByteBuffer idHeader(RecordPart part, RecordCursor record) {
+        ByteBuffer header = null;
+        for (var candidate : record.headers()) {
+            if (candidate.key().equals(part.header()) && candidate.value() != null)
+                header = ByteBuffer.wrap(candidate.value());
+        }
+        return header;
+    }
+
+    /// @param record with a key
+    public static KeyForm keyFormOf(RecordCursor record) {
+        if (!record.hasHeaders() && (record.keyLength() == 0 || record.array()[record.keyStart()] != 0))
+            return KeyForm.PLAIN;
+        ByteBuffer key = Objects.requireNonNull(record.key());
+        ByteBuffer header = idHeader(RecordPart.KEY, record);
+        if (header == null && WireFormat.prefixId(key) <= 0) return KeyForm.PLAIN;
+        try {
+            return new KeyForm(WireFormat.read(header, key).map(Envelope::id), header != null);
+        } catch (InvalidPayloadException _) {
+            return KeyForm.PLAIN;
+        }
+    }
+
+    /// The digest of the schema that gives such keys their text. Empty if their bytes do.
+    public Optional<String> digestOf(KeyForm form) {
+        SchemaId id = form.id().orElse(null);
+        try {
+            return id != null && (form.isInHeader() || isKeySchema(id))
+                    ? digestOf(RecordPart.KEY, id)
+                    : Optional.empty();
+        } catch (InvalidPayloadException _) {
+            return Optional.empty();
+        }
     }
 
     private boolean isKeySchema(SchemaId id) throws InvalidPayloadException {
@@ -141,7 +173,11 @@ public final class TopicSchemas {
         TypedReader typed = schema.typedReader(
                 messagePath, later.map(LaterVersions.Found::versions).orElse(List.of()));
         return readers.computeIfAbsent(
-                message, _ -> new Reader(typed, new ValueSchema(Optional.of(id), messagePath, typed.dataType())));
+                message,
+                _ -> new Reader(
+                        typed,
+                        new ValueSchema(Optional.of(id), messagePath, typed.dataType()),
+                        later.flatMap(LaterVersions.Found::basis).map(LaterVersions.Basis::subject)));
     }
 
     /// The formats of a subject's versions, by their ids.
@@ -170,9 +206,13 @@ public final class TopicSchemas {
 
     /// The digest of the schema of values that has this id. Empty if it cannot be used.
     public Optional<String> digestOf(SchemaId id) {
+        return digestOf(RecordPart.VALUE, id);
+    }
+
+    private Optional<String> digestOf(RecordPart part, SchemaId id) {
         try {
-            var _ = schema(RecordPart.VALUE, id);
-            return Optional.ofNullable(digests.get(id));
+            var _ = schema(part, id);
+            return Optional.ofNullable(digests.get(Map.entry(part, id)));
         } catch (InvalidPayloadException _) {
             return Optional.empty();
         }
@@ -277,7 +317,7 @@ public final class TopicSchemas {
         }
         SchemaLookup found = SchemaLookup.found(part, id, text);
         reliedOn.add(found);
-        if (part == RecordPart.VALUE) digests.put(id, found.answer());
+        digests.put(Map.entry(part, id), found.answer());
         try {
             return new Lookup(ParsedSchemas.of(text), "");
         } catch (Failure invalid) {

@@ -19,6 +19,14 @@ class LeaderLogTest {
     }
 
     @Test
+    void aPassThatOnlyPurgesTombstonesOutdatesAFile() {
+        LeaderLog before = LeaderLogs.of(0, 0, 20, 20, 14, 14, List.of(new EpochStart(0, 0)));
+
+        assertThat(LeaderLogs.purgedTo(before, 13).originAt(0)).isNotEqualTo(before.originAt(0));
+        assertThat(LeaderLogs.purgedTo(before, 13).originAt(14)).isEqualTo(before.originAt(14));
+    }
+
+    @Test
     void aFileOfAnEarlierReleaseKeepsItsNameAndStaysInUse() {
         String name = "0000000000000000005-0000000000000000009-v2-11-3-0-1-4-900-800-2.parquet";
 

@@ -31,6 +31,21 @@ public final class LeaderLogs {
         return new LeaderLog(new LogFacts(Uuid.ONE_UUID, "t", List.of(), leader, -1, Optional.empty(), List.of()));
     }
 
+    public static LeaderLog purgedTo(LeaderLog log, long purgedEnd) {
+        var leader = new LeaderState(
+                log.partition(),
+                log.leaderEpoch(),
+                log.startOffset(),
+                log.stableOffset(),
+                log.highWatermark(),
+                log.sealedEndOffset(),
+                log.cleanEndOffset(),
+                Optional.of(purgedEnd),
+                log.facts().leader().epochs(),
+                Optional.empty());
+        return new LeaderLog(new LogFacts(Uuid.ONE_UUID, "t", List.of(), leader, -1, Optional.empty(), List.of()));
+    }
+
     public static LeaderLog restoredTo(LeaderLog log, Optional<Long> endOffset) {
         LogFacts facts = log.facts();
         return new LeaderLog(new LogFacts(

@@ -1,0 +1,92 @@
+package io.chronik.iceberg.columns;
+
+import io.chronik.schemas.wire.SchemaId;
+import io.chronik.sql.table.scan.KeyForm;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// How a table of latest rows has made the text of its keys, which decides what row a record replaces. It is a
+/// part of the [Origins]. Pure.
+///
+/// @param notations of the origins, with an entry for each form of keys that were decoded, and for each form of
+///     keys that were stored as bytes
+public record StoredKeys(Map<String, String> notations) {
+    private static final String DECODED = "decoded key ";
+    private static final String BYTES = "raw key ";
+
+    /// Keys that seem to have more unknown ids are binary numbers.
+    private static final int MAX_RAW_FORMS = 32;
+
+    public static StoredKeys of(Columns columns) {
+        return new StoredKeys(columns.origins().map(Origins::notations).orElse(Map.of()));
+    }
+
+    /// Whether there is no need to record more keys as bytes.
+    boolean hasBinaryKeys() {
+        return forms(BYTES).size() >= MAX_RAW_FORMS;
+    }
+
+    /// @param digest of the schema by which such keys are decoded
+    static Map.Entry<String, String> entry(KeyForm form, Optional<String> digest) {
+        return Map.entry((digest.isPresent() ? DECODED : BYTES) + textOf(form), digest.orElse(""));
+    }
+
+    /// Whether the table has keys of this form with another text.
+    boolean differ(KeyForm form, String digest) {
+        return notations.containsKey(BYTES + textOf(form))
+                || !notations.getOrDefault(DECODED + textOf(form), digest).equals(digest);
+    }
+
+    /// With the digest of each form's schema.
+    public Map<KeyForm, String> decoded() {
+        return forms(DECODED).stream()
+                .collect(Collectors.toMap(StoredKeys::parse, form -> notations.getOrDefault(DECODED + form, "")));
+    }
+
+    public List<KeyForm> raw() {
+        return forms(BYTES).stream().map(StoredKeys::parse).toList();
+    }
+
+    public boolean hasOnly(KeyForm form) {
+        return Stream.concat(forms(BYTES).stream(), forms(DECODED).stream()).allMatch(textOf(form)::equals);
+    }
+
+    /// The columns after a conversion that decodes the keys of this form.
+    public static Columns decoding(Columns columns, KeyForm form, String digest) {
+        Map<String, String> next = new TreeMap<>(of(columns).notations);
+        next.remove(BYTES + textOf(form));
+        next.put(DECODED + textOf(form), digest);
+        return columns.with(columns.origins().map(origins -> new Origins(origins.formats(), next)));
+    }
+
+    /// Whether a conversion to `later` must decode the keys again.
+    public boolean areDecodedIn(StoredKeys later) {
+        return !later.forms(BYTES).containsAll(forms(BYTES));
+    }
+
+    private List<String> forms(String kind) {
+        return notations.keySet().stream()
+                .filter(name -> name.startsWith(kind))
+                .map(name -> name.substring(kind.length()))
+                .toList();
+    }
+
+    private static String textOf(KeyForm form) {
+        String place = form.isInHeader() ? "header:" : "prefix:";
+        return form.id()
+                .map(id -> switch (id) {
+                    case SchemaId.Id(int number) -> place + number;
+                    case SchemaId.Guid(UUID guid) -> place + guid;
+                })
+                .orElse("plain");
+    }
+
+    private static KeyForm parse(String text) {
+        return new KeyForm(Origins.schemaIdIn(text), text.startsWith("header"));
+    }
+}
