@@ -2,11 +2,15 @@ package io.chronik.metadata;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.metadata.Command.SetPartitionLeader.TopicElections;
 import io.chronik.metadata.controller.recovery.LostHistory;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.Loss.Cause;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
@@ -75,12 +79,57 @@ class LostHistoryTest {
     @Test
     void theCountGoesOnThroughRestores() {
         lose(Cause.SKIP, SCHEMAS, 0, 5, 6);
-        image = applied(image, LostHistory.ofForcedPromotion(image, 1));
+        image = applied(image, LostHistory.ofPromotion(image, "old", true, 1));
 
         ClusterImage first = applied(NEW, LostHistory.ofRestore(NEW, image, 2));
         ClusterImage second = applied(NEW, LostHistory.ofRestore(NEW, first, 3));
 
         assertThat(List.of(image, first, second)).map(LostHistory::count).containsExactly(2, 3, 4);
         assertThat(LostHistory.ofRestore(first, image, 4)).as("a repeated step").isEmpty();
+    }
+
+    @Test
+    void anElectionIsRecordedWithItselfAndCompletedByAnyLeader() {
+        Command election = new Command.SetPartitionLeader(
+                List.of(new TopicElections(SCHEMAS, List.of(new Command.Election(0, 1, List.of(1), 1, 1, true)))));
+        image = applied(image, LostHistory.withElections(image, List.of(election), 7));
+        assertThat(LostHistory.count(image)).isEqualTo(1);
+        assertThat(image.recovery().losses().validOffset(SCHEMAS, 0, 50, 0)).isEqualTo(50);
+
+        lose(Cause.UNCLEAN_ELECTION, SCHEMAS, 1, 5, 10);
+        lose(Cause.UNCLEAN_ELECTION, SCHEMAS, 1, 0, 20);
+
+        assertThat(LostHistory.count(image)).isEqualTo(1);
+        assertThat(image.recovery().losses().validOffset(SCHEMAS, 0, 50, 0)).isEqualTo(10);
+    }
+
+    @Test
+    void aGroupThatMissesMoreElectionsThanAreKeptSkipsNoRecord() {
+        for (int i = 1; i <= 20; i++) lose(Cause.UNCLEAN_ELECTION, ORDERS, i, 10L * i, 10L * i);
+
+        assertThat(image.recovery().losses().validOffset(ORDERS, 0, 15, 0)).isEqualTo(10);
+    }
+
+    @Test
+    void electionsOfLongAgoMoveNoGroupBackThatHasCommittedSince() {
+        int dayMs = 86_400_000;
+        for (int i = 1; i <= 20; i++) lose(Cause.UNCLEAN_ELECTION, ORDERS, i * dayMs, 10L * i, 10L * i);
+
+        assertThat(image.recovery().losses().validOffset(ORDERS, 0, 15, dayMs + 1))
+                .isEqualTo(15);
+    }
+
+    @Test
+    void theTopicsThatOneLinkPromotesInADaySkipIdsOnceAndAreNoLoss() {
+        image = applied(image, LostHistory.ofPromotion(image, "old", false, 1));
+        var promoted = new MirrorState.Promoted(1, false, List.of(), Optional.empty());
+        image = image.with(image.links().with(new Mirror(ORDERS, "orders", "old", ORDERS, promoted)));
+
+        assertThat(LostHistory.count(image)).isEqualTo(1);
+        assertThat(LostHistory.all(image)).isEmpty();
+        assertThat(LostHistory.ofPromotion(image, "old", false, 2)).isEmpty();
+        assertThat(LostHistory.ofPromotion(image, "other", false, 2)).hasSize(1);
+        assertThat(LostHistory.ofPromotion(image, "old", true, 2)).hasSize(1);
+        assertThat(LostHistory.ofPromotion(image, "old", false, 90_000_000)).hasSize(1);
     }
 }

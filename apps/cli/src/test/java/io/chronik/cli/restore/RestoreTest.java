@@ -237,7 +237,7 @@ class RestoreTest {
             Path other = Files.writeString(directory.resolve("b.avsc"), "\"long\"");
             assertThat(node.run("schema", "register", "other-value", other.toString())
                             .out())
-                    .contains("100002");
+                    .containsPattern("\\b1\\d{6}\\b");
         });
     }
 

@@ -132,7 +132,6 @@ record PromotionCompleter(
         Map<Mirror, List<Cutover>> cutovers = new HashMap<>();
         for (Mirror mirror : mirrors) cutovers.put(mirror, cutovers(settled.of(mirror), probed.of(mirror)));
         if (responds) readSourceOnce(source, decisions, cutovers, settled);
-        decisions.commit(context -> LostHistory.ofForcedPromotion(context.newest(), System.currentTimeMillis()));
         complete(
                 decisions,
                 mirrors,
@@ -244,6 +243,10 @@ record PromotionCompleter(
             Function<Mirror, List<String>> differences) {
         long nowMs = System.currentTimeMillis();
         for (Mirror mirror : mirrors) MirrorInvariants.checkPromotion(mirror.state(), cutovers.apply(mirror));
+        boolean isForced = mirrors.stream()
+                .anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoting state && state.forced());
+        decisions.commit(context ->
+                LostHistory.ofPromotion(context.newest(), decisions.link().name(), isForced, nowMs));
         commit(
                 decisions,
                 mirrors,

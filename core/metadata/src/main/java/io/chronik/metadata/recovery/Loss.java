@@ -1,5 +1,6 @@
 package io.chronik.metadata.recovery;
 
+import java.time.Duration;
 import org.apache.kafka.common.Uuid;
 
 /// One event that may have lost acknowledged records (`docs/design/history.md`).
@@ -9,7 +10,8 @@ import org.apache.kafka.common.Uuid;
 /// @param leaderEpoch the epoch that an unclean election began, or that in which a skip took place
 /// @param fromOffset the first offset of a skip, or the high watermark of an unclean election's winner. All that any
 ///     leader has committed below that is still there.
-/// @param toOffset the end of a skip, or of the winner's log. From there on, offsets are used again.
+/// @param toOffset the end of a skip, or of the winner's log. From there on, offsets are used again. It is
+///     [#UNREPORTED] until a leader has looked at its log.
 public record Loss(
         Cause cause,
         int number,
@@ -20,10 +22,17 @@ public record Loss(
         long fromOffset,
         long toOffset) {
 
+    public static final long UNREPORTED = Long.MAX_VALUE;
+
+    /// No coordinator or queue takes longer to hear of an election.
+    private static final long HANDLED_AFTER_MS = Duration.ofDays(7).toMillis();
+
     public enum Cause {
         RESTORE,
         RECOVERY,
         FORCED_PROMOTION,
+        /// It loses no record, but a link does not copy the schemas.
+        PROMOTION,
         UNCLEAN_ELECTION,
         SKIP
     }
@@ -36,13 +45,28 @@ public record Loss(
         return topicId.equals(Uuid.ZERO_UUID);
     }
 
+    public boolean isUnreported() {
+        return toOffset == UNREPORTED;
+    }
+
+    public Loss numbered(int other) {
+        return new Loss(cause, other, timeMs, topicId, partition, leaderEpoch, fromOffset, toOffset);
+    }
+
+    /// This election, with what a leader has found in its log.
+    public Loss reported(long atMs, long committedEndOffset, long endOffset) {
+        return new Loss(cause, number, atMs, topicId, partition, leaderEpoch, committedEndOffset, endOffset);
+    }
+
     Loss in(Uuid otherTopicId) {
         return new Loss(cause, number, timeMs, otherTopicId, partition, leaderEpoch, fromOffset, toOffset);
     }
 
     /// This loss, standing also for an earlier one of the same cause.
-    Loss absorbing(Loss earlier) {
-        long to = cause == Cause.SKIP ? Math.max(toOffset, earlier.toOffset) : toOffset;
+    Loss absorbing(Loss earlier, long nowMs) {
+        long to;
+        if (cause == Cause.SKIP) to = Math.max(toOffset, earlier.toOffset);
+        else to = nowMs - earlier.timeMs > HANDLED_AFTER_MS ? toOffset : Math.min(toOffset, earlier.toOffset);
         return new Loss(
                 cause, number, timeMs, topicId, partition, leaderEpoch, Math.min(fromOffset, earlier.fromOffset), to);
     }

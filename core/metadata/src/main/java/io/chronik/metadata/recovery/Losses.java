@@ -1,6 +1,7 @@
 package io.chronik.metadata.recovery;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -45,13 +46,16 @@ public record Losses(PMap<Uuid, PMap<Integer, List<Loss>>> byTopic) {
                 .reduce(offset, Math::min);
     }
 
+    /// Replaces a loss of the same number.
     public Losses with(Loss loss) {
         List<Loss> kept = new ArrayList<>(of(loss.topicId(), loss.partition()));
+        kept.removeIf(other -> other.number() == loss.number());
         kept.add(loss);
+        kept.sort(Comparator.comparingInt(Loss::number));
         List<Loss> alike =
                 kept.stream().filter(other -> other.cause() == loss.cause()).toList();
         if (alike.size() > MAX_KEPT) {
-            kept.set(kept.indexOf(alike.get(1)), alike.get(1).absorbing(alike.get(0)));
+            kept.set(kept.indexOf(alike.get(1)), alike.get(1).absorbing(alike.get(0), loss.timeMs()));
             kept.remove(alike.get(0));
         }
         return new Losses(

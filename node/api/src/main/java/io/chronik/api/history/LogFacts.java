@@ -7,7 +7,6 @@ import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.Losses;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
-import io.chronik.replication.isr.UncleanStart;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -81,23 +80,20 @@ public record LogFacts(
 
     List<Loss> electionsAfter(int leaderEpoch) {
         Stream<Loss> own = leader.uncleanStart().stream()
-                .map(start -> electionOf(topicId, leader.partition(), leader.leaderEpoch(), start));
-        return Stream.concat(losses.stream(), own)
+                .map(start -> new Loss(
+                        Loss.Cause.UNCLEAN_ELECTION,
+                        0,
+                        start.timeMs(),
+                        topicId,
+                        leader.partition(),
+                        leader.leaderEpoch(),
+                        start.highWatermark(),
+                        start.endOffset()));
+        Stream<Loss> recorded = losses.stream()
+                .filter(loss -> leader.uncleanStart().isEmpty() || loss.leaderEpoch() != leader.leaderEpoch());
+        return Stream.concat(recorded, own)
                 .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION && loss.leaderEpoch() > leaderEpoch)
                 .toList();
-    }
-
-    /// The loss that a leader reports. It has no number yet.
-    public static Loss electionOf(Uuid topicId, int partition, int leaderEpoch, UncleanStart start) {
-        return new Loss(
-                Loss.Cause.UNCLEAN_ELECTION,
-                0,
-                start.timeMs(),
-                topicId,
-                partition,
-                leaderEpoch,
-                start.highWatermark(),
-                start.endOffset());
     }
 
     /// What a follower has seen once it has handled its [Fate] in this log.

@@ -11,6 +11,7 @@ import io.chronik.metadata.controller.balancing.DiskReport;
 import io.chronik.metadata.controller.nodes.Impairment;
 import io.chronik.metadata.controller.partitions.ElrPolicy;
 import io.chronik.metadata.controller.partitions.LogEnds;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.source.ImageListener;
 import io.chronik.net.response.ErrorResponses;
 import io.chronik.quorum.AppliedImage;
@@ -445,11 +446,12 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             R result = decided.reply();
             if (decided.commands().isEmpty()) return () -> onDecided(leading, result, reply);
             ClusterImage newest = leading.newest();
-            for (Command command : decided.commands()) {
+            List<Command> commands = LostHistory.withElections(newest, decided.commands(), clock.nowMs());
+            for (Command command : commands) {
                 settings.metadataVersions().check(command, newest);
                 newest = newest.apply(command);
             }
-            CompletableFuture<Long> applied = raft.propose(leading.epoch(), decided.commands());
+            CompletableFuture<Long> applied = raft.propose(leading.epoch(), commands);
             Role.Leading next = new Role.Leading(leading.epoch(), newest, applied, leading.nodes(), leading.tasks());
             return () -> onDecided(next, result, reply);
         } catch (RuntimeException | StackOverflowError failure) {

@@ -1,7 +1,6 @@
 package io.chronik.server.recovery;
 
 import io.chronik.api.extension.Extensions;
-import io.chronik.api.history.LogFacts;
 import io.chronik.base.Tags;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.controller.Decision;
@@ -9,7 +8,9 @@ import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.protocol.extension.Extension;
+import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.isr.UncleanStart;
 import io.chronik.server.extension.ControllerDecision;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
@@ -45,18 +46,31 @@ public record LossReports(ClusterContext cluster) implements LeadershipListener 
     @Override
     public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
         TopicIdPartition id = partition.id();
-        partition
-                .view()
-                .uncleanStart()
-                .ifPresent(start ->
-                        report(partition, LogFacts.electionOf(id.topicId(), id.partition(), leaderEpoch, start)));
+        for (Loss loss : cluster.metadata().image().recovery().losses().of(id.topicId(), id.partition())) {
+            if (loss.isUnreported() && loss.leaderEpoch() <= leaderEpoch)
+                report(partition, reportOf(loss, partition.view()));
+        }
+    }
+
+    /// A successor of the winner cannot know how much that had committed.
+    private Loss reportOf(Loss election, PartitionView view) {
+        UncleanStart own = view.uncleanStart().orElse(null);
+        if (own != null && election.leaderEpoch() == view.leaderEpoch())
+            return election.reported(own.timeMs(), own.highWatermark(), own.endOffset());
+        long endOffset = view.log().epochs().starts().stream()
+                .filter(start -> start.epoch() >= election.leaderEpoch())
+                .mapToLong(start -> start.startOffset())
+                .reduce(view.log().endOffset(), Math::min);
+        // While the log has not grown, any higher offset that was stored up to now is of the lost records.
+        long timeMs =
+                endOffset == view.log().endOffset() ? cluster.node().clock().nowMs() : election.timeMs();
+        return election.reported(timeMs, own == null ? 0 : Math.min(own.highWatermark(), endOffset), endOffset);
     }
 
     @Override
     public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {}
 
     private void report(ReadOnlyReplica partition, Loss loss) {
-        if (!LostHistory.isRecorded(cluster.metadata().image())) return;
         var _ = Recording.DECISION.submit(cluster.metadata(), loss).exceptionally(_ -> {
             var _ = partition.lane().after(RETRY_MS, () -> report(partition, loss));
             return false;

@@ -61,8 +61,11 @@ record LossService(Supplier<ClusterImage> image) implements ExtensionService<Los
             case RESTORE -> "Groups and queues went back to the backup's end. " + SKIPS_IDS;
             case RECOVERY -> "Groups and queues went back to the survivors' end. " + SKIPS_IDS;
             case FORCED_PROMOTION -> "Records that were not mirrored stay at the source. " + SKIPS_IDS;
+            case PROMOTION -> SKIPS_IDS;
             case UNCLEAN_ELECTION ->
-                "Offsets from " + loss.toOffset() + " on were given to new records. "
+                (loss.isUnreported()
+                                ? "The new leader has not yet reported where its log ends. "
+                                : "Offsets from " + loss.toOffset() + " on were given to new records. ")
                         + (isOfRegistry ? SKIPS_IDS : "Whatever had read further goes on from there.");
             case SKIP ->
                 "Damaged records from offset " + loss.fromOffset() + " to " + (loss.toOffset() - 1) + " were given up. "

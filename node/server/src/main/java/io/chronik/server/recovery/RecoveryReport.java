@@ -151,8 +151,7 @@ public record RecoveryReport(
         String lost = share(plan, InternalTopics.SCHEMAS).isEmpty()
                 ? ""
                 : "The schema registry did not survive in sync: import the missing schemas with their old ids. ";
-        warnings.add(lost + "New schema ids skip " + LostHistory.SKIPPED_SCHEMA_IDS
-                + " ahead, so that no lost id gets another meaning.");
+        warnings.add(lost + "New schema ids skip ahead, so that no lost id gets another meaning.");
     }
 
     /// `trash` is that of the recovered cluster, whose ISRs have only survivors.

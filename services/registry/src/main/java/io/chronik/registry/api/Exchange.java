@@ -90,7 +90,11 @@ record Exchange(
 
     Schema schemaOf(SubjectName subject, Version version) {
         Schema schema = state.schema(subject.context(), version.id());
-        if (schema == null) throw ErrorCode.SCHEMA_NOT_FOUND.because("Schema " + version.id() + " not found.");
+        if (schema == null) {
+            throw ErrorCode.SCHEMA_NOT_FOUND.because("Schema " + version.id()
+                    + " not found. If the registry has lost it, import it with that id, or delete version "
+                    + version.number() + " of subject '" + subject + "'.");
+        }
         return schema;
     }
 

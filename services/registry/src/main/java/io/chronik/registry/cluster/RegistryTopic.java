@@ -23,9 +23,6 @@ import org.apache.kafka.common.Uuid;
 
 /// The internal topic that holds the registry's state in its only partition. Thread-safe.
 public final class RegistryTopic {
-    /// An election from before the upgrade was finalized is never recorded.
-    private static final long RECORDING_MS = 30_000;
-
     private final ServiceCluster cluster;
     private final ClusterMetadata metadata;
     /// The current or latest creation, which concurrent first writes share. Guarded by this.
@@ -47,29 +44,14 @@ public final class RegistryTopic {
                 LostHistory.count(image),
                 image.partition(new TopicPartition(InternalTopics.SCHEMAS, 0))
                         .map(PartitionImage::uncleanEpoch)
-                        .orElse(PartitionImage.NEVER));
+                        .orElse(PartitionImage.NEVER),
+                LostHistory.branchedMs(image));
     }
 
     /// Of the topic itself.
     public int lossCount() {
         return id().map(id -> Losses.count(metadata.image().recovery().losses().of(id, 0)))
                 .orElse(0);
-    }
-
-    /// Whether this node has won an unclean election that [#losses] is about to count.
-    boolean awaitsRecordOfElection() {
-        ClusterImage image = metadata.image();
-        long nowMs = cluster.node().clock().nowMs();
-        return LostHistory.isRecorded(image)
-                && replica()
-                        .filter(own -> own.view()
-                                .uncleanStart()
-                                .filter(start -> nowMs - start.timeMs() < RECORDING_MS)
-                                .isPresent())
-                        .filter(own -> image.recovery().losses().of(own.id().topicId(), 0).stream()
-                                .noneMatch(
-                                        loss -> loss.leaderEpoch() == own.view().leaderEpoch()))
-                        .isPresent();
     }
 
     /// The leader in this node's metadata, or [PartitionImage#NO_LEADER].

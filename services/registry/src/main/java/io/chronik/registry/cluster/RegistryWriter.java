@@ -65,11 +65,7 @@ public final class RegistryWriter implements AutoCloseable {
             new ThreadPoolExecutor.DiscardPolicy());
 
     public RegistryWriter(RegistryTopic topic, Peers peers, LocalCopy copy, Decider decider) {
-        this.leadership = () -> {
-            if (topic.awaitsRecordOfElection())
-                throw RegistryUnavailableException.noLeader("the controller has yet to record its unclean election");
-            return LeaderEpoch.current(topic, peers);
-        };
+        this.leadership = () -> LeaderEpoch.current(topic, peers);
         this.copy = copy;
         this.decider = decider;
     }

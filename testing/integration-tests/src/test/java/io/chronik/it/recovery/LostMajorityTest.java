@@ -236,7 +236,7 @@ class LostMajorityTest {
                 .untilAsserted(
                         () -> assertThat(read("payments", "read_committed")).containsExactly("committed", "after"));
         assertThat(registerSchema("string")).contains("\"id\":1");
-        assertThat(registerSchema("long")).contains("\"id\":100002");
+        assertThat(registerSchema("long")).containsPattern("\"id\":1\\d{6}\\b");
     }
 
     private void emptyNodesGetTheReplicasAndVotes() throws Exception {

@@ -2,25 +2,29 @@ package io.chronik.metadata.controller.recovery;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.Command.SetPartitionLeader.TopicElections;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.RecoveryCommand;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.Loss.Cause;
 import io.chronik.metadata.recovery.Losses;
 import io.chronik.metadata.recovery.RecoveryImage;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 
 /// Records and lists the events that lose history. Whatever was ahead of a log learns of them here
 /// (`docs/design/history.md`). Pure.
 public final class LostHistory {
-    /// For each loss. It is more than a cluster assigns between two backups or imports.
-    public static final int SKIPPED_SCHEMA_IDS = 100_000;
+    /// A migration promotes its topics one after another, which must not use up the schema ids.
+    private static final long ONE_PROMOTION_MS = Duration.ofDays(1).toMillis();
 
     private LostHistory() {}
 
@@ -28,11 +32,20 @@ public final class LostHistory {
     public static List<Loss> all(ClusterImage image) {
         RecoveryImage recovery = image.recovery();
         List<Loss> all = new ArrayList<>(recovery.losses().all().toList());
+        all.removeIf(loss -> loss.cause() == Cause.PROMOTION);
         unrecordedRestore(image).ifPresent(all::add);
         if (recovery.generation() > 0)
             all.add(Loss.ofCluster(Cause.RECOVERY, recovery.generation(), recovery.timeMs()));
         all.sort(Comparator.comparingLong(Loss::timeMs));
         return all;
+    }
+
+    /// When the cluster last became a branch of another history, or 0.
+    public static long branchedMs(ClusterImage image) {
+        RecoveryImage recovery = image.recovery();
+        return Stream.concat(recovery.losses().ofCluster().stream(), unrecordedRestore(image).stream())
+                .mapToLong(Loss::timeMs)
+                .reduce(recovery.generation() > 0 ? recovery.timeMs() : 0, Math::max);
     }
 
     /// A restore by an earlier release, or at an earlier metadata version.
@@ -78,29 +91,56 @@ public final class LostHistory {
         return MetadataVersions.finalized(image) >= MetadataVersions.LOST_HISTORY;
     }
 
-    public static List<Command> ofForcedPromotion(ClusterImage image, long nowMs) {
+    /// For the mirrors of `link` that are about to accept writes.
+    public static List<Command> ofPromotion(ClusterImage image, String link, boolean isForced, long nowMs) {
+        boolean continuesOne = image.links().mirrorsOf(link).stream()
+                .anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoted earlier
+                        && nowMs - earlier.timeMs() < ONE_PROMOTION_MS);
+        if (!isRecorded(image) || (continuesOne && !isForced)) return List.of();
         int number = Losses.count(image.recovery().losses().ofCluster()) + 1;
-        return isRecorded(image)
-                ? List.of(new RecoveryCommand.RecordLoss(Loss.ofCluster(Cause.FORCED_PROMOTION, number, nowMs)))
-                : List.of();
+        return List.of(new RecoveryCommand.RecordLoss(
+                Loss.ofCluster(isForced ? Cause.FORCED_PROMOTION : Cause.PROMOTION, number, nowMs)));
     }
 
-    /// Gives `loss` its number. A repeated report changes nothing.
+    /// `commands`, after the record of each unclean election among them. So none is missing if its winner dies.
+    public static List<Command> withElections(ClusterImage image, List<Command> commands, long nowMs) {
+        List<Command> all = new ArrayList<>();
+        for (Command command : commands) {
+            if (!(command instanceof Command.SetPartitionLeader(List<TopicElections> topics))) continue;
+            for (TopicElections topic : topics) {
+                for (Command.Election election : topic.partitions()) {
+                    if (election.unclean()) all.addAll(ofPartition(image, lossOf(topic.topicId(), election, nowMs)));
+                }
+            }
+        }
+        if (all.isEmpty()) return commands;
+        all.addAll(commands);
+        return all;
+    }
+
+    private static Loss lossOf(Uuid topicId, Command.Election election, long nowMs) {
+        return new Loss(
+                Cause.UNCLEAN_ELECTION,
+                0,
+                nowMs,
+                topicId,
+                election.partition(),
+                election.leaderEpoch(),
+                0,
+                Loss.UNREPORTED);
+    }
+
+    /// Gives `loss` its number, or completes the record of an election. A repeated report changes nothing.
     public static List<Command> ofPartition(ClusterImage image, Loss loss) {
         List<Loss> known = image.recovery().losses().of(loss.topicId(), loss.partition());
+        Optional<Loss> same =
+                known.stream().filter(other -> isSameEvent(other, loss)).findFirst();
         if (!isRecorded(image)
                 || image.partition(new TopicIdPartition(loss.topicId(), loss.partition(), null))
                         .isEmpty()
-                || known.stream().anyMatch(other -> isSameEvent(other, loss))) return List.of();
-        return List.of(new RecoveryCommand.RecordLoss(new Loss(
-                loss.cause(),
-                Losses.count(known) + 1,
-                loss.timeMs(),
-                loss.topicId(),
-                loss.partition(),
-                loss.leaderEpoch(),
-                loss.fromOffset(),
-                loss.toOffset())));
+                || same.filter(other -> !other.isUnreported()).isPresent()) return List.of();
+        return List.of(new RecoveryCommand.RecordLoss(
+                loss.numbered(same.map(Loss::number).orElse(Losses.count(known) + 1))));
     }
 
     private static boolean isSameEvent(Loss one, Loss other) {
