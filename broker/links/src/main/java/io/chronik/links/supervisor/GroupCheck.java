@@ -26,7 +26,7 @@ record GroupCheck(LocalGroups local) {
         try {
             SourceGroups reader = new SourceGroups(source);
             List<String> groups = reader.consumerGroups();
-            var there = reader.offsets(groups, false);
+            var there = reader.positions(groups, ends.keySet());
             Map<String, Set<String>> differing = differing(GroupOffsetSync.clamped(there, ends));
             List<String> denied =
                     groups.stream().filter(group -> !there.containsKey(group)).toList();

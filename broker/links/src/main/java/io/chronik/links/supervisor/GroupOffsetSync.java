@@ -41,7 +41,7 @@ final class GroupOffsetSync {
         if (ends.isEmpty()) return List.of();
         SourceGroups reader = new SourceGroups(source);
         List<String> groups = reader.consumerGroups();
-        var offsets = reader.offsets(groups, false);
+        var offsets = reader.positions(groups, ends.keySet());
         List<Problem> problems = new ArrayList<>();
         List<String> denied =
                 groups.stream().filter(group -> !offsets.containsKey(group)).toList();

@@ -1,5 +1,6 @@
 package io.chronik.links.survey;
 
+import org.jspecify.annotations.Nullable;
 import io.chronik.links.source.SourceAdmin;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceConfig;
@@ -28,11 +29,14 @@ public final class SourceConnection implements AutoCloseable {
 
     private final SourceConfig config;
     private final Admin admin;
+    private final String link;
+    private @Nullable SourceEpochs epochs;
     private BooleanSupplier isCancelled = () -> false;
 
     /// @throws SourceProblem if the link's keys cannot be used
     public SourceConnection(SourceConfig config, String link) {
         this.config = config;
+        this.link = link;
         try {
             this.admin = SourceAdmin.create(config, clientId(link));
         } catch (KafkaException failure) {
@@ -82,6 +86,12 @@ public final class SourceConnection implements AutoCloseable {
         if (isCancelled.getAsBoolean() || Thread.currentThread().isInterrupted()) throw new CancellationException();
     }
 
+    /// @throws SourceFailure if the link's keys cannot be used
+    SourceEpochs epochs() {
+        if (epochs == null) epochs = new SourceEpochs(new SourceClient(config, clientId(link)));
+        return epochs;
+    }
+
     Admin admin() {
         return admin;
     }
@@ -113,5 +123,6 @@ public final class SourceConnection implements AutoCloseable {
     @Override
     public void close() {
         admin.close(Duration.ZERO);
+        if (epochs != null) epochs.close();
     }
 }

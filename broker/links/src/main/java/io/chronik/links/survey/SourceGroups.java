@@ -1,5 +1,6 @@
 package io.chronik.links.survey;
 
+import io.chronik.links.source.SourceFailure;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
 import io.chronik.metadata.share.DelaySettings;
@@ -120,6 +121,17 @@ public record SourceGroups(SourceConnection source) {
             }
         }
         return offsets;
+    }
+
+    /// Where the consumers of `groups` would go on in `partitions`. A group that the user may not describe is left out.
+    public Map<String, Map<TopicPartition, OffsetAndMetadata>> positions(
+            List<String> groups, Set<TopicPartition> partitions) {
+        var offsets = offsets(groups, false);
+        try {
+            return source.epochs().validated(offsets, partitions);
+        } catch (SourceFailure failure) {
+            throw source.problem(failure);
+        }
     }
 
     public static Map<String, ListConsumerGroupOffsetsSpec> allPartitionsOf(Collection<String> groups) {

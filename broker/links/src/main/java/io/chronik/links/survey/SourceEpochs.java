@@ -1,0 +1,130 @@
+package io.chronik.links.survey;
+
+import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
+import static java.util.stream.Collectors.groupingBy;
+
+import io.chronik.links.source.SourceClient;
+import io.chronik.links.source.SourceFailure;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Set;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.RetriableException;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
+import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.MetadataResponse;
+import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
+import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
+
+/// Finds where a consumer would go on at the source. After an unclean election, a commit can be beyond the end of its
+/// leader epoch, and its consumer then moves back. A copy has no epoch, so the link must do that for it.
+final class SourceEpochs implements AutoCloseable {
+    /// The end of an epoch changes only with the leader's epoch.
+    private record Question(Uuid topicId, TopicPartition partition, int epoch, Node leader, int currentEpoch) {}
+
+    private record Commit(String group, TopicPartition partition, OffsetAndMetadata offset) {}
+
+    private final SourceClient client;
+    private final Map<Question, Long> ends = new HashMap<>();
+
+    SourceEpochs(SourceClient client) {
+        this.client = client;
+    }
+
+    /// The commits for `partitions`, by group, without their epochs. One that the source cannot place at the moment is
+    /// left out.
+    ///
+    /// @throws SourceFailure if a broker does not respond
+    Map<String, Map<TopicPartition, OffsetAndMetadata>> validated(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets, Set<TopicPartition> partitions) {
+        List<Commit> commits = new ArrayList<>();
+        Map<String, Map<TopicPartition, OffsetAndMetadata>> valid = new HashMap<>();
+        offsets.forEach((group, ofGroup) -> {
+            valid.put(group, new HashMap<>());
+            ofGroup.forEach((partition, offset) -> {
+                if (offset != null && partitions.contains(partition)) commits.add(new Commit(group, partition, offset));
+            });
+        });
+        Map<Commit, Question> questions = questions(commits);
+        Set<Question> wanted = new HashSet<>(questions.values());
+        ends.keySet().retainAll(wanted);
+        wanted.stream()
+                .filter(question -> !ends.containsKey(question) && !question.leader.isEmpty())
+                .collect(groupingBy(question -> Map.entry(question.leader, question.epoch)))
+                .values()
+                .forEach(this::ask);
+        for (Commit commit : commits) {
+            Question question = questions.get(commit);
+            Long end = question == null ? Long.valueOf(Long.MAX_VALUE) : ends.get(question);
+            if (end == null) continue;
+            valid.computeIfAbsent(commit.group, _ -> new HashMap<>())
+                    .put(
+                            commit.partition,
+                            new OffsetAndMetadata(Math.min(commit.offset.offset(), end), commit.offset.metadata()));
+        }
+        return valid;
+    }
+
+    /// For the commits whose epoch has ended.
+    private Map<Commit, Question> questions(List<Commit> commits) {
+        Map<TopicPartition, List<Commit>> byPartition = commits.stream()
+                .filter(commit -> commit.offset.leaderEpoch().isPresent())
+                .collect(groupingBy(Commit::partition));
+        Map<Commit, Question> questions = new HashMap<>();
+        if (byPartition.isEmpty()) return questions;
+        List<String> topics = byPartition.keySet().stream().map(TopicPartition::topic).distinct().toList();
+        MetadataResponse metadata = client.metadata(topics, TIMEOUT_MS);
+        for (var topic : metadata.topicMetadata()) {
+            for (var state : topic.partitionMetadata()) {
+                Node leader = state.leaderId.map(metadata.brokersById()::get).orElse(Node.noNode());
+                int currentEpoch = state.leaderEpoch.orElse(-1);
+                for (Commit commit : byPartition.getOrDefault(state.topicPartition, List.of())) {
+                    int epoch = commit.offset.leaderEpoch().orElseThrow();
+                    if (epoch < currentEpoch)
+                        questions.put(
+                                commit, new Question(topic.topicId(), commit.partition, epoch, leader, currentEpoch));
+                }
+            }
+        }
+        return questions;
+    }
+
+    /// All `questions` have the same leader and epoch.
+    private void ask(List<Question> questions) {
+        var topics = new OffsetForLeaderTopicCollection();
+        Map<TopicPartition, Question> byPartition = new HashMap<>();
+        for (Question question : questions) {
+            String name = question.partition.topic();
+            if (topics.find(name) == null) topics.add(new OffsetForLeaderTopic().setTopic(name));
+            topics.find(name)
+                    .partitions()
+                    .add(new OffsetForLeaderPartition()
+                            .setPartition(question.partition.partition())
+                            .setLeaderEpoch(question.epoch)
+                            .setCurrentLeaderEpoch(question.currentEpoch));
+            byPartition.put(question.partition, question);
+        }
+        var response = (OffsetsForLeaderEpochResponse) client.call(
+                questions.getFirst().leader, OffsetsForLeaderEpochRequest.Builder.forConsumer(topics), TIMEOUT_MS);
+        for (var topic : response.data().topics()) {
+            for (var answer : topic.partitions()) {
+                Question question = byPartition.get(new TopicPartition(topic.topic(), answer.partition()));
+                if (question != null && answer.errorCode() == Errors.NONE.code())
+                    ends.put(question, answer.endOffset() < 0 ? Long.MAX_VALUE : answer.endOffset());
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        client.close();
+    }
+}
