@@ -94,6 +94,13 @@ final class Ledger {
         return false;
     }
 
+    /// Whether a letter that `queue` would be given may have been replaced by another.
+    boolean isInDoubt(QueueId queue, LetterLogs logs) {
+        return pagesOf(queue).entrySet().stream()
+                .anyMatch(page -> page.getValue().unfinishedCount() > 0
+                        && logs.mayHaveOtherLetters(page.getKey(), page.getValue()));
+    }
+
     /// Rewrites some of the pages whose dead-letter partitions have lost letters, because new letters get their
     /// offsets.
     List<Change> follow(LetterLogs logs) {

@@ -65,8 +65,7 @@ final class LedgerStore {
 
     LedgerResponse handle(LedgerRequest.Return request) {
         return run((ledger, letters) -> {
-            if (ledger.isInDoubt(request.logStart(), letters))
-                throw new LeaderNotAvailableException("The leader of the dead-letter partition does not respond.");
+            if (ledger.isInDoubt(request.logStart(), letters)) throw noLeaderOfLetters();
             Ledger.Decision decision = ledger.decide(request, letters);
             long growthBytes = ledger.growthBytes(decision.changes());
             if (growthBytes > 0 && !memory.fits(growthBytes)) throw memory.reject("this redrive", growthBytes);
@@ -75,7 +74,10 @@ final class LedgerStore {
     }
 
     LedgerResponse handle(LedgerRequest.Exchange request) {
-        return run((ledger, _) -> ledger.decide(request));
+        return run((ledger, letters) -> {
+            if (ledger.isInDoubt(request.queue(), letters)) throw noLeaderOfLetters();
+            return ledger.decide(request);
+        });
     }
 
     LedgerResponse unfinished() {
@@ -186,5 +188,9 @@ final class LedgerStore {
 
     private static NotLeaderOrFollowerException notLeader() {
         return new NotLeaderOrFollowerException("The redrive topic is changing its leader.");
+    }
+
+    private static LeaderNotAvailableException noLeaderOfLetters() {
+        return new LeaderNotAvailableException("The leader of the dead-letter partition does not respond.");
     }
 }

@@ -49,6 +49,17 @@ final class LetterLogs {
         return leaderEpoch(start) > epochOf(start, page);
     }
 
+    /// Whether that was an unclean one, so that its offsets may have other letters.
+    boolean mayHaveOtherLetters(LetterId start, LedgerPage page) {
+        return isInDoubt(start, page) && uncleanEpoch(image, start) > epochOf(start, page);
+    }
+
+    static int uncleanEpoch(ClusterImage image, LetterId letter) {
+        return image.partition(partitionOf(image, letter))
+                .map(PartitionImage::uncleanEpoch)
+                .orElse(PartitionImage.NEVER);
+    }
+
     /// The page without the states of letters that their partition has lost, and with the epoch in which that is
     /// true. Empty if it can stay as it is, or the leader does not respond.
     Optional<LedgerPage> followed(LetterId start, LedgerPage page) {
@@ -86,6 +97,10 @@ final class LetterLogs {
     }
 
     private TopicIdPartition partitionOf(LetterId letter) {
+        return partitionOf(image, letter);
+    }
+
+    private static TopicIdPartition partitionOf(ClusterImage image, LetterId letter) {
         return new TopicIdPartition(image.trash().currentId(letter.topicId()), letter.partition(), null);
     }
 }

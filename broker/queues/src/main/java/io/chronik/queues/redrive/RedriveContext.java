@@ -1,5 +1,7 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.metadata.ClusterImage;
+import java.util.function.Supplier;
 import io.chronik.api.history.LogFacts;
 import io.chronik.queues.deadletter.DeadLetters;
 import java.util.Optional;
@@ -11,6 +13,7 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param partitions where a letter is now; empty if its topic is deleted, and not in the trash
 /// @param mirrored the id at its link's source of a topic that is or was a mirror
+/// @param images the newest metadata
 /// @param sources the facts of a partition that this node leads
 record RedriveContext(
         LedgerClient ledger,
@@ -18,6 +21,7 @@ record RedriveContext(
         Function<LetterId, Optional<TopicIdPartition>> partitions,
         Function<TopicIdPartition, Optional<LogFacts>> sources,
         Function<Uuid, Optional<Uuid>> mirrored,
+        Supplier<ClusterImage> images,
         RedriveReport report) {
 
     Optional<TopicIdPartition> partitionOf(LetterId letter) {

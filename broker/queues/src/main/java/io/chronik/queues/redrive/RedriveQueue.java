@@ -1,5 +1,8 @@
 package io.chronik.queues.redrive;
 
+import java.util.function.Predicate;
+import java.util.Objects;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
 import io.chronik.queues.deadletter.Outbox;
@@ -58,6 +61,9 @@ final class RedriveQueue implements Redriven {
     /// False until the ledger has responded, if there is one.
     private boolean isKnown;
 
+    /// The metadata from before the window's letters were taken.
+    private ClusterImage takenIn;
+
     private long unfinishedCount;
 
     /// How often new letters were announced, and how many of those announcements the last response covers.
@@ -76,6 +82,7 @@ final class RedriveQueue implements Redriven {
         this.node = node;
         this.owner = owner;
         this.lane = lane;
+        this.takenIn = node.images().get();
         this.isKnown = !node.ledger().exists();
         this.window = new RedriveWindow(settings, owner.isKeyInFlight());
         this.reader = new ContentReader(node, owner.groupId(), owner.source(), lane, window, this::onChange);
@@ -111,6 +118,7 @@ final class RedriveQueue implements Redriven {
     @Override
     public boolean isReady() {
         if (isClosed || window.size() == 0) return false;
+        if (forgetReplaced()) lane.execute(this::proceed);
         if (window.deliverable(lane.nowMs()).stream().anyMatch(record -> record.content != null)) return true;
         reader.readNext();
         return false;
@@ -202,6 +210,7 @@ final class RedriveQueue implements Redriven {
 
     private void proceed() {
         if (isClosed) return;
+        forgetReplaced();
         window.advance(lane.nowMs());
         window.startCopying().forEach(this::copy);
         if (!isExchanging) exchange();
@@ -213,6 +222,21 @@ final class RedriveQueue implements Redriven {
             timerAtMs = NEVER;
             onChange();
         });
+    }
+
+    /// After an unclean election, a letter's offset may have another letter. The ledger knows which are left.
+    @SuppressWarnings("ReferenceEquality") // An image shares what has not changed.
+    private boolean forgetReplaced() {
+        ClusterImage before = takenIn;
+        ClusterImage now = node.images().get();
+        if (!isExchanging) takenIn = now;
+        Predicate<LetterId> isReplaced =
+                letter -> LetterLogs.uncleanEpoch(now, letter) != LetterLogs.uncleanEpoch(before, letter);
+        if (now.recovery().losses() == before.recovery().losses() || !window.forget(isReplaced)) return false;
+        for (LetterId start : outboxes.keySet().stream().filter(isReplaced).toList())
+            Objects.requireNonNull(outboxes.remove(start)).close();
+        mayHaveNew = true;
+        return true;
     }
 
     private void copy(RedrivenRecord failed) {

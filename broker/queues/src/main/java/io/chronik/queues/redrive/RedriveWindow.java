@@ -1,5 +1,6 @@
 package io.chronik.queues.redrive;
 
+import java.util.function.Predicate;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.scan.DueTime;
@@ -113,6 +114,11 @@ final class RedriveWindow {
             if (size() < capacity()) records.computeIfAbsent(entry.letter(), _ -> new RedrivenRecord(entry));
         }
         configure(settings);
+    }
+
+    /// Returns whether there were any.
+    boolean forget(Predicate<LetterId> isForgotten) {
+        return records.keySet().removeIf(isForgotten);
     }
 
     /// The records that need a new dead letter from now on.

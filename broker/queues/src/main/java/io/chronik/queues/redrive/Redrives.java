@@ -60,6 +60,7 @@ public final class Redrives implements Redriven.Factory {
                         .flatMap(replica ->
                                 LogFacts.ofLocalLog(cluster.metadata().image(), replica)),
                 id -> cluster.metadata().image().links().mirror(id).map(Mirror::sourceTopicId),
+                cluster.metadata()::image,
                 new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
         cluster.node().lanes().every(SWEEP_MS, () -> {
             if (topic.exists()) Thread.startVirtualThread(this::sweep);

@@ -89,12 +89,14 @@ class LostLettersTest {
                         new Loss(Loss.Cause.UNCLEAN_ELECTION, 1, 0, DEAD.topicId(), 0, 2, 990, 1_000)));
         store(ledger.follow(logs()));
         assertThat(ledger.isInDoubt(letter(0), logs())).as("without its leader").isTrue();
+        assertThat(ledger.isInDoubt(QUEUE, logs())).isTrue();
         var epochs = List.of(new EpochStart(0, 0), new EpochStart(2, 1_000));
         leader = Optional.of(new LeaderState(0, 2, 0, 1_200, 1_200, 0, -1, Optional.empty(), epochs, Optional.empty()));
         store(ledger.follow(logs()));
 
         // Then
         assertThat(ledger.isInDoubt(letter(0), logs())).isFalse();
+        assertThat(ledger.isInDoubt(QUEUE, logs())).isFalse();
         assertThat(redrive(QUEUE, DEAD.topicId(), 1_200)).isEqualTo(200);
         assertThat(ledger.follow(logs())).isEmpty();
         assertThat(redrive(QUEUE, DEAD.topicId(), 1_200)).isZero();

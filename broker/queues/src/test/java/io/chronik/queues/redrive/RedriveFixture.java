@@ -61,6 +61,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     final Set<Long> keysInFlight = new HashSet<>();
     LogFacts source = sourceLog(JOBS.topicId(), -1, new EpochStart(0, 0));
     Optional<Uuid> mirrored = Optional.empty();
+    ClusterImage image = ClusterImage.EMPTY;
     int failedEpoch;
     boolean copies = true;
     boolean hasLedger = true;
@@ -122,7 +123,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {
         RedriveContext context = new RedriveContext(
-                this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), _ -> mirrored, report);
+                this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), _ -> mirrored, () -> image, report);
         RedriveQueue queue = new RedriveQueue(
                 context,
                 new RedriveQueue.Owner(

@@ -1,5 +1,10 @@
 package io.chronik.queues.redrive;
 
+import java.util.TreeMap;
+import io.chronik.metadata.recovery.Loss;
+import io.chronik.metadata.RecoveryCommand;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.Command;
 import static io.chronik.queues.deadletter.InMemoryTopics.text;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
@@ -99,6 +104,29 @@ class RedriveTest {
         fixture.fail(GROUP, 0, 0);
 
         assertThat(redrive()).isEqualTo(new RedriveCounts(2, 0, 1, 0, 0, 0));
+    }
+
+    @Test
+    void aNewLetterAtTheOffsetOfALostOneIsNotDeliveredInItsPlace() {
+        // Given a letter in the window
+        fixture.image = fixture.image.apply(new Command.CreateTopic(
+                DEAD.topic(), DEAD.topicId(), List.of(PartitionImage.fresh(List.of(1), List.of(1))), new TreeMap<>()));
+        failed(1);
+        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        redrive();
+
+        // When its partition loses it, and the ledger forgets it
+        var elected = new PartitionImage(List.of(1), List.of(), List.of(), List.of(1), 1, 2, 2, 2);
+        fixture.image = fixture.image
+                .apply(new Command.AssignPartition(DEAD.topicId(), 0, elected))
+                .apply(new RecoveryCommand.RecordLoss(
+                        new Loss(Loss.Cause.UNCLEAN_ELECTION, 1, 0, DEAD.topicId(), 0, 2, 0, 0)));
+        fixture.ledger.withoutTopics(_ -> false, _ -> true).forEach(fixture.ledger::apply);
+
+        // Then
+        assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
+        redrive();
+        assertThat(fixture.fetch(queue, "m", 10)).hasSize(1);
     }
 
     @Test
