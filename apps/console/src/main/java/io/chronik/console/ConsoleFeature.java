@@ -24,6 +24,7 @@ public final class ConsoleFeature implements Feature {
             "/v1/quotas",
             "/v1/balancing",
             "/v1/scrub",
+            "/v1/losses",
             "/v1/topics",
             "/v1/trash",
             "/v1/storage",

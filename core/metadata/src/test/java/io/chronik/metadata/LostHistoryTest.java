@@ -39,6 +39,10 @@ class LostHistoryTest {
         image = applied(image, LostHistory.ofPartition(image, new Loss(cause, 0, epoch, topicId, 0, epoch, from, to)));
     }
 
+    private Loss oldest(Uuid topicId) {
+        return image.recovery().losses().of(topicId, 0).getFirst();
+    }
+
     @Test
     void aRepeatedReportIsRecordedOnce() {
         lose(Cause.UNCLEAN_ELECTION, SCHEMAS, 2, 5, 5);
@@ -94,20 +98,20 @@ class LostHistoryTest {
                 List.of(new TopicElections(SCHEMAS, List.of(new Command.Election(0, 1, List.of(1), 1, 1, true)))));
         image = applied(image, LostHistory.withElections(image, List.of(election), 7));
         assertThat(LostHistory.count(image)).isEqualTo(1);
-        assertThat(image.recovery().losses().validOffset(SCHEMAS, 0, 50, 0)).isEqualTo(50);
+        assertThat(oldest(SCHEMAS).isUnreported()).isTrue();
 
         lose(Cause.UNCLEAN_ELECTION, SCHEMAS, 1, 5, 10);
         lose(Cause.UNCLEAN_ELECTION, SCHEMAS, 1, 0, 20);
 
         assertThat(LostHistory.count(image)).isEqualTo(1);
-        assertThat(image.recovery().losses().validOffset(SCHEMAS, 0, 50, 0)).isEqualTo(10);
+        assertThat(oldest(SCHEMAS).toOffset()).isEqualTo(10);
     }
 
     @Test
     void aGroupThatMissesMoreElectionsThanAreKeptSkipsNoRecord() {
         for (int i = 1; i <= 20; i++) lose(Cause.UNCLEAN_ELECTION, ORDERS, i, 10L * i, 10L * i);
 
-        assertThat(image.recovery().losses().validOffset(ORDERS, 0, 15, 0)).isEqualTo(10);
+        assertThat(oldest(ORDERS).toOffset()).isEqualTo(10);
     }
 
     @Test
@@ -115,8 +119,7 @@ class LostHistoryTest {
         int dayMs = 86_400_000;
         for (int i = 1; i <= 20; i++) lose(Cause.UNCLEAN_ELECTION, ORDERS, i * dayMs, 10L * i, 10L * i);
 
-        assertThat(image.recovery().losses().validOffset(ORDERS, 0, 15, dayMs + 1))
-                .isEqualTo(15);
+        assertThat(oldest(ORDERS).toOffset()).isEqualTo(130);
     }
 
     @Test

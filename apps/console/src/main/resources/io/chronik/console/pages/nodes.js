@@ -6,6 +6,7 @@ import { Command, counted, Loaded, Soft, Stack, Table, Toned } from "../parts.js
 import { tags, view } from "../view.js";
 import { Balancing } from "./balancing.js";
 import { Disks } from "./disks.js";
+import { Losses } from "./losses.js";
 import { NODE_FIGURES, NodeLink } from "./node-parts.js";
 import { Scrub } from "./scrub.js";
 
@@ -71,6 +72,7 @@ const Nodes = view(({ query, session }) =>
       query.do === "drain" && nodes.filter(({ id }) => String(id) === query.on).map(Drain),
       nodes.length > 1 && Balancing({ query, session, may }),
       Scrub({ query, session, may }),
+      Losses(),
     ]),
     Command(`${chronik("node list")}\n${chronik("node disk")}\n${chronik("node check", String(session.node))}`),
   ),

@@ -3,6 +3,7 @@ package io.chronik.groups.coordinator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TopicImage;
+import io.chronik.server.recovery.OffsetRewinds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -190,9 +191,8 @@ final class OffsetMoves {
     private long validOffset(TopicImage topic, int partition, OffsetAndMetadata offset) {
         if (offset.leaderEpoch.isPresent()
                 || image.links().readOnlyMirror(topic.id()).isPresent()) return offset.committedOffset;
-        return image.recovery()
-                .losses()
-                .validOffset(topic.id(), partition, offset.committedOffset, offset.commitTimestampMs);
+        return OffsetRewinds.validOffset(
+                image, topic.id(), partition, offset.committedOffset, offset.commitTimestampMs);
     }
 
     /// Moves away the offsets under `name` whose topic is in the trash, or has another name by now.

@@ -1,6 +1,5 @@
 package io.chronik.links.survey;
 
-import org.jspecify.annotations.Nullable;
 import io.chronik.links.source.SourceAdmin;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceConfig;
@@ -19,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
+import org.jspecify.annotations.Nullable;
 
 /// An admin client of a link's source, whose failures are explained and whose waits can be abandoned. One thread
 /// uses it.

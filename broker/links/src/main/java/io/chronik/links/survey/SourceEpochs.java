@@ -5,17 +5,16 @@ import static java.util.stream.Collectors.groupingBy;
 
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceFailure;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
 import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection;
@@ -80,7 +79,10 @@ final class SourceEpochs implements AutoCloseable {
                 .collect(groupingBy(Commit::partition));
         Map<Commit, Question> questions = new HashMap<>();
         if (byPartition.isEmpty()) return questions;
-        List<String> topics = byPartition.keySet().stream().map(TopicPartition::topic).distinct().toList();
+        List<String> topics = byPartition.keySet().stream()
+                .map(TopicPartition::topic)
+                .distinct()
+                .toList();
         MetadataResponse metadata = client.metadata(topics, TIMEOUT_MS);
         for (var topic : metadata.topicMetadata()) {
             for (var state : topic.partitionMetadata()) {

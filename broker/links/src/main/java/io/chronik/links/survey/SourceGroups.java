@@ -1,8 +1,8 @@
 package io.chronik.links.survey;
 
-import io.chronik.links.source.SourceFailure;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
+import io.chronik.links.source.SourceFailure;
 import io.chronik.metadata.share.DelaySettings;
 import java.util.Collection;
 import java.util.HashMap;

@@ -1,11 +1,11 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.metadata.ClusterImage;
-import java.util.function.Supplier;
 import io.chronik.api.history.LogFacts;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.queues.deadletter.DeadLetters;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 

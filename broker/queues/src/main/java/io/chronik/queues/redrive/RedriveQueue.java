@@ -1,10 +1,8 @@
 package io.chronik.queues.redrive;
 
-import java.util.function.Predicate;
-import java.util.Objects;
-import io.chronik.metadata.ClusterImage;
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Lane;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
@@ -12,11 +10,13 @@ import io.chronik.queues.redrive.LedgerRequest.Entry;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;

@@ -1,6 +1,5 @@
 package io.chronik.queues.redrive;
 
-import java.util.function.Predicate;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.scan.DueTime;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
 /// The returned dead letters of one share partition that its leader is working on: who holds them, and what the

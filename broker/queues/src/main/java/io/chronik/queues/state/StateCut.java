@@ -6,6 +6,7 @@ import io.chronik.api.history.LogPosition;
 import io.chronik.metadata.recovery.Loss;
 import io.chronik.queues.partition.stored.StoredRange;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.coordinator.share.ShareGroupOffset;
 import org.apache.kafka.server.share.persister.PersisterStateBatch;
 
@@ -27,18 +28,15 @@ final class StateCut {
         // With `chronik.durability=page-cache`, a log can lose records without an unclean election.
         boolean mayHaveDiverged = history.isOf(state) || log.uncleanEpoch() > state.leaderEpoch();
         if (!mayHaveDiverged || reached <= 0) return reached;
-        List<LogPosition> positions = history.isOf(state)
-                ? history.positionsUpTo(reached, log)
-                : List.of(
-                        isUnread(state, history)
-                                ? log.positionAtTime(reached, state.createTimestamp())
-                                : log.positionInEpoch(reached, state.leaderEpoch()));
+        List<LogPosition> positions =
+                history.isOf(state) ? history.positionsUpTo(reached, log) : List.of(positionOf(state, history, log));
         long end = positions.stream()
                 .mapToLong(position -> validEnd(position, log))
                 .max()
                 .orElseThrow();
         // The epochs of a tiered log may begin after the election.
-        return Math.min(end, validEnd(state, history, log.losses()));
+        return Math.min(
+                end, recordedEnd(state, history, log.topicId(), log.leader().partition(), log.losses()));
     }
 
     private static long validEnd(LogPosition position, LogFacts log) {
@@ -52,14 +50,17 @@ final class StateCut {
     }
 
     /// The same from the metadata alone, so that lag and holds are right before a leader has read the state.
-    static long validEnd(ShareGroupOffset state, ReadHistory history, List<Loss> losses) {
-        long end = reachedOffset(state);
-        for (Loss loss : losses) {
-            boolean isLater = loss.leaderEpoch() > state.leaderEpoch()
-                    && (!isUnread(state, history) || loss.timeMs() > state.createTimestamp());
-            if (loss.cause() == Loss.Cause.UNCLEAN_ELECTION && isLater) end = Math.min(end, loss.toOffset());
-        }
-        return end;
+    static long recordedEnd(
+            ShareGroupOffset state, ReadHistory history, Uuid topicId, int partition, List<Loss> losses) {
+        if (losses.isEmpty() || reachedOffset(state) <= 0) return reachedOffset(state);
+        LogFacts log = LogFacts.ofLosses(topicId, partition, losses);
+        return validEnd(positionOf(state, history, log), log);
+    }
+
+    private static LogPosition positionOf(ShareGroupOffset state, ReadHistory history, LogFacts log) {
+        return isUnread(state, history)
+                ? log.positionAtTime(reachedOffset(state), state.createTimestamp())
+                : log.positionInEpoch(reachedOffset(state), state.leaderEpoch());
     }
 
     /// After a reset, a state has no leader epoch.

@@ -164,7 +164,8 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
         for (SharePartitionKey key : states.keys()) {
             ShareGroupOffset state = requireNonNull(states.stateOf(key));
             ReadHistory history = states.historyOf(key);
-            long validEnd = StateCut.validEnd(state, history, losses.of(key.topicId(), key.partition()));
+            long validEnd = StateCut.recordedEnd(
+                    state, history, key.topicId(), key.partition(), losses.of(key.topicId(), key.partition()));
             if (validEnd < StateCut.reachedOffset(state)) snapshots.add(cut(key, state, validEnd, history));
         }
         return snapshots;

@@ -123,7 +123,13 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {
         RedriveContext context = new RedriveContext(
-                this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), _ -> mirrored, () -> image, report);
+                this,
+                deadLetters,
+                _ -> Optional.of(DEAD),
+                _ -> Optional.of(source),
+                _ -> mirrored,
+                () -> image,
+                report);
         RedriveQueue queue = new RedriveQueue(
                 context,
                 new RedriveQueue.Owner(

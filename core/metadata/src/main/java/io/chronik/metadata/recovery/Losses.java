@@ -38,14 +38,6 @@ public record Losses(PMap<Uuid, PMap<Integer, List<Loss>>> byTopic) {
                 .flatMap(List::stream);
     }
 
-    /// Where a consumer that stored `offset` at `storedMs` must go on, so that it skips no record.
-    public long validOffset(Uuid topicId, int partition, long offset, long storedMs) {
-        return of(topicId, partition).stream()
-                .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION && loss.timeMs() > storedMs)
-                .mapToLong(Loss::toOffset)
-                .reduce(offset, Math::min);
-    }
-
     /// Replaces a loss of the same number.
     public Losses with(Loss loss) {
         List<Loss> kept = new ArrayList<>(of(loss.topicId(), loss.partition()));

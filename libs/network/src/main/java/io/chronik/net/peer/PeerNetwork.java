@@ -72,8 +72,8 @@ public interface PeerNetwork extends AutoCloseable {
         QUERY_HOLDS,
         /// Pauses commits and reads end offsets for a query.
         QUERY_CUT,
-        /// Asks a leader whether its logs have changed in a way that Parquet copies must follow.
-        PARQUET_COPIES,
+        /// Asks a leader whether its logs have changed in a way that indexes, copies and tables must follow.
+        LOG_FACTS,
         /// Has a leader write the files of an Iceberg table, and forwards requests to the node that commits them.
         ICEBERG,
         /// Asks which clients a node has seen.

@@ -27,7 +27,7 @@ import org.apache.kafka.common.Uuid;
 public record ClusterLogs(ServiceCluster cluster) {
     private static final PeerCall<DescribeLogs, LeaderLogs> CALL = new PeerCall<>(
             new Extension<>(Tags.PEER_LEADER_LOGS, "the state of logs", DescribeLogs.class, LeaderLogs.class),
-            PeerNetwork.Purpose.PARQUET_COPIES,
+            PeerNetwork.Purpose.LOG_FACTS,
             2_000);
 
     record DescribeLogs(Uuid topicId, List<Integer> partitions) {}

@@ -7,6 +7,7 @@ import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.Losses;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -50,6 +51,21 @@ public record LogFacts(
         return image.topic(id.topicId())
                 .filter(_ -> view.leading() && image.partition(id).isPresent())
                 .map(topic -> of(image, topic, LeaderState.ofLocalLog(id.partition(), view)));
+    }
+
+    /// From a partition's recorded losses alone, for a follower that cannot wait for the leader. They show where
+    /// history has diverged, and no other records count as missing.
+    public static LogFacts ofLosses(Uuid topicId, int partition, List<Loss> losses) {
+        List<LeaderState.EpochStart> epochs = new ArrayList<>(List.of(new LeaderState.EpochStart(0, 0)));
+        for (Loss loss : losses) {
+            if (loss.cause() != Loss.Cause.UNCLEAN_ELECTION || loss.isUnreported()) continue;
+            epochs.removeIf(start -> start.offset() >= loss.toOffset());
+            epochs.add(new LeaderState.EpochStart(loss.leaderEpoch(), loss.toOffset()));
+        }
+        long end = Long.MAX_VALUE;
+        var leader = new LeaderState(
+                partition, Integer.MAX_VALUE, 0, end, end, 0, -1, Optional.empty(), epochs, Optional.empty());
+        return new LogFacts(topicId, "", List.of(), leader, PartitionImage.NEVER, Optional.empty(), losses);
     }
 
     /// The position of a follower that has the records of this log below `offset`.

@@ -225,4 +225,29 @@ class FateTest {
         log.losses = losses.of(ID, 0);
         return log.facts();
     }
+
+    @Test
+    void theRecordedLossesAloneMoveAnOffsetToTheLowestLaterElection() {
+        Random random = new Random(1);
+        for (int round = 0; round < 2_000; round++) {
+            List<Loss> losses = new ArrayList<>();
+            for (int i = 1, count = random.nextInt(5); i <= count; i++) {
+                long to = random.nextInt(5) == 0 ? Loss.UNREPORTED : random.nextInt(10);
+                losses.add(new Loss(Loss.Cause.UNCLEAN_ELECTION, i, 2L * i, ID, 0, round * 7 + 2 * i, 0, to));
+            }
+            long offset = random.nextInt(12);
+            int storedMs = random.nextInt(10);
+            long valid = losses.stream()
+                    .filter(loss -> loss.timeMs() > storedMs)
+                    .mapToLong(Loss::toOffset)
+                    .reduce(offset, Math::min);
+            LogFacts facts = LogFacts.ofLosses(ID, 0, losses);
+
+            for (LogPosition position : List.of(
+                    facts.positionAtTime(offset, storedMs), facts.positionInEpoch(offset, round * 7 + storedMs))) {
+                long end = Fate.of(position, facts) instanceof Fate.Diverged(LogPosition at) ? at.offset() : offset;
+                assertThat(end).as("%s in %s", position, losses).isEqualTo(valid);
+            }
+        }
+    }
 }

@@ -7,11 +7,13 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.sync.SyncTask;
+import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.Survivor;
 import io.chronik.metadata.controller.recovery.TransactionOutcomes;
 import io.chronik.server.recovery.InternalFormats.Offsets;
+import io.chronik.server.recovery.OffsetRewinds.RewoundOffset;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -30,7 +32,6 @@ import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.utils.Utils;
 
 /// Makes the surviving logs agree with each other, by appending to the replicas that the plan has chosen as leaders.
 ///
@@ -55,8 +56,6 @@ public final class LogRepair {
             Optional<String> transactionalId,
             boolean committed) {}
 
-    public record RewoundOffset(String group, String topic, int partition, long fromOffset, long toOffset) {}
-
     /// @param groupsAtRisk the groups whose offsets are in a partition that did not survive in sync
     public record Result(
             List<EndedTransaction> transactions,
@@ -70,13 +69,18 @@ public final class LogRepair {
     private final Map<TopicPartition, RecoveredPartition> byName = new HashMap<>();
     private final TransactionOutcomes outcomes = new TransactionOutcomes();
     private final List<EndedTransaction> ended = new ArrayList<>();
-    private final List<RewoundOffset> rewound = new ArrayList<>();
+    private final OffsetRewinds rewinds;
     private final Set<String> groupsAtRisk = new TreeSet<>();
     private int transactionalIdCount;
 
     private LogRepair(RecoveryPlan plan, List<SurvivorLogs> survivors, InternalFormats formats) {
         this.plan = plan;
         this.formats = formats;
+        this.rewinds = new OffsetRewinds(
+                plan.image(),
+                (topicId, index) -> consumed(topicId, index)
+                        .map(one -> one.log().endOffset())
+                        .orElse(Long.MAX_VALUE));
         survivors.forEach(logs -> this.survivors.put(logs.nodeId(), logs));
         plan.partitions().forEach(partition -> byName.put(partition.id().topicPartition(), partition));
     }
@@ -99,7 +103,7 @@ public final class LogRepair {
         forEach(isOf(Topic.TRANSACTION_STATE_TOPIC_NAME), this::forgetTransactionalIds);
         forEach(isOf(Topic.GROUP_METADATA_TOPIC_NAME), this::rewindOffsets);
         forEach(isOf(Topic.SHARE_GROUP_STATE_TOPIC_NAME), this::rewindShareStates);
-        return new Result(ended, transactionalIdCount, rewound, List.copyOf(groupsAtRisk));
+        return new Result(ended, transactionalIdCount, rewinds.rewound(), List.copyOf(groupsAtRisk));
     }
 
     /// The leader then starts as after a restore, and repairs an internal topic when it has loaded it.
@@ -170,41 +174,19 @@ public final class LogRepair {
         if (consumed == null || isMirror(consumed)) return Optional.empty();
         if (!commit.topicId().equals(Uuid.ZERO_UUID)
                 && !commit.topicId().equals(consumed.id().topicId())) return Optional.empty();
-        long end = consumed.log().endOffset();
         // A downloaded log has new leader epochs, so a consumer would take it for truncated at the commit's.
-        if (commit.offset() <= end)
-            return isFromStore(consumed)
-                    ? Optional.of(formats.offsets().withOffset(value, commit.offset()))
-                    : Optional.empty();
-        rewound.add(new RewoundOffset(
-                key.group(), key.partition().topic(), key.partition().partition(), commit.offset(), end));
-        return Optional.of(formats.offsets().withOffset(value, end));
+        if (commit.offset() <= consumed.log().endOffset() && !isFromStore(consumed)) return Optional.empty();
+        TopicImage topic = plan.image().topic(consumed.id().topicId()).orElseThrow();
+        return Optional.of(formats.offsets()
+                .withOffset(
+                        value,
+                        rewinds.ofCommit(key.group(), topic, key.partition().partition(), commit)));
     }
 
     private void rewindShareStates(RecoveredPartition partition, PartitionLog log) throws IOException {
-        List<SimpleRecord> records = new ArrayList<>();
-        NewestValues.forEach(
-                log.view(),
-                (_, record) -> records.add(
-                        new SimpleRecord(Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()))));
-        var rewinds = formats.shareStates()
-                .rewind(
-                        records,
-                        (topicId, index) -> consumed(topicId, index)
-                                .map(one -> one.log().endOffset())
-                                .orElse(Long.MAX_VALUE),
-                        leader(partition).nowMs());
-        for (InternalFormats.ShareStates.Rewind rewind : rewinds) {
-            RecoveredPartition consumed =
-                    consumed(rewind.topicId(), rewind.partition()).orElseThrow();
-            rewound.add(new RewoundOffset(
-                    rewind.group(),
-                    consumed.id().topic(),
-                    rewind.partition(),
-                    rewind.reachedOffset(),
-                    consumed.log().endOffset()));
-            append(partition, log, List.of(rewind.snapshot()));
-        }
+        for (SimpleRecord snapshot : rewinds.ofShareStates(
+                log.view(), formats.shareStates(), leader(partition).nowMs()))
+            append(partition, log, List.of(snapshot));
     }
 
     /// Empty for a mirror, and for a partition that no longer exists.

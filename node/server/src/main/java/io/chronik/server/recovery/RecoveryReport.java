@@ -32,7 +32,7 @@ public record RecoveryReport(
         Instant metadataTime,
         List<PartitionReport> partitions,
         List<LogRepair.EndedTransaction> transactions,
-        List<LogRepair.RewoundOffset> groupOffsets,
+        List<OffsetRewinds.RewoundOffset> groupOffsets,
         List<String> warnings) {
 
     private static final int MAX_NAMES = 10;

@@ -3,13 +3,15 @@ package io.chronik.server.recovery;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.NodeImage;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.controller.recovery.Regrowth;
+import io.chronik.metadata.recovery.Loss;
 import io.chronik.metadata.recovery.RecoveryImage;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 
-/// The metrics and the health finding of a cluster that has been recovered.
+/// The metrics and the health finding of a cluster that has been recovered, or has lost records.
 public final class RecoveryStatus {
     private RecoveryStatus() {}
 
@@ -23,7 +25,11 @@ public final class RecoveryStatus {
         var remaining = families.gauge(
                 "chronik_cluster_recovery_degraded_partitions",
                 "Partitions that have fewer replicas than before the last recovery.");
+        var lossTime = families.gauge(
+                "chronik_cluster_loss_timestamp_seconds",
+                "The time of the last event that may have lost acknowledged records, or 0.");
         image.ifPresent(now -> {
+            lossTime.add(LostHistory.all(now).stream().mapToLong(Loss::timeMs).reduce(0, Math::max) / 1_000);
             count.add(now.recovery().generation());
             time.add(now.recovery().timeMs() / 1_000);
             remaining.add(now.recovery().generation() == 0 ? 0 : Regrowth.remaining(now));

@@ -17,7 +17,6 @@ import java.util.function.ToLongBiFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.utils.Utils;
 
 /// The records that a partition of an internal topic needs after a restore from a backup, before its coordinator loads
 /// it. The partitions of a backup can end at different times, if one was stalled or the point is not a cut.
@@ -31,19 +30,18 @@ import org.apache.kafka.common.utils.Utils;
 /// Repeating a repair is harmless. The record formats are services of the features that own the topics.
 public final class RestoreRepair {
     /// @param rewound the offsets that `records` move back
-    public record Result(List<SimpleRecord> records, List<LogRepair.RewoundOffset> rewound) {}
+    public record Result(List<SimpleRecord> records, List<OffsetRewinds.RewoundOffset> rewound) {}
 
     private static final Map<Class<?>, Object> FORMATS = new ConcurrentHashMap<>();
 
     private final ClusterImage image;
-    private final ToLongBiFunction<Uuid, Integer> endOffsets;
+    private final OffsetRewinds rewinds;
     private final long nowMs;
     private final List<SimpleRecord> records = new ArrayList<>();
-    private final List<LogRepair.RewoundOffset> rewound = new ArrayList<>();
 
     private RestoreRepair(ClusterImage image, ToLongBiFunction<Uuid, Integer> endOffsets, long nowMs) {
         this.image = image;
-        this.endOffsets = endOffsets;
+        this.rewinds = new OffsetRewinds(image, endOffsets);
         this.nowMs = nowMs;
     }
 
@@ -54,10 +52,12 @@ public final class RestoreRepair {
         RestoreRepair repair = new RestoreRepair(image, endOffsets, nowMs);
         switch (topic) {
             case Topic.GROUP_METADATA_TOPIC_NAME -> repair.repairGroups(log);
-            case Topic.SHARE_GROUP_STATE_TOPIC_NAME -> repair.rewindShareStates(log);
+            case Topic.SHARE_GROUP_STATE_TOPIC_NAME ->
+                repair.records.addAll(
+                        repair.rewinds.ofShareStates(log, format(InternalFormats.ShareStates.class), nowMs));
             default -> {}
         }
-        return new Result(repair.records, repair.rewound);
+        return new Result(repair.records, repair.rewinds.rewound());
     }
 
     private void repairGroups(LogView log) throws IOException {
@@ -77,7 +77,11 @@ public final class RestoreRepair {
                     topic != null && topic.name().equals(commit.key.partition().topic());
             if (!stays) vacated.add(key);
             if (topic == null) return;
-            ByteBuffer renewed = groups.renewed(value.duplicate(), restoredOffset(commit, topic), nowMs);
+            ByteBuffer renewed = groups.renewed(
+                    value.duplicate(),
+                    rewinds.ofCommit(
+                            commit.key.group(), topic, commit.key.partition().partition(), commit.value),
+                    nowMs);
             // An undelete may not have moved it back under its topic's name yet.
             if (stays) kept.put(key, renewed);
             else kept.putIfAbsent(groups.withTopic(key.duplicate(), topic.name()), renewed);
@@ -91,38 +95,6 @@ public final class RestoreRepair {
     private Optional<TopicImage> topicOf(StoredCommit commit) {
         Uuid id = commit.value.topicId();
         return id.equals(Uuid.ZERO_UUID) ? image.topic(commit.key.partition().topic()) : image.topic(id);
-    }
-
-    private long restoredOffset(StoredCommit commit, TopicImage topic) {
-        int partition = commit.key.partition().partition();
-        // Without its epoch, a consumer would no longer find an unclean election from before the backup.
-        long endOffset = image.recovery()
-                .losses()
-                .validOffset(
-                        topic.id(), partition, endOffsets.applyAsLong(topic.id(), partition), commit.value.timeMs());
-        if (commit.value.offset() <= endOffset) return commit.value.offset();
-        rewound.add(new LogRepair.RewoundOffset(
-                commit.key.group(), topic.name(), partition, commit.value.offset(), endOffset));
-        return endOffset;
-    }
-
-    private void rewindShareStates(LogView log) throws IOException {
-        List<SimpleRecord> all = new ArrayList<>();
-        NewestValues.forEach(
-                log,
-                (_, record) -> all.add(
-                        new SimpleRecord(Utils.toNullableArray(record.key()), Utils.toNullableArray(record.value()))));
-        for (var rewind : format(InternalFormats.ShareStates.class).rewind(all, endOffsets, nowMs)) {
-            records.add(rewind.snapshot());
-            rewound.add(new LogRepair.RewoundOffset(
-                    rewind.group(),
-                    image.topic(rewind.topicId())
-                            .map(TopicImage::name)
-                            .orElse(rewind.topicId().toString()),
-                    rewind.partition(),
-                    rewind.reachedOffset(),
-                    endOffsets.applyAsLong(rewind.topicId(), rewind.partition())));
-        }
     }
 
     /// Looked up once, because that searches all jars, and a restore repairs a hundred partitions.

@@ -15,8 +15,7 @@ public record IdLosses(int count, int uncleanEpoch, long branchedMs) {
     private static final int IDS_PER_LOSS = 1_000_000;
 
     /// Two clusters that go on from one backup have the same count, and cannot know of each other. So the time chooses
-    /// where in its range of ids each begins. The rest of the range is more than a cluster assigns between two
-    losses.
+    /// where in its range of ids each begins. The rest of the range is for the schemas until the next loss.
     private static final int FIRST_IDS = 900_000;
 
     private static final int MS_PER_ID = 100;

@@ -3,7 +3,9 @@ package io.chronik.it.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.load.Produced;
+import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
+import io.chronik.it.node.Pages;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -52,6 +54,16 @@ class UncleanElectionTest extends ClusterTestBase {
             List<ConsumerRecord<String, String>> records = Clients.poll(consumer, produced.count());
             assertThat(records).hasSizeGreaterThanOrEqualTo(100);
         }
+        ClusterProcess.await("the report of the loss")
+                .untilAsserted(() -> assertThat(Cli.run(cluster.node(other), "cluster", "losses")
+                                .out())
+                        .containsPattern("unclean election +" + topic + " +0 +Offsets from 100 on"));
+        assertThat(Cli.run(cluster.node(other), "health").out())
+                .contains("Records may have been lost in the unclean election of " + partition);
+        assertThat(Pages.get(cluster.node(other).httpAddress(), "/v1/losses").body())
+                .contains("Offsets from 100 on");
+        assertThat(Pages.get(cluster.node(other).httpAddress(), "/metrics").body())
+                .containsPattern("\nchronik_cluster_loss_timestamp_seconds [1-9]");
         cluster.start();
         cluster.awaitInSync(topic);
         cluster.ids().forEach(id -> cluster.node(id).terminate());

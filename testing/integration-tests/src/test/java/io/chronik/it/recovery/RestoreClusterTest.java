@@ -265,7 +265,8 @@ class RestoreClusterTest {
                 .until(() -> Pages.get(restored.node(2).httpAddress(), "/schemas/ids/1")
                         .body()
                         .contains("string"));
-        Awaitility.await("a new schema").untilAsserted(() -> assertThat(register(restored, "long")).containsPattern("\"id\":1\\d{6}\\b"));
+        Awaitility.await("a new schema")
+                .untilAsserted(() -> assertThat(register(restored, "long")).containsPattern("\"id\":1\\d{6}\\b"));
     }
 
     private Optional<BackupPoint> newestPoint() {

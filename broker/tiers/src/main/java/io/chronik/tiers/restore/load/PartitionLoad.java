@@ -7,7 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.replication.ReplicaLoading;
 import io.chronik.replication.append.MirrorResult;
-import io.chronik.server.recovery.LogRepair;
+import io.chronik.server.recovery.OffsetRewinds;
 import io.chronik.server.recovery.RestoreRepair;
 import io.chronik.tiers.backup.point.BackupFailure;
 import java.io.IOException;
@@ -55,7 +55,7 @@ record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, 
             long offset = log().endOffset();
             append(MemoryRecords.withRecords(offset, Compression.NONE, some).buffer(), offset + some.length);
         }
-        for (LogRepair.RewoundOffset rewound : repair.rewound()) {
+        for (OffsetRewinds.RewoundOffset rewound : repair.rewound()) {
             LOG.atInfo()
                     .addKeyValue("group", rewound.group())
                     .addKeyValue("partition", rewound.topic() + "-" + rewound.partition())
