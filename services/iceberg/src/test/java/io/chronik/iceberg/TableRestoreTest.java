@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.iceberg.commit.RoundOutcome;
 import io.chronik.iceberg.state.LogOrigin;
@@ -143,6 +144,27 @@ class TableRestoreTest {
         t.round();
         assertThat(resume(1, Map.of())).isEmpty();
         assertRows(1, 2, 3, 4, 5);
+    }
+
+    @Test
+    void aTopicThatIsUndeletedInPlaceOfItsSuccessorIsResumedWhereTheTableLeftIt() {
+        // Given
+        commit(1, 2);
+        SourceTopic first = t.topic;
+        t.topic = t.topics.create("t", 2);
+        produce(10);
+        resume(1, Map.of());
+        t.round();
+
+        // When
+        t.topic = t.topics.create("t", 2);
+        t.formerIds = List.of(first.id());
+        produce(1, 2, 3);
+
+        // Then
+        assertThat(resume(3, Map.of())).singleElement().asString().contains("continues at 2");
+        t.round();
+        assertRows(1, 2, 10, 3);
     }
 
     @Test

@@ -2,7 +2,9 @@ package io.chronik.iceberg.state;
 
 import io.chronik.protocol.Failure;
 import io.chronik.sql.copies.plan.LeaderLog;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -11,7 +13,7 @@ import org.apache.kafka.common.Uuid;
 /// The log that a table's positions refer to, and those that it has read before. Any of them can be restored.
 ///
 /// @param restoredMs the restore that the log began with
-/// @param earlier by cluster id and partition
+/// @param earlier by partition, under the id of a cluster, or the key of an earlier topic of the same name
 /// @param readMs when the table last read from this log
 public record Lineage(
         Uuid topicId,
@@ -19,6 +21,9 @@ public record Lineage(
         Optional<Long> restoredMs,
         Map<String, Map<Integer, EarlierLog>> earlier,
         Optional<Long> readMs) {
+
+    private static final String TOPIC_PREFIX = "topic ";
+    private static final int MAX_TOPICS = 8;
 
     /// @param readEnd the table has its records below this offset
     /// @param sharedEnd below this offset, the present log has the same records
@@ -28,6 +33,29 @@ public record Lineage(
 
     static Lineage of(LogOrigin origin, Map<String, Map<Integer, EarlierLog>> earlier) {
         return new Lineage(origin.topicId(), origin.clusterId(), origin.restoredMs(), earlier, Optional.empty());
+    }
+
+    /// The lineage in another topic. It remembers how far the table has read this one, which may be undeleted.
+    Lineage leftFor(LogOrigin origin, Map<Integer, Position> positions, long nowMs) {
+        TreeMap<String, Map<Integer, EarlierLog>> topics = new TreeMap<>(earlier);
+        topics.keySet().removeIf(key -> !key.startsWith(TOPIC_PREFIX));
+        Map<Integer, EarlierLog> read = new TreeMap<>();
+        positions.forEach((partition, position) -> read.put(partition, new EarlierLog(position.endOffset(), 0)));
+        topics.put(TOPIC_PREFIX + nowMs + " " + topicId, read);
+        while (topics.size() > MAX_TOPICS) topics.pollFirstEntry();
+        return of(origin, topics);
+    }
+
+    /// How far the table had read `log` before it went on to another topic, or 0.
+    long readEndIn(LeaderLog log) {
+        List<Uuid> ids = new ArrayList<>(log.facts().formerIds());
+        ids.add(log.facts().topicId());
+        return earlier.entrySet().stream()
+                .filter(topic -> ids.stream().anyMatch(id -> topic.getKey().endsWith(" " + id)))
+                .mapToLong(topic -> topic.getValue()
+                        .getOrDefault(log.partition(), EarlierLog.NONE)
+                        .readEnd())
+                .reduce(0, Math::max);
     }
 
     Lineage readAt(Optional<Long> timeMs) {

@@ -46,7 +46,7 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
     /// A recovery also takes partitions from the store, as they are at that moment.
     static Restore restoreOf(TopicOrigin topic, Optional<ClusterRestore> cluster, String clusterId) {
         boolean isRecovery = topic.pointMs() == topic.restoredMs();
-        Optional<ClusterRestore> cause = cluster.filter(first -> !isRecovery && topic.pointMs() <= first.startedMs());
+        Optional<ClusterRestore> cause = cluster.filter(first -> topic.restoredMs() == first.startedMs());
         return new Restore(
                 topic.restoredMs(),
                 topic.pointMs(),

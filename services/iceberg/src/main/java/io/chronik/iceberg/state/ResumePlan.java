@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 
@@ -20,8 +21,12 @@ public record ResumePlan(Progress progress, List<String> effects) {
     public static ResumePlan of(
             TableState state, LogOrigin origin, Collection<LeaderLog> logs, Map<Integer, Long> chosen, long nowMs) {
         boolean isNewTopic = !state.isOfTopic(origin.topicId(), logs);
+        Lineage lineage = state.progress()
+                .lineage()
+                .orElseGet(() ->
+                        Lineage.of(new LogOrigin(state.topicId(), origin.clusterId(), Optional.empty()), Map.of()));
         Progress before = isNewTopic
-                ? state.progress().with(Lineage.of(origin, Map.of()))
+                ? state.progress().with(lineage.leftFor(origin, state.progress().positions(), nowMs))
                 : state.progress().in(origin, logs);
         Map<Integer, Position> moved = new TreeMap<>();
         if (isNewTopic) before.positions().keySet().forEach(partition -> moved.put(partition, Position.ADDED));
@@ -31,9 +36,12 @@ public record ResumePlan(Progress progress, List<String> effects) {
             Position position = before.of(log);
             if (isNewTopic || position.isAheadOf(log)) {
                 Long offset = unused.remove(log.partition());
-                Restart restart = offset != null
-                        ? at(offset, log)
-                        : isNewTopic ? inNewTopic(position, log, origin) : afterTruncation(position, log);
+                // In the mode `latest`, the records replace the rows of the topic in between.
+                long readEnd = state.source().isLatest() ? 0 : lineage.readEndIn(log);
+                Restart restart;
+                if (offset != null) restart = at(offset, log);
+                else if (!isNewTopic) restart = afterTruncation(position, log);
+                else restart = readEnd > 0 ? inUndeletedTopic(readEnd, log) : inNewTopic(position, log, origin);
                 effects.add("Partition " + log.partition() + " was read up to offset " + position.endOffset()
                         + ", and continues at " + restart.offset() + ", " + restart.reason() + ".");
                 position = position.movedTo(restart.offset());
@@ -55,6 +63,18 @@ public record ResumePlan(Progress progress, List<String> effects) {
             throw new Failure("the offset of partition " + log.partition() + " must be from " + log.startOffset()
                     + " to " + log.highWatermark());
         return new Restart(offset, "as requested");
+    }
+
+    private static Restart inUndeletedTopic(long readEnd, LeaderLog log) {
+        boolean isSameLog = log.facts().uncleanEpoch() < 0
+                && log.facts().restoredEndOffset().isEmpty()
+                && readEnd <= log.highWatermark();
+        return isSameLog
+                ? new Restart(readEnd, "where it had left this topic")
+                : new Restart(
+                        log.startOffset(),
+                        "the start of the log, which may have lost records since the table left it at offset " + readEnd
+                                + ". Records that the table already has are written again, unless you set --offset");
     }
 
     private static Restart inNewTopic(Position position, LeaderLog log, LogOrigin origin) {

@@ -106,12 +106,15 @@ class ProgressTest {
     @Test
     void aRecoveryOfARestoredClusterContinuesItsOwnLog() {
         var cluster = Optional.of(new ClusterRestore("", "", "lost", 10, 20, false, true, List.of()));
-        var restored = new TopicOrigin("", "t", 10, 21, List.of(), List.of());
+        var restored = new TopicOrigin("", "t", 10, 20, List.of(), List.of());
+        var restoredLater = new TopicOrigin("", "t", 10, 25, List.of(), List.of());
         var recovered = new TopicOrigin("", "t", 30, 30, List.of(), List.of());
 
         assertThat(LogOrigin.restoreOf(restored, cluster, "own").sourceClusterId())
                 .isEqualTo("lost");
         assertThat(LogOrigin.restoreOf(recovered, cluster, "own").sourceClusterId())
                 .isEqualTo("own");
+        assertThat(LogOrigin.restoreOf(restoredLater, cluster, "own").isOfOneTopic())
+                .isTrue();
     }
 }

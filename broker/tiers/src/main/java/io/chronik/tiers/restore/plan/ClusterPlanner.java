@@ -130,7 +130,9 @@ public final class ClusterPlanner {
     /// Empty when all topics exist. Internal topics come first, because they must be downloaded.
     public List<Command> nextTopics(ClusterImage image, ControllerSettings settings, ConfigCatalog catalog) {
         if (!image.tiers().restores().isUnfinished()) return List.of();
-        TopicPlanner planner = new TopicPlanner(source, settings.effective(catalog, image), nowMs);
+        // The time tells these topics from those that are restored later, also after a change of the controller.
+        long startedMs = image.tiers().restores().cluster().orElseThrow().startedMs();
+        TopicPlanner planner = new TopicPlanner(source, settings.effective(catalog, image), startedMs);
         TopicCreation creation = new TopicCreation(image, settings, catalog);
         List<TopicImage> missing = restoredTopics()
                 .filter(topic -> image.topic(topic.id())
