@@ -21,6 +21,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class SchemaBindingTest {
@@ -152,6 +154,32 @@ class SchemaBindingTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aTopicOfAnotherClusterKeepsTheSubjectsThatAreNamedAfterItsRecords(boolean isIdTaken) throws IOException {
+        // Given
+        register("Order", ID, AMOUNT);
+        register("unrelated-value", ID);
+        node.run("topic create orders -p 1").ok();
+        produce("orders --subject Order", "{'id':7,'amount':50}");
+        node.run("backup now").ok();
+        try (SecuredNode other = new SecuredNode(directory.resolve("other"));
+                RegistryConnection ofOther = new RegistryConnection(other.cluster.properties())) {
+            RegistryClient theirs = new RegistryClient(ofOther::send);
+            if (isIdTaken) register(theirs, "Order", AMOUNT, ID);
+
+            // When
+            other.run("topic restore orders --from file://" + directory.resolve("store"))
+                    .ok();
+            register(theirs, "later", TOTAL, ID);
+
+            // Then
+            eventually(() -> assertThat(unquoted(new FreshReader(other.cluster.properties()).typed("orders")))
+                    .containsExactly("{id:7,amount:50}"));
+            assertThat(other.run("schema get later -o json").out()).containsPattern("\"id\" ?: ?3");
+        }
+    }
+
     @Test
     void aSubjectOfTheSameNameInAnotherContextDecodesNothing() throws IOException {
         // Given records with the ids 1 and 2, of which the default context has the first
@@ -236,6 +264,10 @@ class SchemaBindingTest {
     }
 
     private void register(String subject, String... fields) {
+        register(registry, subject, fields);
+    }
+
+    private static void register(RegistryClient registry, String subject, String... fields) {
         String text = "{'type':'record','name':'Order','fields':[" + String.join(",", fields) + "]}";
         var _ = registry.register(
                 subject, SchemaDefinition.of(SchemaType.AVRO, text.replace('\'', '"'), List.of()), false);

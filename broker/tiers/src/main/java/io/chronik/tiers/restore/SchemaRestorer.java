@@ -13,6 +13,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
+import io.chronik.schemas.wire.WireFormat;
 import io.chronik.server.recovery.RestoreRepair;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;
@@ -20,9 +21,12 @@ import io.chronik.tiers.restore.plan.SchemaPlanner;
 import io.chronik.tiers.restore.plan.TopicPlan;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 
@@ -30,13 +34,16 @@ import org.apache.kafka.common.utils.Utils;
 ///
 /// @param allowsBaseName whether every node knows the setting that keeps a renamed topic's subjects
 record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBaseName) {
+    private static final int SAMPLED_PARTITIONS = 8;
+
     /// Returns `topic` with the settings and notes that follow. A registry that fails does not keep the records away.
     TopicPlan restore(TopicPlan topic, RestoreSource source, boolean dryRun) {
         try {
             Map<ByteBuffer, ByteBuffer> state = registryIn(source);
             if (state.isEmpty()) return topic;
             SchemaTopicFormat format = RestoreRepair.format(SchemaTopicFormat.class);
-            var backup = new SchemaPlanner.Backup(format.versions(state), format.aliases(state));
+            var backup =
+                    new SchemaPlanner.Backup(format.versions(state), format.aliases(state), sampledIds(topic, source));
             return backup.versions().isEmpty() ? topic : register(topic, backup, dryRun);
         } catch (StoreFailure | Failure e) {
             return topic.with(
@@ -73,6 +80,31 @@ record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBa
             return true;
         });
         return state;
+    }
+
+    /// From the first block of some partitions.
+    private Set<Integer> sampledIds(TopicPlan topic, RestoreSource source) {
+        Set<Integer> ids = new HashSet<>();
+        TopicImage original =
+                source.point().image().topic(topic.origin().name()).orElse(null);
+        if (original == null) return ids;
+        IntStream.range(0, original.partitions().size())
+                .mapToObj(partition -> source.remoteLog(original.id(), partition))
+                .filter(log -> !log.isEmpty())
+                .limit(SAMPLED_PARTITIONS)
+                .forEach(log ->
+                        reader.read(reader.segments(log, log.startOffset()), log.startOffset(), (batches, _) -> {
+                            for (var batch :
+                                    MemoryRecords.readableRecords(batches).batches()) {
+                                if (batch.isControlBatch()) continue;
+                                for (var record : batch) {
+                                    if (record.hasKey()) ids.add(WireFormat.prefixId(record.key()));
+                                    if (record.hasValue()) ids.add(WireFormat.prefixId(record.value()));
+                                }
+                            }
+                            return ids.isEmpty();
+                        }));
+        return ids;
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {

@@ -7,6 +7,7 @@ import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
 import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.config.SchemaValidationConfig;
+import io.chronik.metadata.controller.links.Names;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,9 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 /// imported with their ids, under its new name. If those ids are taken, they go into a context of their own: a
 /// deserializer names its subject, and the registry then finds the id there.
 public final class SchemaPlanner {
-    private static final ImportPlan NOTHING = new ImportPlan(List.of(), List.of(), List.of(), 0);
-
     /// @param aliases the target of each subject that is an alias
-    public record Backup(List<SchemaVersion> versions, Map<String, String> aliases) {}
+    /// @param sampledIds the schema ids in some of the topic's records
+    public record Backup(List<SchemaVersion> versions, Map<String, String> aliases, Set<Integer> sampledIds) {}
 
     public record Plan(TopicPlan topic, ImportPlan imports) {}
 
@@ -37,6 +37,7 @@ public final class SchemaPlanner {
     private final TopicPlan topic;
     private final List<SchemaVersion> backup;
     private final Map<String, String> aliases;
+    private final Set<Integer> sampledIds;
     private final RegistrySnapshot existing;
     private final Map<Integer, List<SchemaVersion>> existingById;
     private final SchemaBinding keys;
@@ -47,6 +48,7 @@ public final class SchemaPlanner {
         this.topic = topic;
         this.backup = backup.versions;
         this.aliases = backup.aliases;
+        this.sampledIds = backup.sampledIds;
         this.existing = existing;
         this.existingById = existing.versions().stream().collect(Collectors.groupingBy(SchemaVersion::id));
         this.allowsBaseName = allowsBaseName;
@@ -59,10 +61,15 @@ public final class SchemaPlanner {
         String base = values.names().stream()
                 .filter(name -> !ownVersions(name).isEmpty())
                 .findFirst()
-                .orElse(null);
-        if (base == null) return new Plan(topic.with(Map.of(), otherMeanings()), NOTHING);
+                .orElse(topic.name());
         List<Own> own = ownVersions(base);
-        String context = Subjects.contextOf(own.getFirst().version.subject());
+        String context = Subjects.contextOf(
+                own.isEmpty()
+                        ? values.topicSubjects().getFirst()
+                        : own.getFirst().version.subject());
+        List<SchemaVersion> shared = sharedVersions(context, own);
+        ImportPlan onlyIds = imports(List.of());
+        if (own.isEmpty() && shared.isEmpty()) return new Plan(topic.with(Map.of(), otherMeanings()), onlyIds);
         List<SchemaVersion> renamed = own.stream()
                 .map(each ->
                         as(each.version, Subjects.contextOf(each.version.subject()) + topic.name() + "-" + each.suffix))
@@ -70,19 +77,22 @@ public final class SchemaPlanner {
         renamed.forEach(this::requireUnambiguous);
         boolean validates = SchemaValidationConfig.isEnabled(topic.configs());
         TopicPlan unbased = topic.without(SchemaBinding.BASE_NAME);
-        if (own.stream().allMatch(each -> isRegistered(each.version, true))) {
-            if (base.equals(topic.name())) return new Plan(unbased, NOTHING);
+        boolean hasShared = shared.stream().allMatch(version -> isRegistered(version, false));
+        if (hasShared && own.stream().allMatch(each -> isRegistered(each.version, true))) {
+            if (base.equals(topic.name())) return new Plan(unbased, onlyIds);
             // A serializer for a validated topic may expect its schemas under the new name.
             if (allowsBaseName && !validates)
-                return new Plan(topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()), NOTHING);
+                return new Plan(topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()), onlyIds);
         }
-        if (renamed.stream().allMatch(version -> isRegistered(version, true)))
-            return new Plan(inContext(unbased, context, List.of()), NOTHING);
+        if (hasShared && renamed.stream().allMatch(version -> isRegistered(version, true)))
+            return new Plan(inContext(unbased, context, List.of()), onlyIds);
 
-        List<SchemaVersion> wanted = withReferences(renamed);
+        List<SchemaVersion> named =
+                Stream.concat(renamed.stream(), shared.stream()).toList();
+        List<SchemaVersion> wanted = withReferences(named);
         ImportPlan inPlace = imports(wanted);
         if (inPlace.conflicts().isEmpty()) {
-            String note = "Its schemas are registered with their ids under " + subjects(renamed) + ".";
+            String note = "Its schemas are registered with their ids under " + subjects(named) + ".";
             return new Plan(inContext(unbased, context, List.of(note)), inPlace);
         }
 
@@ -92,9 +102,11 @@ public final class SchemaPlanner {
                 .toList();
         String note =
                 "Its schema ids or subjects mean something else here, so its schemas are registered in the context "
-                        + apart + ". A consumer gets them if it names the subject (" + subjects(renamed)
+                        + apart + ". A consumer gets them if it names the subject (" + subjects(named)
                         + ") or that context, and not by the id alone.";
-        return new Plan(inContext(unbased, ":" + apart + ":", List.of(note)), imports(moved));
+        // Only the setting leads readers to subjects that are not named after the topic.
+        TopicPlan bound = shared.isEmpty() ? unbased : unbased.with(Map.of(SchemaBinding.CONTEXT, apart), List.of());
+        return new Plan(inContext(bound, ":" + apart + ":", List.of(note)), imports(moved));
     }
 
     /// A topic with the default binding needs no setting, and so can also get new schemas in the default context.
@@ -128,6 +140,28 @@ public final class SchemaPlanner {
                 ? List.of()
                 : byContext.getOrDefault(
                         ":" + values.context() + ":", byContext.firstEntry().getValue());
+    }
+
+    /// The subjects that the records use although they are not named after the topic. If there are any, later records
+    /// may use any subject that is named after a record.
+    private List<SchemaVersion> sharedVersions(String context, List<Own> own) {
+        Set<Integer> ownIds = own.stream().map(each -> each.version.id()).collect(Collectors.toSet());
+        Set<String> ownSubjects =
+                own.stream().map(each -> each.version.subject()).collect(Collectors.toSet());
+        List<SchemaVersion> others = backup.stream()
+                .filter(version -> Subjects.contextOf(version.subject()).equals(context)
+                        && !ownSubjects.contains(version.subject()))
+                .toList();
+        Set<String> used = others.stream()
+                .filter(version -> sampledIds.contains(version.id()) && !ownIds.contains(version.id()))
+                .map(SchemaVersion::subject)
+                .collect(Collectors.toSet());
+        boolean usesRecordNames = !used.isEmpty()
+                || Stream.of(keys, values).anyMatch(binding -> binding.strategy() == SchemaBinding.Strategy.RECORD);
+        return others.stream()
+                .filter(version -> used.contains(version.subject())
+                        || (usesRecordNames && !nameOf(version).contains("-")))
+                .toList();
     }
 
     private boolean isOwn(String suffix) {
@@ -179,11 +213,16 @@ public final class SchemaPlanner {
         return all;
     }
 
-    /// It only adds. The ids are also reserved in the default context, where new schemas of the topic go.
+    /// It only adds. Any id of the backup may be in the records, so all of the topic's context are reserved. The
+    /// imported ones are also reserved in the default context, where new schemas of the topic may go.
     private ImportPlan imports(List<SchemaVersion> versions) {
-        int maxId = versions.stream().mapToInt(SchemaVersion::id).max().orElseThrow();
-        ImportPlan plan =
-                ImportPlan.of(new RegistrySnapshot(versions, Map.of(), Map.of(), Map.of("", maxId)), existing, false);
+        String context = Subjects.contextOf(values.topicSubjects().getFirst());
+        Map<String, Integer> maxIds = new TreeMap<>();
+        for (SchemaVersion version : backup) {
+            if (Subjects.contextOf(version.subject()).equals(context)) maxIds.merge(context, version.id(), Math::max);
+        }
+        versions.forEach(version -> maxIds.merge("", version.id(), Math::max));
+        ImportPlan plan = ImportPlan.of(new RegistrySnapshot(versions, Map.of(), Map.of(), maxIds), existing, false);
         List<Change> additions = plan.changes().stream()
                 .filter(change -> change instanceof Change.Add || change instanceof Change.ReserveIds)
                 .toList();
@@ -200,6 +239,10 @@ public final class SchemaPlanner {
     }
 
     private static String subjects(List<SchemaVersion> versions) {
-        return versions.stream().map(SchemaVersion::subject).distinct().sorted().collect(Collectors.joining(", "));
+        return Names.some(versions.stream()
+                .map(SchemaVersion::subject)
+                .distinct()
+                .sorted()
+                .toList());
     }
 }
