@@ -3,7 +3,7 @@
 #
 # Every test is in exactly one of these sets, by its tags. A test without tags is quick, so that ./check runs it, and
 # names it if it is not.
-integration_tags='node | tools | files | fault | crash | cluster | chaos'
+integration_tags='node | tools | files | fault | crash | cluster | chaos | history'
 nightly_tags='nightly | ecosystem'
 unit_tags="!(simulation | mutants | $integration_tags | $nightly_tags)"
 quick_tags="$unit_tags & !slow"

@@ -12,7 +12,7 @@
 
   <properties>
     <!-- Tests that start processes from the packages' files run through run.sh. -->
-    <it.excludedGroups>node,crash,files,tools,fault,cluster,chaos,ecosystem,nightly</it.excludedGroups>
+    <it.excludedGroups>node,crash,files,tools,fault,cluster,chaos,history,ecosystem,nightly</it.excludedGroups>
   </properties>
 
   <dependencies>

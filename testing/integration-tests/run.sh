@@ -3,8 +3,9 @@
 # runtime; this script builds those if they are out of date.
 #
 #   testing/integration-tests/run.sh                     all that ./check --full runs
-#   testing/integration-tests/run.sh safety              chaos, crashes, power cuts and failovers; `others` runs the others
-#   testing/integration-tests/run.sh TAG…                node tools files fault crash cluster chaos, or ecosystem
+#   testing/integration-tests/run.sh safety              chaos, crashes, power cuts and failovers
+#   testing/integration-tests/run.sh others              all but those and the tag `history`
+#   testing/integration-tests/run.sh TAG…                node tools files fault crash cluster chaos history, or ecosystem
 #   testing/integration-tests/run.sh CLASS…              such as ExactlyOnceTest
 #   testing/integration-tests/run.sh --nightly[=SCALE] … the long variants; the tag `nightly` selects tests that have no short one
 #
@@ -32,8 +33,8 @@ for arg in "$@"; do
     --in-order) order=() ;;
     # Their loads run for as long as they take, so more at once would cost CPU time.
     safety) at_once=2 tags+=" | $safety" ;;
-    others) excluded+=" | $safety" ;;
-    node | tools | files | fault | crash | cluster | chaos) tags+=" | $arg" ;;
+    others) excluded+=" | $safety | history" ;;
+    node | tools | files | fault | crash | cluster | chaos | history) tags+=" | $arg" ;;
     ecosystem) tags+=" | $arg" excluded=nightly ;;
     nightly) tags+=" | $arg" excluded=$integration_tags ;;
     *Test)

@@ -3,7 +3,7 @@ package io.chronik.it.history;
 /// What an event does to the records that were committed before it, and so what followers may do about it.
 enum Effect {
     KEEPS,
-    /// The groups are reset to the start.
+    /// The groups read records again.
     REREADS,
     /// The topic is gone for a while.
     INTERRUPTS,

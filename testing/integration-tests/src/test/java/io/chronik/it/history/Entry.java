@@ -88,7 +88,11 @@ record Entry(int partition, long offset, String key, long serial, boolean isTomb
 
     /// As a row of a table: the partition, the offset, the key and the number.
     String line() {
-        return partition + " " + offset + " " + key + " " + (isTombstone ? "null" : serial);
+        return isTombstone ? lineWithoutValue() : partition + " " + offset + " " + key + " " + serial;
+    }
+
+    String lineWithoutValue() {
+        return partition + " " + offset + " " + key + " null";
     }
 
     static List<String> lines(JsonNode rows) {

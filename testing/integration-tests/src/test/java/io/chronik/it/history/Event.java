@@ -9,6 +9,7 @@ enum Event {
     CLUSTER_RESTORE(Effect.REWINDS, Outage.ALL_DISKS, LogEvents::clusterRestore),
     FORCED_PROMOTION(Effect.REPLACES, Outage.SITE, LogEvents::promotion),
     FAILBACK(Effect.REPLACES, Outage.SITE_AND_BACK, LogEvents::promotion),
+    UNCLEAN_INTERNAL_TOPICS(Effect.REREADS, Outage.ONLY_INTERNAL_REPLICA, ClientEvents::lostState),
     RESTORE_TO_TIME(Effect.REPLACES, TopicEvents::restoreToTime),
 
     COMPACTION(Effect.REMOVES, LogEvents::compaction),
@@ -20,23 +21,33 @@ enum Event {
 
     RETENTION(Effect.REMOVES, LogEvents::retention),
     DELETE_RECORDS(Effect.REMOVES, LogEvents::deleteRecords),
+    EMPTIED(Effect.REMOVES, LogEvents::deleteAllRecords),
     TIERING_OFF_AND_ON(Effect.REMOVES, LogEvents::tieringOffAndOn),
     STORE_OUTAGE(Effect.KEEPS, LogEvents::storeOutage),
     LOST_OBJECT(Effect.KEEPS, LogEvents::lostObject),
 
     RECREATION(Effect.REPLACES, TopicEvents::recreation),
+    RECREATION_EMPTY(Effect.REPLACES, TopicEvents::recreation),
     UNDELETE(Effect.INTERRUPTS, TopicEvents::undelete),
     UNDELETE_AS(Effect.COPIES, TopicEvents::undeleteAs),
     RESTORE(Effect.COPIES, TopicEvents::restore),
     RESTORE_AS(Effect.COPIES, TopicEvents::restoreAs),
     ADDED_PARTITION(Effect.KEEPS, TopicEvents::addedPartition),
+    QUIET_PAST_EXPIRY(Effect.KEEPS, TopicEvents::quietPastExpiry),
+
     MOVED_REPLICAS(Effect.KEEPS, TopicEvents::movedReplicas),
+    LOST_REPLICA(Effect.KEEPS, Outage.ONLY_REPLICA, TopicEvents::lostReplica),
 
     NEW_SCHEMA_VERSION(Effect.KEEPS, row -> row.schemas()::addField),
     RENAMED_FIELD(Effect.KEEPS, row -> row.schemas()::renameField),
     DELETED_SCHEMA_VERSION(Effect.KEEPS, row -> row.schemas()::replaceVersion),
+    LATE_SCHEMA(Effect.KEEPS, SchemaEvents::lateImport),
+    SCHEMA_CONTEXT(Effect.KEEPS, SchemaEvents::context),
+    SCHEMA_ALIAS(Effect.KEEPS, SchemaEvents::alias),
 
-    GROUP_RESET(Effect.REREADS, TopicEvents::groupReset);
+    THROTTLING(Effect.KEEPS, ClientEvents::throttling),
+    GROUP_RESET(Effect.REREADS, ClientEvents::groupReset),
+    GROUP_DELETION(Effect.REREADS, ClientEvents::groupDeletion);
 
     final Effect effect;
     final Outage outage;
@@ -56,6 +67,11 @@ enum Event {
 
     Steps stepsFor(Row row) {
         return steps.apply(row);
+    }
+
+    /// The followers are then compared twice: before and after more records are written.
+    boolean leavesTopicEmpty() {
+        return this == EMPTIED || this == RECREATION_EMPTY;
     }
 
     /// Such a topic cannot be tiered.

@@ -5,9 +5,9 @@ import java.util.function.Function;
 /// What keeps state that depends on a log: the columns of the table. Those of one turn are compared at the same time.
 enum Follower {
     TRANSACTIONS(0, Transactions::new),
-    GROUP_WITH_EPOCH(0, row -> new ConsumerGroup(row, "epoch", true)),
-    GROUP_WITHOUT_EPOCH(0, row -> new ConsumerGroup(row, "plain", false)),
-    LAG(0, row -> new ConsumerGroup(row, "lag", false)::compareLag),
+    GROUP_WITH_EPOCH(0, row -> row.group("epoch")::readWithEpoch),
+    GROUP_WITHOUT_EPOCH(0, row -> row.group("plain")::readWithoutEpoch),
+    LAG(0, row -> row.group("lag")::compareLag),
     QUEUE(0, row -> row.queue()::work),
     REDRIVE(1, row -> row.queue()::redrive),
     HOLDS(0, row -> row.reminders()::compareHolds),

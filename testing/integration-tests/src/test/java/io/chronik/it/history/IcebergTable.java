@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /// A table keeps its rows, and has each record of the log once. It may stop only where history is broken.
 final class IcebergTable implements Check {
@@ -26,7 +27,10 @@ final class IcebergTable implements Check {
         Set<String> mayRepeat = new HashSet<>();
         Site.await("the table").untilAsserted(() -> {
             JsonNode status = row.site().status(catalog(), "/v1/iceberg", "tables", row.topic());
-            if (status.path("state").asText().equals("stopped") && resume(status)) mayRepeat.addAll(before);
+            if (status.path("state").asText().equals("stopped") && resume(status)) {
+                mayRepeat.addAll(before);
+                mayRepeat.addAll(known());
+            }
             assertThat(TableReader.isCaughtUp(status))
                     .as("%s is caught up", status)
                     .isTrue();
@@ -42,9 +46,17 @@ final class IcebergTable implements Check {
             Check.assertSame(
                     "the new rows",
                     added,
-                    row.lines().stream().filter(line -> !before.contains(line)).toList());
+                    row.lines().stream().filter(line -> !known().contains(line)).toList());
             before = rows;
         });
+    }
+
+    /// The earlier rows, and the decoded form of those that were written before their schema was imported.
+    private List<String> known() {
+        Stream<String> decodedLater = row.entries().stream()
+                .filter(entry -> row.schemas().wasUnknown(entry) && before.contains(entry.lineWithoutValue()))
+                .map(Entry::line);
+        return Stream.concat(before.stream(), decodedLater).toList();
     }
 
     /// Whether it is the first row of a record that was committed, and has been removed since the table read it.

@@ -1,5 +1,6 @@
 package io.chronik.it.history;
 
+import static io.chronik.it.history.Replicas.WITHOUT_NODE_1;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,7 +24,6 @@ import org.apache.kafka.common.TopicPartition;
 
 /// Stages the events that change a log's start, its middle or its end.
 final class LogEvents {
-    private static final List<Integer> WITHOUT_NODE_1 = List.of(Site.ABSENT, 2);
     private static final String DAY_MS = "86400000";
 
     private LogEvents() {}
@@ -31,14 +31,7 @@ final class LogEvents {
     /// Node 2 is down while the last records are written, and then is the only replica.
     static Steps uncleanElection(Row row) {
         return Steps.of(() -> row.moveTo(WITHOUT_NODE_1), row::writeAndFollow, () -> {
-            for (String topic : List.of(row.topic(), row.deadLetters())) {
-                Site.await("the election in " + topic).untilAsserted(() -> {
-                    row.site().run("topic elect --unclean --yes " + topic);
-                    assertThat(row.site().cluster().describe(topic).partitions())
-                            .allMatch(info ->
-                                    info.leader() != null && info.leader().id() == 2);
-                });
-            }
+            for (String topic : List.of(row.topic(), row.deadLetters())) Replicas.electUncleanly(row.site(), topic);
         });
     }
 
@@ -51,9 +44,10 @@ final class LogEvents {
         return Steps.of(() -> {}, row::writeAndFollow, () -> {});
     }
 
-    /// A link carries neither share groups nor the settings of tiers and tables.
+    /// A link carries neither share groups nor the settings of tiers and tables, and an import finds no alias.
     static Steps promotion(Row row) {
         return Steps.of(() -> {}, row::writeAndFollow, () -> {
+            row.schemas().setAliases();
             row.configure(Map.of());
             row.createQueues();
         });
@@ -203,6 +197,16 @@ final class LogEvents {
             row.site()
                     .chronik("topic trim %s -p %d --to %d --yes"
                             .formatted(row.topic(), first.partition(), first.offset() + 1));
+        };
+    }
+
+    static Steps deleteAllRecords(Row row) {
+        return () -> {
+            if (row.isCompacted()) row.configure(Map.of("cleanup.policy", "compact,delete"));
+            Map<TopicPartition, Long> ends = row.offsets(OffsetSpec.latest());
+            ends.forEach((partition, end) -> row.site()
+                    .chronik("topic trim %s -p %d --to %d --yes".formatted(row.topic(), partition.partition(), end)));
+            row.writer().forgetLastWritten();
         };
     }
 

@@ -6,8 +6,11 @@ import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.recovery.RecoverCommandLine;
+import io.chronik.it.registry.RegistryHttp;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.config.ConfigResource;
 
 /// What happens to the nodes during an event. Afterwards node 1 serves, and [Site#ABSENT] is down.
 enum Outage {
@@ -28,6 +31,21 @@ enum Outage {
             leadUp.run();
             killFollowers(site);
             site.cluster().start(List.of(2));
+        }
+    },
+
+    /// The same for the topics of the group offsets, the queues and the registry, in which node 2 is then elected.
+    ONLY_INTERNAL_REPLICA {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            placeInternalTopics(site, Replicas.WITHOUT_NODE_1);
+            ONLY_REPLICA.stage(site, rows, leadUp);
+            INTERNAL_TOPICS.forEach(topic -> Replicas.electUncleanly(site, topic));
+        }
+
+        @Override
+        void end(Site site) {
+            placeInternalTopics(site, Row.ALL_NODES);
         }
     },
 
@@ -99,12 +117,29 @@ enum Outage {
         }
     };
 
+    private static final List<String> INTERNAL_TOPICS =
+            List.of("__consumer_offsets", "__share_group_state", RegistryHttp.TOPIC);
+
     /// @param leadUp writes the records that the event will lose
     abstract void stage(Site site, List<Row> rows, Runnable leadUp);
+
+    /// Runs when all nodes are back.
+    void end(Site site) {}
 
     /// Whether it affects every topic, so that rows with other events cannot share the cluster.
     boolean isClusterWide() {
         return this != NODE && this != ONLY_REPLICA;
+    }
+
+    /// They accept writes while one replica is down.
+    private static void placeInternalTopics(Site site, List<Integer> replicas) {
+        Trial.concurrently(INTERNAL_TOPICS, topic -> {
+            Replicas.move(site, topic, replicas);
+            site.configure(
+                    ConfigResource.Type.TOPIC,
+                    topic,
+                    Map.of("min.insync.replicas", Integer.toString(replicas.size() - 1)));
+        });
     }
 
     private static void killFollowers(Site site) {

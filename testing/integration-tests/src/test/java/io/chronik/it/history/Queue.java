@@ -38,6 +38,10 @@ final class Queue {
         this.delays = delays;
     }
 
+    String name() {
+        return group;
+    }
+
     void configure() {
         Map<String, String> configs =
                 new HashMap<>(Map.of("share.auto.offset.reset", "earliest", "share.isolation.level", "read_committed"));
@@ -49,6 +53,18 @@ final class Queue {
     void resetToStart() {
         row.site().chronik("group reset " + group + " --to start");
         finished.clear();
+    }
+
+    /// A new group of that name gets every job, but no dead letter again.
+    void delete() {
+        row.site().chronik("group delete " + group);
+        forgetFrom(0);
+        configure();
+    }
+
+    /// The jobs from this one on must come again.
+    void forgetFrom(long serial) {
+        finished.removeIf(each -> each >= serial);
     }
 
     /// Gives up the delayed jobs, which ends their hold.
@@ -124,6 +140,8 @@ final class Queue {
                 row.site().cluster().bootstrap(),
                 "group.id",
                 group,
+                "client.id",
+                group,
                 "share.acknowledgement.mode",
                 "explicit",
                 "enable.metrics.push",
@@ -148,6 +166,7 @@ final class Queue {
                 }
                 assertThat(waiting).as("the jobs that were not delivered").isEmpty();
             });
+            row.throttling().note(group, worker.metrics());
         }
         assertThat(unexpected).as("the jobs that were finished, or not due").isEmpty();
     }

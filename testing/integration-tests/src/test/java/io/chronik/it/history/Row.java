@@ -1,24 +1,20 @@
 package io.chronik.it.history;
 
-import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.node.Clients;
-import java.util.EnumMap;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiConsumer;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
-import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
-import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.TopicExistsException;
@@ -46,14 +42,16 @@ final class Row {
     private final Writer writer = new Writer(this);
     private final Queue queue;
     private final Queue reminders;
-    private final Map<Follower, Check> checks = new EnumMap<>(Follower.class);
+    private final Map<String, ConsumerGroup> groups = new HashMap<>();
+    private final Throttling throttling = new Throttling();
+    private final Cells cells;
     private final Map<String, String> configs = new ConcurrentHashMap<>();
     private volatile String topic;
     private volatile Uuid topicId = Uuid.ZERO_UUID;
     private volatile List<Entry> entries = List.of();
     private volatile Effect effect = Effect.KEEPS;
 
-    Row(Site site, int number, List<Case> cases) {
+    Row(Site site, int number, List<Case> cases, BiConsumer<Follower, Throwable> onFailure) {
         this.site = site;
         this.cases = cases;
         name = "row%02d".formatted(number);
@@ -68,7 +66,7 @@ final class Row {
                 "chronik.sql.parquet.enable", "true",
                 "chronik.iceberg.enable", "true",
                 "chronik.iceberg.commit.interval.ms", "4000"));
-        for (Follower follower : Follower.values()) checks.put(follower, follower.checkFor(this));
+        cells = new Cells(this, onFailure);
     }
 
     void create() {
@@ -106,50 +104,38 @@ final class Row {
 
     /// Moves both topics, and makes the first replica their leader.
     void moveTo(List<Integer> replicas) {
-        for (String moved : List.of(topic, deadLetters())) {
-            Site.await(moved + " on " + replicas).untilAsserted(() -> {
-                List<TopicPartitionInfo> partitions =
-                        site.cluster().describe(moved).partitions();
-                partitions.forEach(info -> move(new TopicPartition(moved, info.partition()), info, replicas));
-                assertThat(partitions).allSatisfy(info -> {
-                    assertThat(ids(info.replicas())).isEqualTo(replicas);
-                    assertThat(ids(info.isr())).containsExactlyInAnyOrderElementsOf(replicas);
-                    assertThat(info.leader()).isEqualTo(info.replicas().getFirst());
-                });
-            });
-        }
-    }
-
-    private void move(TopicPartition partition, TopicPartitionInfo info, List<Integer> replicas) {
-        if (!ids(info.replicas()).equals(replicas))
-            Clients.get(site.admin()
-                    .alterPartitionReassignments(Map.of(partition, Optional.of(new NewPartitionReassignment(replicas))))
-                    .all());
-        else if (!info.replicas().getFirst().equals(info.leader()))
-            Clients.get(site.admin()
-                    .electLeaders(ElectionType.PREFERRED, Set.of(partition))
-                    .partitions());
-    }
-
-    private static List<Integer> ids(List<org.apache.kafka.common.Node> nodes) {
-        return nodes.stream().map(org.apache.kafka.common.Node::id).toList();
+        for (String moved : List.of(topic, deadLetters())) Replicas.move(site, moved, replicas);
     }
 
     /// Reads the log, which the followers are then compared with.
-    List<Entry> scan() {
+    private void scan() {
         Site.await("the end of all transactions")
                 .untilAsserted(() -> assertThat(offsets(OffsetSpec.latest(), IsolationLevel.READ_COMMITTED))
                         .isEqualTo(offsets(OffsetSpec.latest())));
         topicId = site.cluster().describe(topic).topicId();
         entries = Entry.scan(site.cluster(), topic);
-        return entries;
     }
 
     /// Writes records, and lets all followers have them.
     void writeAndFollow() {
         writer.write(site.cluster(), Writer.FEW);
+        follow();
+    }
+
+    void follow() {
         scan();
-        Trial.inTurns(follower -> check(follower).follow());
+        cells.follow();
+    }
+
+    void compare(Effect happened) {
+        effect = happened;
+        scan();
+        cells.compare();
+        effect = Effect.KEEPS;
+    }
+
+    boolean hasFailed() {
+        return cells.hasFailed();
     }
 
     List<TopicPartition> partitions() {
@@ -181,10 +167,6 @@ final class Row {
     /// What has happened since the followers were last compared.
     Effect effect() {
         return effect;
-    }
-
-    void effect(Effect happened) {
-        effect = happened;
     }
 
     boolean isEverCompacted() {
@@ -225,12 +207,23 @@ final class Row {
         return entries;
     }
 
+    /// As a query shows the entries.
     List<String> lines() {
-        return entries.stream().map(Entry::line).toList();
+        return entries.stream()
+                .map(entry -> schemas.isUnknown(entry) ? entry.lineWithoutValue() : entry.line())
+                .toList();
     }
 
-    Check check(Follower follower) {
-        return requireNonNull(checks.get(follower));
+    ConsumerGroup group(String suffix) {
+        return groups.computeIfAbsent(suffix, _ -> new ConsumerGroup(this, name + "-" + suffix));
+    }
+
+    Collection<ConsumerGroup> groups() {
+        return groups.values();
+    }
+
+    Throttling throttling() {
+        return throttling;
     }
 
     Writer writer() {

@@ -22,12 +22,16 @@ final class Searches {
     /// A search waits only briefly for its index, so on an overloaded node none would be complete.
     private static final Semaphore AT_ONCE = new Semaphore(3, true);
 
+    /// What a busy node says of an index without a lag. Its hits must become right all the same, and a scroll cannot
+    /// begin before this has ended.
+    private static final String NOT_CONFIRMED = "The index is behind the log, so";
+
     private final Row row;
 
-    /// The first page of a scroll that began before the event, and the records that the topic had then.
+    /// The first page of a scroll that began before the event, and the hits that the topic had then.
     private @Nullable JsonNode firstPage;
 
-    private List<Entry> atFirstPage = List.of();
+    private List<String> atFirstPage = List.of();
 
     Searches(Row row) {
         this.row = row;
@@ -37,33 +41,44 @@ final class Searches {
     void compareIndexes() {
         String request = """
                 {"size": 1000, "aggs": {"serials": {"terms": {"field": "%s", "size": 1000}}}}""".formatted(row.schemas().field());
-        for (NodeProcess node : row.site().queriedNodes()) {
-            JsonNode found = awaitComplete(node, "", request);
-            String what = "the search on " + node.directory().getFileName();
-            Check.assertSame(
-                    what, hits(found), expected().stream().map(Searches::hitOf).toList());
-            List<Long> serials = found.at("/aggregations/serials/buckets")
-                    .valueStream()
-                    .flatMap(bucket ->
-                            Collections.nCopies(
-                                    bucket.path("doc_count").asInt(),
-                                    bucket.path("key").asLong())
-                                    .stream())
-                    .toList();
-            Check.assertSame(what, serials, Entry.serials(expected()));
-        }
+        for (NodeProcess node : row.site().queriedNodes())
+            Site.await("a search").untilAsserted(() -> {
+                RegistryHttp.Reply reply = post(node, "/" + row.topic() + "/_search", request);
+                if (isComplete(reply)) Check.require(() -> compareHits(node, reply.json()));
+                else {
+                    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
+                    assertThat(warnings(reply)).isNotEmpty().allMatch(warning -> warning.contains(NOT_CONFIRMED));
+                    compareHits(node, reply.json());
+                }
+            });
+    }
+
+    private void compareHits(NodeProcess node, JsonNode found) {
+        String what = "the search on " + node.directory().getFileName();
+        Check.assertSame(what, hits(found), expected().stream().map(this::hitOf).toList());
+        List<Long> serials = found.at("/aggregations/serials/buckets")
+                .valueStream()
+                .flatMap(bucket ->
+                        Collections.nCopies(
+                                bucket.path("doc_count").asInt(),
+                                bucket.path("key").asLong())
+                                .stream())
+                .toList();
+        List<Entry> decoded = expected().stream()
+                .filter(entry -> !row.schemas().isUnknown(entry))
+                .toList();
+        Check.assertSame(what, serials, Entry.serials(decoded));
     }
 
     /// The earlier scroll returns each record that has stayed once, or fails. A new one returns exactly all.
     void compareScrolls() {
         JsonNode earlier = firstPage;
         List<String> stayed = atFirstPage.stream()
-                .filter(expected()::contains)
-                .map(Searches::hitOf)
+                .filter(expected().stream().map(this::hitOf).toList()::contains)
                 .toList();
         JsonNode first = awaitComplete(row.site().cluster().node(1), "?scroll=1h", "{\"size\": " + PAGE + "}");
         firstPage = first;
-        atFirstPage = expected();
+        atFirstPage = expected().stream().map(this::hitOf).toList();
         if (earlier != null)
             scroll(earlier)
                     .ifPresent(hits -> assertThat(hits)
@@ -77,7 +92,7 @@ final class Searches {
             Check.require(() -> Check.assertSame(
                     "the scroll",
                     hits.orElseThrow(),
-                    expected().stream().map(Searches::hitOf).toList()));
+                    expected().stream().map(this::hitOf).toList()));
         });
     }
 
@@ -118,8 +133,21 @@ final class Searches {
         }
     }
 
-    private static boolean isComplete(RegistryHttp.Reply reply) {
-        return reply.status() == 200 && !reply.json().at("/chronik/incomplete").asBoolean();
+    private boolean isComplete(RegistryHttp.Reply reply) {
+        if (reply.status() != 200) return false;
+        return !reply.json().at("/chronik/incomplete").asBoolean()
+                || (row.schemas().lacksOne() && warnings(reply).isEmpty());
+    }
+
+    /// Without the one about a record whose schema is not imported yet.
+    private List<String> warnings(RegistryHttp.Reply reply) {
+        return reply.json()
+                .at("/chronik/warnings")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(warning ->
+                        !(row.schemas().lacksOne() && warning.contains("1 record whose value is not indexed")))
+                .toList();
     }
 
     private List<Entry> expected() {
@@ -128,8 +156,9 @@ final class Searches {
                 : row.entries().stream().filter(entry -> !entry.isTombstone()).toList();
     }
 
-    private static String hitOf(Entry entry) {
-        return entry.partition() + "-" + entry.offset() + " " + entry.serial();
+    private String hitOf(Entry entry) {
+        return entry.partition() + "-" + entry.offset() + " "
+                + (row.schemas().isUnknown(entry) ? "null" : entry.serial());
     }
 
     /// A hit's source has the field under the name that it was written with, before any that were added.
@@ -140,6 +169,7 @@ final class Searches {
                         + hit.path("_source")
                                 .valueStream()
                                 .findFirst()
+                                .filter(JsonNode::isNumber)
                                 .map(JsonNode::asText)
                                 .orElse("null"))
                 .toList();

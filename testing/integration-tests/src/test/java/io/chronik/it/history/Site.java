@@ -4,6 +4,7 @@ import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Cli;
@@ -40,6 +41,9 @@ final class Site implements AutoCloseable {
     /// The node that is down when one is. It is the preferred leader of all rows' topics.
     static final int ABSENT = 3;
 
+    /// The node whose replicas forget a producer soon. The others keep producers through every event.
+    static final int FORGETFUL = 1;
+
     /// Starting the children takes much of the time, and they need many of the node's classes.
     private static final String CHILD_FLAGS = "-Dchronik.child.jvm.flags=" + NodeProcess.QUICK_START + " -XX:AOTCache="
             + Program.home().resolve("lib/classes.aot");
@@ -49,7 +53,7 @@ final class Site implements AutoCloseable {
     private final NodeProcess standby =
             quick(Nodes.quick(NodeProcess.in(directory.resolve("standby")))).set("chronik.sql.enable", "false");
     private final FileReader files = new FileReader();
-    private final Map<Integer, String> schemasById = new ConcurrentHashMap<>();
+    private final Map<String, String> schemasById = new ConcurrentHashMap<>();
     private final SharedRun<Command.Result> backup = new SharedRun<>(() -> run("backup now"));
     private final SharedRun<Command.Result> backupCheck =
             new SharedRun<>(() -> Cli.run("backup", "verify", "--url", storeUrl()));
@@ -57,8 +61,10 @@ final class Site implements AutoCloseable {
     private final Map<String, SharedRun<JsonNode>> statuses = new ConcurrentHashMap<>();
     private volatile ClusterProcess cluster = newCluster();
 
+    /// The deadline follows the load, which changes during so long a test.
     static ConditionFactory await(String what) {
         return ClusterProcess.await(what)
+                .atMost(Deadline.get())
                 .pollInSameThread()
                 .dontCatchUncaughtExceptions()
                 .pollInterval((tries, _) -> Duration.ofMillis(Math.min(100L * tries, 1_000)));
@@ -79,6 +85,7 @@ final class Site implements AutoCloseable {
                         .set("remote.log.manager.task.interval.ms", "1000")
                         .set("chronik.sql.parquet.settle.ms", "1500")
                         .jvm(CHILD_FLAGS));
+        created.node(FORGETFUL).set("producer.id.expiration.ms", "20000");
         clusters.add(created);
         return created;
     }
@@ -212,6 +219,17 @@ final class Site implements AutoCloseable {
                                 .all()));
     }
 
+    /// Returns when all nodes that run know the topic's setting.
+    void awaitConfig(String topic, String name, String value) {
+        for (NodeProcess node : liveNodes())
+            await(name + " of " + topic)
+                    .untilAsserted(() -> assertThat(http(node)
+                                    .get("/v1/topics/" + topic + "/configs")
+                                    .ok())
+                            .anyMatch(config -> config.path("key").asText().equals(name)
+                                    && config.path("value").asText().equals(value)));
+    }
+
     void backUp() {
         await("a backup point").untilAsserted(() -> backup.get().expectSuccess());
     }
@@ -249,8 +267,8 @@ final class Site implements AutoCloseable {
         return files;
     }
 
-    /// Every id that the registry has ever given, whatever has happened to it since.
-    Map<Integer, String> schemasById() {
+    /// Every id that the registry has ever given, after its context, whatever has happened to it since.
+    Map<String, String> schemasById() {
         return schemasById;
     }
 

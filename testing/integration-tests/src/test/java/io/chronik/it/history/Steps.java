@@ -10,6 +10,12 @@ interface Steps {
 
     void happen();
 
+    /// Runs when all nodes are back, if the row has had an outage.
+    default void afterOutage() {}
+
+    /// Runs after the followers have passed their comparison.
+    default void finish() {}
+
     /// Whether it must happen before the other rows' events, and not beside them, because those use the store.
     default boolean isAlone() {
         return false;

@@ -25,8 +25,10 @@ final class Table {
         broken.putIfAbsent(row, describe(cause));
     }
 
-    synchronized boolean hasPassed() {
-        return broken.isEmpty() && failures.values().stream().allMatch(Map::isEmpty);
+    synchronized void assertPassed() {
+        System.out.println("cluster: events against followers: " + summary());
+        if (!broken.isEmpty() || !failures.values().stream().allMatch(Map::isEmpty))
+            throw new AssertionError(toString());
     }
 
     private static String describe(Throwable cause) {
@@ -35,7 +37,7 @@ final class Table {
         return text.substring(0, Math.min(text.length(), MAX_CAUSE_LENGTH));
     }
 
-    synchronized String summary() {
+    private String summary() {
         return "%d of %d cells failed, and %d of %d rows could not be staged"
                 .formatted(
                         failures.values().stream().mapToInt(Map::size).sum(),

@@ -1,14 +1,20 @@
 package io.chronik.it.history;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.NodeProcess;
+import io.chronik.it.node.TempDirs;
+import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.NewPartitions;
 
-/// Stages the events that happen to a topic as a whole, to its replicas or to its groups.
+/// Stages the events that happen to a topic as a whole, or to its replicas.
 final class TopicEvents {
     private TopicEvents() {}
 
@@ -16,6 +22,8 @@ final class TopicEvents {
         return () -> {
             delete(row);
             row.createTopic();
+            row.schemas().registerUnderTopic();
+            row.writer().forgetLastWritten();
         };
     }
 
@@ -88,11 +96,59 @@ final class TopicEvents {
         };
     }
 
-    static Steps groupReset(Row row) {
-        return () -> {
-            for (String suffix : List.of("epoch", "plain", "lag"))
-                row.site().chronik("group reset " + row.name() + "-" + suffix + " --to start");
-            row.queue().resetToStart();
+    /// The followers' node returns without its replica, and then leads with the new copy.
+    static Steps lostReplica(Row row) {
+        return new Steps() {
+            @Override
+            public void happen() {
+                for (String topic : List.of(row.topic(), row.deadLetters())) {
+                    row.site().cluster().describe(topic);
+                    Path replica = row.site().cluster().partitionDirectory(Site.ABSENT, topic, 0);
+                    assertThat(replica).isDirectory();
+                    TempDirs.delete(replica);
+                }
+            }
+
+            @Override
+            public void afterOutage() {
+                row.moveTo(Row.ALL_NODES);
+            }
+        };
+    }
+
+    /// Nothing is written until the leader has forgotten all producers. Then one of them goes on.
+    static Steps quietPastExpiry(Row row) {
+        return new Steps() {
+            private Runnable goOn = () -> {};
+
+            @Override
+            public void prepare() {
+                row.moveTo(List.of(Site.FORGETFUL, 2, Site.ABSENT));
+                row.configure(Map.of("chronik.iceberg.snapshot.retention.ms", "1000"));
+                var producer = Writer.producer(row.site().cluster());
+                long serial =
+                        row.writer().write(producer, 0, "quiet-" + row.writer().nextSerial(), false);
+                goOn = () -> {
+                    try (producer) {
+                        row.writer().write(producer, 0, "after-" + serial, false);
+                    }
+                };
+            }
+
+            @Override
+            public void happen() {
+                var options = new DescribeProducersOptions().brokerId(Site.FORGETFUL);
+                // A client that has seen another leader would ask that one, whatever the options say.
+                try (Admin admin = Clients.admin(row.site().cluster())) {
+                    Site.await("the expiry of the producers")
+                            .untilAsserted(() -> assertThat(
+                                            Clients.get(admin.describeProducers(row.partitions(), options)
+                                                    .all()))
+                                    .allSatisfy((_, state) ->
+                                            assertThat(state.activeProducers()).isEmpty()));
+                }
+                goOn.run();
+            }
         };
     }
 }

@@ -2,9 +2,7 @@ package io.chronik.it.history;
 
 import static java.util.Comparator.naturalOrder;
 import static java.util.Objects.requireNonNull;
-import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.joining;
-import static java.util.stream.Collectors.toList;
 
 import io.chronik.it.node.TempDirs;
 import java.util.ArrayList;
@@ -12,28 +10,23 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /// Takes sets of rows through their events, one set after the other on the same site. The rows of a set take each step
-/// at the same time, and share one outage for each event of their sequences. A row that fails takes no further event.
+/// at the same time, and share one outage for each event of their sequences. A row that fails takes no further event,
+/// and the next set gets a new site.
 final class Trial implements AutoCloseable {
-    /// More would only make clients time out on a small machine.
-    private static final Semaphore CELLS_AT_ONCE = new Semaphore(12, true);
-
-    private final Site site = new Site();
     private final Table table;
     private final Set<Row> failed = ConcurrentHashMap.newKeySet();
     private final long startNs = System.nanoTime();
 
+    private Site site = new Site();
     private int rowCount;
 
     Trial(Table table) {
@@ -42,10 +35,15 @@ final class Trial implements AutoCloseable {
 
     /// @param sequences of equal length. A cluster-wide event must be at the same place in all.
     void run(List<List<Row.Case>> sequences) {
+        if (!failed.isEmpty()) {
+            close();
+            failed.clear();
+            site = new Site();
+        }
         List<Row> rows = sequences.stream()
-                .map(sequence -> new Row(site, rowCount++, sequence))
+                .map(cases -> new Row(site, rowCount++, cases, (cell, cause) -> failCell(label(cases), cell, cause)))
                 .toList();
-        rows.forEach(row -> table.addRow(label(row)));
+        sequences.forEach(cases -> table.addRow(label(cases)));
         try {
             begin(rows);
             for (int index = 0; index < sequences.getFirst().size(); index++) undergo(intact(rows), index);
@@ -69,7 +67,6 @@ final class Trial implements AutoCloseable {
         rows.forEach(row -> byRow.put(row, row.cases().get(index).event().stepsFor(row)));
         Function<Row, Steps> steps = row -> requireNonNull(byRow.get(row));
         each(rows, row -> {
-            row.effect(Effect.KEEPS);
             row.moveTo(Row.ALL_NODES);
             if (!row.isEverCompacted()) new StoredRecords(row).dropLocalRecords();
             steps.apply(row).prepare();
@@ -82,8 +79,8 @@ final class Trial implements AutoCloseable {
                 .toList();
         each(undisturbed, row -> steps.apply(row).leadUp());
         happen(undisturbed, steps);
-        each(undisturbed, Trial::writeMore);
-        compare(undisturbed, index);
+        writeMore(undisturbed, index);
+        compare(undisturbed, index, steps);
 
         List<Row> others =
                 intact(rows).stream().filter(row -> !undisturbed.contains(row)).toList();
@@ -95,11 +92,21 @@ final class Trial implements AutoCloseable {
         outage.stage(site, others, () -> each(others, row -> steps.apply(row).leadUp()));
         report("outage " + outage);
         happen(others, steps);
-        each(others.stream().filter(row -> row.cases().get(index).isNodeDown()).toList(), Trial::writeMore);
+        writeMore(
+                others.stream()
+                        .filter(row -> row.cases().get(index).isNodeDown())
+                        .toList(),
+                index);
         site.start();
+        outage.end(site);
+        each(others, row -> steps.apply(row).afterOutage());
         report("all nodes are back");
-        each(others.stream().filter(row -> !row.cases().get(index).isNodeDown()).toList(), Trial::writeMore);
-        compare(others, index);
+        writeMore(
+                others.stream()
+                        .filter(row -> !row.cases().get(index).isNodeDown())
+                        .toList(),
+                index);
+        compare(others, index, steps);
     }
 
     private static Outage outageOf(Row row, int index) {
@@ -115,42 +122,28 @@ final class Trial implements AutoCloseable {
                 row -> steps.apply(row).happen());
     }
 
-    private static void writeMore(Row row) {
+    private void writeMore(List<Row> rows, int index) {
+        each(rows, row -> {
+            if (!row.cases().get(index).event().leavesTopicEmpty()) write(row);
+        });
+    }
+
+    private static void write(Row row) {
         row.schemas().writeOrRegister(() -> row.writer().write(row.site().cluster(), Writer.MANY));
     }
 
-    private void compare(List<Row> rows, int index) {
+    private void compare(List<Row> rows, int index, Function<Row, Steps> steps) {
         each(rows, row -> {
-            row.effect(row.cases().get(index).event().effect);
-            row.scan();
-            inTurns(follower -> {
-                try {
-                    row.check(follower).compare();
-                } catch (RuntimeException | AssertionError e) {
-                    report(label(row) + ", " + follower + " has failed after event " + (index + 1));
-                    table.fail(label(row), follower, e);
-                    failed.add(row);
-                }
-            });
+            Event event = row.cases().get(index).event();
+            row.compare(event.effect);
+            if (event.leavesTopicEmpty()) {
+                write(row);
+                row.compare(Effect.KEEPS);
+            }
+            if (row.hasFailed()) failed.add(row);
+            else steps.apply(row).finish();
         });
         if (!rows.isEmpty()) report(rows.size() + " rows were compared");
-    }
-
-    static void inTurns(Consumer<Follower> action) {
-        Map<Integer, List<Follower>> turns =
-                Stream.of(Follower.values()).collect(groupingBy(follower -> follower.turn, TreeMap::new, toList()));
-        turns.values()
-                .forEach(followers -> concurrently(followers, follower -> {
-                    CELLS_AT_ONCE.acquireUninterruptibly();
-
-                    try {
-                        action.accept(follower);
-                    } catch (RuntimeException | AssertionError e) {
-                        throw new AssertionError(follower + " before the event: " + e, e);
-                    } finally {
-                        CELLS_AT_ONCE.release();
-                    }
-                }));
     }
 
     private void each(List<Row> rows, Consumer<Row> action) {
@@ -163,7 +156,7 @@ final class Trial implements AutoCloseable {
         });
     }
 
-    private static <T> void concurrently(List<T> items, Consumer<T> action) {
+    static <T> void concurrently(List<T> items, Consumer<T> action) {
         List<Future<?>> results = new ArrayList<>();
         try (ExecutorService threads = Executors.newCachedThreadPool()) {
             items.forEach(item -> results.add(threads.submit(() -> action.accept(item))));
@@ -173,9 +166,14 @@ final class Trial implements AutoCloseable {
                 throw new AssertionError(result.exceptionNow().getMessage(), result.exceptionNow());
     }
 
+    private void failCell(String row, Follower follower, Throwable cause) {
+        report(row + ", " + follower + " has failed");
+        table.fail(row, follower, cause);
+    }
+
     private void fail(Row row, Throwable cause) {
-        report(label(row) + " could not be staged");
-        table.failRow(label(row), cause);
+        report(label(row.cases()) + " could not be staged");
+        table.failRow(label(row.cases()), cause);
         failed.add(row);
     }
 
@@ -184,8 +182,8 @@ final class Trial implements AutoCloseable {
     }
 
     /// As `-Dit.rows` takes it.
-    private static String label(Row row) {
-        return row.cases().stream().map(Row.Case::toString).collect(joining("+"));
+    private static String label(List<Row.Case> cases) {
+        return cases.stream().map(Row.Case::toString).collect(joining("+"));
     }
 
     @Override

@@ -37,7 +37,7 @@ final class Writer {
     /// Writes `count` plain records, a transaction that commits, one that aborts, and a job that is due tomorrow.
     void write(Node cluster, int count) {
         long first = nextSerial.get();
-        try (var plain = producer(cluster);
+        try (var plain = producer(cluster, "client.id", row.name());
                 var transactional = transactionalProducer(cluster)) {
             committed.addAll(send(plain, records(count)));
             end(transactional, begin(transactional), true);
@@ -48,6 +48,7 @@ final class Writer {
                             Entry.DUE,
                             Long.toString(System.currentTimeMillis() + DAY_MS).getBytes(UTF_8));
             committed.addAll(send(plain, List.of(reminder)));
+            row.throttling().note(row.name(), plain.metrics());
         }
         lastWritten = committed.stream().filter(serial -> serial >= first).toList();
     }
@@ -55,11 +56,15 @@ final class Writer {
     /// Writes one plain record, and returns its serial.
     long write(int partition, String key, boolean isTombstone) {
         try (var producer = producer(row.site().cluster())) {
-            long serial =
-                    send(producer, List.of(record(partition, key, isTombstone))).getFirst();
-            committed.add(serial);
-            return serial;
+            return write(producer, partition, key, isTombstone);
         }
+    }
+
+    long write(KafkaProducer<byte[], byte[]> producer, int partition, String key, boolean isTombstone) {
+        long serial =
+                send(producer, List.of(record(partition, key, isTombstone))).getFirst();
+        committed.add(serial);
+        return serial;
     }
 
     KafkaProducer<byte[], byte[]> transactionalProducer(Node cluster) {
@@ -120,6 +125,15 @@ final class Writer {
                 .map(record -> Long.valueOf(
                         new String(record.headers().lastHeader(Entry.SERIAL).value(), UTF_8)))
                 .toList();
+    }
+
+    long nextSerial() {
+        return nextSerial.get();
+    }
+
+    /// For an event that removes them, and after which nothing is written.
+    void forgetLastWritten() {
+        lastWritten = List.of();
     }
 
     Set<Long> committed() {
