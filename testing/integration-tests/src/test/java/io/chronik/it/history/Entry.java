@@ -75,6 +75,11 @@ record Entry(int partition, long offset, String key, long serial, boolean isTomb
         });
     }
 
+    /// The bytes of that header in a segment, where a value's length is a zigzag varint.
+    static String storedHeader(long serial) {
+        return SERIAL + (char) (2 * Long.toString(serial).length()) + serial;
+    }
+
     static List<Long> serials(Collection<Entry> entries) {
         return entries.stream().map(Entry::serial).toList();
     }

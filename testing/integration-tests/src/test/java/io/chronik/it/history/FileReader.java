@@ -5,33 +5,31 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.chronik.harness.Deadline;
 import io.chronik.it.files.OtherClients;
 import io.chronik.it.node.NodeProcess;
-import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 
 /// Reads Iceberg tables and Parquet files as other engines do. One Python process serves all rows. Thread-safe.
 final class FileReader implements AutoCloseable {
-    private final Process process;
-    private final BufferedReader responses;
-    private final BufferedWriter requests;
+    private Process process = start();
 
-    FileReader() {
+    private static Process start() {
         OtherClients.install("python");
         ProcessBuilder builder = new ProcessBuilder(OtherClients.python("stored_rows.py"))
                 .redirectError(ProcessBuilder.Redirect.INHERIT);
         builder.environment().put("AWS_EC2_METADATA_DISABLED", "true");
         try {
-            process = builder.start();
+            return builder.start();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        responses = process.inputReader(UTF_8);
-        requests = process.outputWriter(UTF_8);
     }
 
     /// As [Entry#line], with the number in the column `field`.
@@ -43,22 +41,34 @@ final class FileReader implements AutoCloseable {
         return rows("parquet " + directory + " " + field);
     }
 
+    /// A request that hangs or ends the process fails only its own cell.
     private synchronized List<String> rows(String request) {
+        Process asked = process;
+        CompletableFuture<Void> watchdog = CompletableFuture.runAsync(
+                asked::destroyForcibly, CompletableFuture.delayedExecutor(Deadline.ms(), TimeUnit.MILLISECONDS));
         try {
+            BufferedWriter requests = asked.outputWriter(UTF_8);
             requests.write(request + "\n");
             requests.flush();
-            String response = responses.readLine();
-            if (response == null) throw new IllegalStateException("stored_rows.py has ended");
+            String response = asked.inputReader(UTF_8).readLine();
+            if (response == null) {
+                process = start();
+                throw new IllegalStateException("stored_rows.py has ended at: " + request);
+            }
             JsonNode rows = new ObjectMapper().readTree(response);
             assertThat(rows.isArray()).as("%s: %s", request, response).isTrue();
             return Entry.lines(rows);
         } catch (IOException e) {
+            asked.destroyForcibly();
+            process = start();
             throw new UncheckedIOException(e);
+        } finally {
+            watchdog.cancel(false);
         }
     }
 
     @Override
-    public void close() {
+    public synchronized void close() {
         process.destroyForcibly();
     }
 }

@@ -44,10 +44,9 @@ final class LogEvents {
         return Steps.of(() -> {}, row::writeAndFollow, () -> {});
     }
 
-    /// A link carries neither share groups nor the settings of tiers and tables, and an import finds no alias.
+    /// A link carries neither share groups nor the settings of tiers and tables.
     static Steps promotion(Row row) {
         return Steps.of(() -> {}, row::writeAndFollow, () -> {
-            row.schemas().setAliases();
             row.configure(Map.of());
             row.createQueues();
         });
@@ -71,7 +70,8 @@ final class LogEvents {
                 () -> compact(row, true));
     }
 
-    /// Overwrites one key and deletes another. Afterwards the cleaner rests, so that the log stays as it is scanned.
+    /// Overwrites one key and deletes another. Once all replicas that run have compacted, the cleaner rests, so that
+    /// the log stays as it is scanned.
     private static void compact(Row row, boolean expiresTombstone) {
         List<Entry> live = Entry.latest(row.entries());
         Entry overwritten = live.get(0);
@@ -94,6 +94,14 @@ final class LogEvents {
                 .untilAsserted(
                         () -> assertThat(Entry.serials(Entry.scan(row.site().cluster(), row.topic())))
                                 .doesNotContainAnyElementsOf(gone));
+        for (int node : row.site().liveIds())
+            for (TopicPartition partition : row.partitions()) {
+                Path replica = row.site().cluster().partitionDirectory(node, row.topic(), partition.partition());
+                Site.await("the compaction of " + replica)
+                        .until(() -> gone.stream()
+                                .allMatch(serial -> filesWith(replica, Entry.storedHeader(serial))
+                                        .isEmpty()));
+            }
         row.configure(Map.of(
                 "segment.ms",
                 DAY_MS,
@@ -180,6 +188,7 @@ final class LogEvents {
         return () -> {
             Map<TopicPartition, Long> ends = row.offsets(OffsetSpec.latest());
             row.reminders().resetToEnd();
+            allowDeletion(row);
             row.configure(Map.of("retention.ms", "1"));
             Site.await("retention")
                     .untilAsserted(
@@ -192,8 +201,7 @@ final class LogEvents {
     static Steps deleteRecords(Row row) {
         return () -> {
             Entry first = row.entries().getFirst();
-
-            if (row.isCompacted()) row.configure(Map.of("cleanup.policy", "compact,delete"));
+            allowDeletion(row);
             row.site()
                     .chronik("topic trim %s -p %d --to %d --yes"
                             .formatted(row.topic(), first.partition(), first.offset() + 1));
@@ -202,12 +210,16 @@ final class LogEvents {
 
     static Steps deleteAllRecords(Row row) {
         return () -> {
-            if (row.isCompacted()) row.configure(Map.of("cleanup.policy", "compact,delete"));
+            allowDeletion(row);
             Map<TopicPartition, Long> ends = row.offsets(OffsetSpec.latest());
             ends.forEach((partition, end) -> row.site()
                     .chronik("topic trim %s -p %d --to %d --yes".formatted(row.topic(), partition.partition(), end)));
             row.writer().forgetLastWritten();
         };
+    }
+
+    private static void allowDeletion(Row row) {
+        if (row.isCompacted()) row.configure(Map.of("cleanup.policy", "compact,delete"));
     }
 
     /// Switching it off deletes the records that are only in the store.

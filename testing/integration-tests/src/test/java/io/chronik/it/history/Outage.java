@@ -3,7 +3,6 @@ package io.chronik.it.history;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.it.cluster.ClusterProcess;
-import io.chronik.it.node.Node;
 import io.chronik.it.node.NodeProcess;
 import io.chronik.it.recovery.RecoverCommandLine;
 import io.chronik.it.registry.RegistryHttp;
@@ -88,7 +87,7 @@ enum Outage {
         void stage(Site site, List<Row> rows, Runnable leadUp) {
             ClusterProcess successor = site.newCluster().start();
             Site.link(successor, site.cluster());
-            catchUpAndPause(site, successor, rows);
+            catchUpAndPause(site, successor.node(1), rows);
             leadUp.run();
             successor.awaitHealthy(3);
             site.moveTo(successor);
@@ -158,11 +157,12 @@ enum Outage {
         assertThat(node.dataDir().toFile().renameTo(kept.toFile())).isTrue();
     }
 
-    private static void catchUpAndPause(Site site, Node standby, List<Row> rows) {
+    private static void catchUpAndPause(Site site, NodeProcess standby, List<Row> rows) {
         String registry = "http://" + site.cluster().node(1).httpAddress();
         Site.await("the schemas")
                 .untilAsserted(
                         () -> Site.run(standby, "schema import " + registry).expectSuccess());
+        rows.forEach(row -> row.schemas().setAliases(Site.http(standby)));
         for (Row row : rows)
             Site.await("the mirror")
                     .untilAsserted(() ->

@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.chronik.it.node.Clients;
+import io.chronik.it.registry.RegistryHttp;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
@@ -78,13 +79,18 @@ final class Schemas {
         call("DELETE", "/subjects/" + target() + "/versions/" + version, "");
     }
 
-    /// A topic that has another name goes on with the subject of its former one.
     void register() {
         if (subject.isEmpty()) subject = row.topic() + "-value";
         id = idOf(target(), schema("own").toString());
         String text = textOf(id);
         if (used.stream().noneMatch(version -> version.id == id)) used.add(new Version(id, field, text));
         row.site().schemasById().putIfAbsent(context + id, text);
+    }
+
+    /// A topic that has another name goes on with the subject of its former one, unless a restore has copied that.
+    void followRename() {
+        String own = row.topic() + "-value";
+        if (call("GET", "/subjects", "").toString().contains('"' + context + own + '"')) subject = own;
     }
 
     /// As a serializer does.
@@ -172,11 +178,12 @@ final class Schemas {
         call("DELETE", "/subjects/" + former, "");
         call("DELETE", "/subjects/" + former + "?permanent=true", "");
         aliases.put(context + subject, shared);
-        setAliases();
+        setAliases(row.site().http());
     }
 
-    void setAliases() {
-        aliases.forEach((name, target) -> call("PUT", "/config/" + name, "{\"alias\": \"" + target + "\"}"));
+    /// An import into another registry does not find them.
+    void setAliases(RegistryHttp registry) {
+        aliases.forEach((name, target) -> call(registry, "PUT", "/config/" + name, "{\"alias\": \"" + target + "\"}"));
     }
 
     /// Returns when the registry lacks the schema that the last comparison has registered.
@@ -245,8 +252,12 @@ final class Schemas {
     }
 
     private JsonNode call(String method, String path, String body) {
+        return call(row.site().http(), method, path, body);
+    }
+
+    private static JsonNode call(RegistryHttp registry, String method, String path, String body) {
         return Site.await(method + " " + path)
-                .until(() -> row.site().http().send(method, path, body), reply -> reply.status() < 500)
+                .until(() -> registry.send(method, path, body), reply -> reply.status() < 500)
                 .ok();
     }
 }

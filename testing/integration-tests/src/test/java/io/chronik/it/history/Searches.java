@@ -10,21 +10,18 @@ import io.chronik.it.registry.RegistryHttp;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Searches a row's topic. A response may say that it is incomplete, but must not be wrong otherwise.
 final class Searches {
     private static final int PAGE = 4;
+    private static final int MAX_PAGES = 100;
 
     /// A search waits only briefly for its index, so on an overloaded node none would be complete.
     private static final Semaphore AT_ONCE = new Semaphore(3, true);
-
-    /// What a busy node says of an index without a lag. Its hits must become right all the same, and a scroll cannot
-    /// begin before this has ended.
-    private static final String NOT_CONFIRMED = "The index is behind the log, so";
 
     private final Row row;
 
@@ -44,12 +41,10 @@ final class Searches {
         for (NodeProcess node : row.site().queriedNodes())
             Site.await("a search").untilAsserted(() -> {
                 RegistryHttp.Reply reply = post(node, "/" + row.topic() + "/_search", request);
-                if (isComplete(reply)) Check.require(() -> compareHits(node, reply.json()));
-                else {
-                    assertThat(reply.status()).as(reply.body()).isEqualTo(200);
-                    assertThat(warnings(reply)).isNotEmpty().allMatch(warning -> warning.contains(NOT_CONFIRMED));
-                    compareHits(node, reply.json());
-                }
+                assertThat(isComplete(reply) || isUnconfirmed(reply))
+                        .as("%s%s", reply.json().path("chronik"), reply.json().path("error"))
+                        .isTrue();
+                judge(List.of(reply), () -> compareHits(node, reply.json()));
             });
     }
 
@@ -79,36 +74,45 @@ final class Searches {
         JsonNode first = awaitComplete(row.site().cluster().node(1), "?scroll=1h", "{\"size\": " + PAGE + "}");
         firstPage = first;
         atFirstPage = expected().stream().map(this::hitOf).toList();
-        if (earlier != null)
-            scroll(earlier)
-                    .ifPresent(hits -> assertThat(hits)
-                            .as("the scroll that began before")
-                            .doesNotHaveDuplicates()
-                            .containsAll(stayed));
+        if (earlier != null) {
+            List<RegistryHttp.Reply> pages = scroll(earlier);
+            if (pages.stream().allMatch(this::isComplete))
+                assertThat(hits(earlier, pages))
+                        .as("the scroll that began before")
+                        .doesNotHaveDuplicates()
+                        .containsAll(stayed);
+        }
         Site.await("a whole scroll").untilAsserted(() -> {
             JsonNode page = awaitComplete(row.site().cluster().node(1), "?scroll=1h", "{\"size\": " + 4 * PAGE + "}");
-            Optional<List<String>> hits = scroll(page);
-            assertThat(hits).isPresent();
-            Check.require(() -> Check.assertSame(
-                    "the scroll",
-                    hits.orElseThrow(),
-                    expected().stream().map(this::hitOf).toList()));
+            List<RegistryHttp.Reply> pages = scroll(page);
+            assertThat(pages).allMatch(reply -> isComplete(reply) || isUnconfirmed(reply));
+            judge(
+                    pages,
+                    () -> Check.assertSame(
+                            "the scroll",
+                            hits(page, pages),
+                            expected().stream().map(this::hitOf).toList()));
         });
     }
 
-    /// Asks the nodes in turn. Empty if a page fails, or says that it is incomplete.
-    private Optional<List<String>> scroll(JsonNode first) {
+    /// Complete responses must be right the first time.
+    private void judge(List<RegistryHttp.Reply> replies, Runnable assertion) {
+        if (replies.stream().allMatch(this::isComplete)) Check.require(assertion);
+        else assertion.run();
+    }
+
+    /// The pages after the first, from the nodes in turn, up to one that is empty or has failed.
+    private List<RegistryHttp.Reply> scroll(JsonNode first) {
         List<NodeProcess> nodes = row.site().liveNodes();
-        List<String> hits = new ArrayList<>();
-        JsonNode page = first;
-        for (int turn = 1; !hits(page).isEmpty(); turn++) {
-            hits.addAll(hits(page));
+        List<RegistryHttp.Reply> pages = new ArrayList<>();
+        for (JsonNode page = first;
+                !hits(page).isEmpty();
+                page = pages.getLast().json()) {
+            assertThat(pages).as("the pages of a scroll").hasSizeLessThan(MAX_PAGES);
             String request = "{\"scroll_id\": " + page.path("_scroll_id") + "}";
-            RegistryHttp.Reply reply = post(nodes.get(turn % nodes.size()), "/_search/scroll", request);
-            if (!isComplete(reply)) return Optional.empty();
-            page = reply.json();
+            pages.add(post(nodes.get((pages.size() + 1) % nodes.size()), "/_search/scroll", request));
         }
-        return Optional.of(hits);
+        return pages;
     }
 
     private JsonNode awaitComplete(NodeProcess node, String parameters, String request) {
@@ -139,6 +143,13 @@ final class Searches {
                 || (row.schemas().lacksOne() && warnings(reply).isEmpty());
     }
 
+    /// A busy node says that an index without a lag is behind. Its hits must become right all the same, and the first
+    /// page of a scroll must be complete.
+    private boolean isUnconfirmed(RegistryHttp.Reply reply) {
+        List<String> warnings = warnings(reply);
+        return !warnings.isEmpty() && warnings.stream().allMatch(text -> text.contains("is behind the log, so"));
+    }
+
     /// Without the one about a record whose schema is not imported yet.
     private List<String> warnings(RegistryHttp.Reply reply) {
         return reply.json()
@@ -159,6 +170,12 @@ final class Searches {
     private String hitOf(Entry entry) {
         return entry.partition() + "-" + entry.offset() + " "
                 + (row.schemas().isUnknown(entry) ? "null" : entry.serial());
+    }
+
+    private static List<String> hits(JsonNode first, List<RegistryHttp.Reply> later) {
+        return Stream.concat(Stream.of(first), later.stream().map(RegistryHttp.Reply::json))
+                .flatMap(page -> hits(page).stream())
+                .toList();
     }
 
     /// A hit's source has the field under the name that it was written with, before any that were added.

@@ -169,11 +169,12 @@ final class Site implements AutoCloseable {
         return standby;
     }
 
+    List<Integer> liveIds() {
+        return cluster.ids().stream().filter(id -> cluster.node(id).isAlive()).toList();
+    }
+
     List<NodeProcess> liveNodes() {
-        return cluster.ids().stream()
-                .map(cluster::node)
-                .filter(NodeProcess::isAlive)
-                .toList();
+        return liveIds().stream().map(cluster::node).toList();
     }
 
     /// A node that stays up, and the one that is down during an outage. The third would only cost time.

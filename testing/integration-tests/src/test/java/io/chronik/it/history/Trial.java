@@ -67,6 +67,7 @@ final class Trial implements AutoCloseable {
         rows.forEach(row -> byRow.put(row, row.cases().get(index).event().stepsFor(row)));
         Function<Row, Steps> steps = row -> requireNonNull(byRow.get(row));
         each(rows, row -> {
+            row.schemas().followRename();
             row.moveTo(Row.ALL_NODES);
             if (!row.isEverCompacted()) new StoredRecords(row).dropLocalRecords();
             steps.apply(row).prepare();
