@@ -14,6 +14,7 @@ import io.chronik.search.mapping.SearchRefused;
 import io.chronik.search.protocol.LogSource;
 import io.chronik.search.query.ranking.SortOrder;
 import io.chronik.search.query.request.Element;
+import io.chronik.search.query.scope.TopicIndex;
 import io.chronik.search.query.scope.ValueType;
 import java.io.IOException;
 import java.util.Arrays;
@@ -29,7 +30,8 @@ import org.apache.kafka.common.Uuid;
 ///
 /// @param ends the log's ends when the scroll started, by partition
 /// @param epochs the leader epochs before them
-/// @param readings [IndexView#readings], hashed, because the caller need not be allowed to read them
+/// @param readings [IndexView#readings] and the types of ranges, hashed, because the caller need not be allowed to
+///     read them
 /// @param types those of the sort's fields
 record ScrollState(
         Uuid topicId,
@@ -94,24 +96,32 @@ record ScrollState(
         };
     }
 
-    /// The state after a page from this view.
+    /// The state after a page from this index, whose query has been compiled.
     ///
     /// @throws SearchRefused if records match or sort otherwise than on the earlier pages
-    ScrollState after(IndexView view, SortOrder order) throws IOException {
+    ScrollState after(TopicIndex topic, SortOrder order) throws IOException {
+        IndexView view = topic.view();
         Map<String, String> allReadings = new TreeMap<>(readings);
         view.readings().forEach((what, result) -> {
             String earlier = allReadings.put(hash(what), hash(result));
             if (earlier != null && !earlier.equals(hash(result)))
                 throw SearchRefused.scrollLost(view.topic(), "its search settings or its schemas have changed");
         });
+        topic.comparisons().forEach((comparison, type) -> {
+            String earlier = allReadings.put(hash(comparison.field() + " " + comparison.ends()), hash(type));
+            if (earlier != null && !earlier.equals(hash(type))) throw typeChanged(view, comparison.field());
+        });
         Map<String, ValueType> allTypes = new TreeMap<>(types);
         for (var field : order.types().entrySet()) {
             ValueType earlier = allTypes.put(field.getKey(), field.getValue());
             if (earlier != null && !order.sortsAlike(field.getKey(), earlier, field.getValue()))
-                throw SearchRefused.scrollLost(
-                        view.topic(), "the type of " + Element.quote(field.getKey()) + " has changed");
+                throw typeChanged(view, field.getKey());
         }
         return new ScrollState(topicId, ends, epochs, allReadings, allTypes);
+    }
+
+    private static SearchRefused typeChanged(IndexView view, String field) {
+        return SearchRefused.scrollLost(view.topic(), "the type of " + Element.quote(field) + " has changed");
     }
 
     private static List<LogFacts> facts(SourceTopic topic, int partitions, LogSource logs) {

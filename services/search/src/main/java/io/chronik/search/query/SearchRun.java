@@ -38,7 +38,7 @@ final class SearchRun {
     private final SortOrder order;
     private final Aggregations aggregations;
     private final HitFormat format;
-    private final Map<String, String> scroll;
+    private final SearchViews views;
 
     /// @param matches exact up to the count limit
     private record Found(List<SortOrder.Row> rows, long matches, Map<String, @Nullable Object> aggregations) {}
@@ -80,7 +80,7 @@ final class SearchRun {
             throw request.invalid("cannot have both [from] and [search_after]");
         countLimit = request.find("track_total_hits").map(SearchRun::countLimit).orElse(DEFAULT_COUNT_LIMIT);
         order = new SortOrder(scope, request);
-        scroll = views.scrollAfter(order);
+        this.views = views;
         if (views.mayHaveHalfTransaction())
             scope.warnIncomplete(
                     "A transaction was committed during the search, so the result may have only a part of it.");
@@ -101,6 +101,7 @@ final class SearchRun {
     /// @param topics the topics of the scope, as the caller sees them
     String respond(TopicSource log, List<SourceTopic> topics) throws IOException {
         Retrieval retrieval = new Retrievers(scope, from + size).compile(request);
+        Map<String, String> scroll = views.scrollAfter(scope.topics(), order);
         Found found = find(retrieval);
         List<SortOrder.Row> page = found.rows()
                 .subList(Math.min(from, found.rows().size()), found.rows().size());
@@ -124,7 +125,7 @@ final class SearchRun {
         response.put("_shards", new Shards(topics.size(), topics.size(), 0, 0));
         response.put("hits", section);
         if (!aggregations.isEmpty()) response.put("aggregations", found.aggregations());
-        response.put("chronik", status(page.size() - hits.size()));
+        response.put("chronik", status(page.size() - hits.size(), scroll));
         String json = Json.line(response);
         new ResponseBudget().spend(json);
         return json;
@@ -157,7 +158,7 @@ final class SearchRun {
         return new Found(rows, matches.cardinality(), aggregations.run(matches));
     }
 
-    private Map<String, Object> status(int removedHits) {
+    private Map<String, Object> status(int removedHits, Map<String, String> scroll) {
         List<String> building = scope.topics().stream()
                 .map(TopicIndex::view)
                 .filter(index -> !index.isReady())

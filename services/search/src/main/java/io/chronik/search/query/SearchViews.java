@@ -7,6 +7,7 @@ import io.chronik.search.protocol.SearchContext;
 import io.chronik.search.query.ranking.SortOrder;
 import io.chronik.search.query.request.Deadline;
 import io.chronik.search.query.request.Element;
+import io.chronik.search.query.scope.TopicIndex;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -99,10 +100,12 @@ final class SearchViews implements AutoCloseable {
     }
 
     /// What the next page must agree with, by topic. Empty unless the search is a page of a scroll.
-    Map<String, String> scrollAfter(SortOrder order) throws IOException {
+    Map<String, String> scrollAfter(List<TopicIndex> searched, SortOrder order) throws IOException {
         Map<String, String> states = new TreeMap<>();
-        for (IndexView view : scroll.isEmpty() ? List.<IndexView>of() : views)
-            states.put(view.topic(), state(view).after(view, order).format());
+        for (TopicIndex topic : scroll.isEmpty() ? List.<TopicIndex>of() : searched)
+            states.put(
+                    topic.view().topic(),
+                    state(topic.view()).after(topic, order).format());
         return states;
     }
 

@@ -94,6 +94,19 @@ class PagesTest {
     }
 
     @Test
+    void scrollFailsOnceItsRangeComparesAnotherType() {
+        IndexedTopics.Topic topic = topics.create("t").add("a", "{'n':'7'}").add("b", "{'n':'x'}");
+        String page = "{'query':{'range':{'n':{'gte':'6'}}},'chronik':{'scroll':";
+        JsonNode state = topics.search(page + "{}}}", "t").at("/chronik/scroll");
+        String next = page.replace('\'', '"') + state + "}}";
+        assertThat(topics.reply(next, "t").status()).isEqualTo(200);
+
+        topic.add("c", "{'n':1}");
+
+        assertThat(topics.reply(next, "t").json()).contains("search_context_missing_exception", "the type of [n]");
+    }
+
+    @Test
     void scrollWaitsForAnIndexThatIsBehindAndThenFails() {
         topics.create("t").add("a", "{'n':1}");
         topics.log.append("t", 1, 1, "unindexed", "{}");

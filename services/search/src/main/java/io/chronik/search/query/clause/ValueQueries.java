@@ -97,6 +97,13 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
         Optional<BytesRef> upper = bounds.upper().map(end -> new BytesRef(end.text()));
         if (field.path().equals(Mapping.OVERFLOW)) topic.coverage().onPattern("*");
         Optional<ValueType> type = typeOf(field, bounds, dates);
+        if (type.isPresent() || field.hasStrings())
+            topic.comparisons()
+                    .put(
+                            new TopicIndex.Comparison(
+                                    field.name(),
+                                    bounds.ends().stream().map(Element::text).toList()),
+                            type.map(ValueType::name).orElse(field.isProse() ? "prose" : "strings"));
         if (type.isPresent()) {
             if (!isLenient) topic.coverage().onType(field, type.get());
             return typed(field, type.get(), bounds, dates);

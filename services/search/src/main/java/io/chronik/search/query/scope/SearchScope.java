@@ -63,7 +63,7 @@ public final class SearchScope implements AutoCloseable {
             Coverage coverage = new Coverage(view, searcher, access, deadline, this::warnIncomplete);
             view.omissions().forEach(coverage::warn);
             coverage.unmatched().ifPresent(this::warn);
-            topics.add(new TopicIndex(view, searcher, docBase, coverage, access));
+            topics.add(new TopicIndex(view, searcher, docBase, coverage, access, new HashMap<>()));
             docBase += view.reader().maxDoc();
         }
     }

@@ -3,12 +3,22 @@ package io.chronik.search.query.scope;
 import io.chronik.search.mapping.IndexView;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import org.apache.lucene.search.IndexSearcher;
 
 /// One topic of a [SearchScope].
 ///
 /// @param docBase the number that the searcher's first document has in the scope
-public record TopicIndex(IndexView view, IndexSearcher searcher, int docBase, Coverage coverage, FieldAccess access) {
+/// @param comparisons is filled with the type in which each range of the request compares values
+public record TopicIndex(
+        IndexView view,
+        IndexSearcher searcher,
+        int docBase,
+        Coverage coverage,
+        FieldAccess access,
+        Map<Comparison, String> comparisons) {
+    public record Comparison(String field, List<String> ends) {}
+
     /// A field that the request names.
     public FieldRef field(String name) {
         FieldRef field = knownField(name);
