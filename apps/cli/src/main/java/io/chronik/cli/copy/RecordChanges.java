@@ -137,10 +137,7 @@ final class RecordChanges {
     private FieldRenames renamesOf(ConsumerRecord<byte[], byte[]> record, byte[] value) {
         return switch (decoder.typed(
                 record.topic(), RecordPart.VALUE, idOf(record, RecordPart.VALUE), ByteBuffer.wrap(value))) {
-            case Decoded.Typed typed ->
-                typed.basis()
-                        .map(basis -> decoder.renames(record.topic(), RecordPart.VALUE, basis))
-                        .orElse(FieldRenames.NONE);
+            case Decoded.Typed typed -> decoder.renames(record.topic(), RecordPart.VALUE, typed);
             case Decoded.Undecodable(String reason) when decoder.isRegistryUnavailable() -> throw new Failure(reason);
             case Decoded.Undecodable _, Decoded.AsJson _, Decoded.Plain _ -> FieldRenames.NONE;
         };

@@ -40,8 +40,8 @@ public record Decoding(RecordDecoder decoder, String topic) {
     }
 
     private String presentPath(RecordPart part, Decoded form, String path) {
-        return form instanceof Decoded.Typed typed && typed.basis().isPresent()
-                ? decoder.renames(topic, part, typed.basis().get()).present(path)
+        return form instanceof Decoded.Typed typed
+                ? decoder.renames(topic, part, typed).present(path)
                 : path;
     }
 

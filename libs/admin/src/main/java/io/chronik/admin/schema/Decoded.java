@@ -15,7 +15,9 @@ public sealed interface Decoded {
     /// The [typed form][io.chronik.schemas.TypedReader], which only [RecordDecoder#typed] returns.
     ///
     /// @param basis empty if no later version of a schema can change the JSON
-    record Typed(String json, DataType type, Optional<LaterVersions.Basis> basis) implements Decoded {}
+    /// @param lookup of the later versions. Empty for a record without a schema id.
+    record Typed(String json, DataType type, Optional<LaterVersions.Basis> basis, Optional<SchemaLookup> lookup)
+            implements Decoded {}
 
     /// The bytes seem to have a schema, but cannot be decoded.
     record Undecodable(String reason) implements Decoded {}

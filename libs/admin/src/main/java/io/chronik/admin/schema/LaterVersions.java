@@ -91,10 +91,37 @@ public final class LaterVersions {
         return new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id);
     }
 
+    /// The live versions, and those with [DeletedRenames] between them.
+    private List<Parsed> laterIn(String subject, int number) {
+        List<Integer> live =
+                numbers(subject).stream().filter(other -> other > number).toList();
+        if (live.isEmpty() || live.getLast() - number == live.size())
+            return versions(subject, live.stream()).toList();
+        Optional<ParsedSchema> own = version(subject, number).schema;
+        List<Integer> all = listed(subject, true);
+        List<Parsed> later = new ArrayList<>();
+        int previous = number;
+        for (int next : live) {
+            for (int deleted : all) {
+                if (deleted <= previous || deleted >= next || own.isEmpty()) continue;
+                Optional<ParsedSchema> gone = version(subject, deleted).schema;
+                var renames = new DeletedRenames(own.get(), like(own.get(), later.stream()));
+                if (gone.isPresent()
+                        && version(subject, next)
+                                .schema
+                                .filter(kept -> renames.areKept(gone.get(), kept))
+                                .isPresent()) later.add(version(subject, deleted));
+            }
+            later.add(version(subject, next));
+            previous = next;
+        }
+        return later;
+    }
+
     /// A serializer registers its schema under the topic's new name too, which does not make it a later one.
     private List<Parsed> after(RecordPart part, String subject, int number) {
         List<Integer> live = numbers(subject);
-        Stream<Parsed> later = versions(subject, live.stream().filter(other -> other > number));
+        Stream<Parsed> later = laterIn(subject, number).stream();
         String next = subjects.successor(part, subject).orElse(null);
         if (next == null) return later.toList();
         joined.addAll(List.of(subject, next));
@@ -107,25 +134,44 @@ public final class LaterVersions {
                 .toList();
     }
 
-    /// The renames in the subjects that are named after the topic, and in `others`. Of a Protobuf schema, it covers
-    /// the first message.
+    /// The renames in the subjects that are named after the topic, and in `others`.
     ///
     /// @param others the subjects of the [bases][Basis] of the records, for those that are named after records
-    public FieldRenames renames(RecordPart part, Collection<String> others) {
+    /// @param lookups of the records, which tell their Protobuf messages. Without any, it covers the first.
+    public FieldRenames renames(RecordPart part, Collection<String> others, Collection<SchemaLookup> lookups) {
+        List<String> messages = messagesOf(part, lookups);
         List<FieldRenames.Version> versions = new ArrayList<>();
         for (String subject : Stream.concat(others.stream().sorted(), subjects.targets(part).stream())
                 .flatMap(each -> Stream.concat(subjects.successor(part, each).stream(), Stream.of(each)))
                 .distinct()
                 .toList()) {
             for (int number : listed(subject, true).reversed()) {
-                version(subject, number)
-                        .schema
-                        .flatMap(schema -> renames(
-                                version(subject, number), schema, like(schema, after(part, subject, number).stream())))
-                        .ifPresent(versions::add);
+                Parsed version = version(subject, number);
+                ParsedSchema schema = version.schema.orElse(null);
+                if (schema == null) continue;
+                List<ParsedSchema> later = like(schema, after(part, subject, number).stream());
+                List<List<Integer>> paths = messages.stream()
+                        .flatMap(name -> schema.messagePath(name).stream())
+                        .toList();
+                for (List<Integer> path : paths.isEmpty() ? List.of(List.<Integer>of()) : paths)
+                    renames(version, schema, path, later).ifPresent(versions::add);
             }
         }
         return new FieldRenames(versions);
+    }
+
+    private List<String> messagesOf(RecordPart part, Collection<SchemaLookup> lookups) {
+        if (lookups.stream().allMatch(lookup -> lookup.messagePath().isEmpty())) return List.of();
+        return lookups.stream()
+                .filter(lookup -> lookup.kind() == SchemaLookup.Kind.TYPED)
+                .flatMap(lookup -> subjects
+                        .findSource(part, lookup.schemaId())
+                        .flatMap(ParsedSchemas::ifValid)
+                        .flatMap(schema -> schema.recordName(lookup.messagePath()))
+                        .stream())
+                .distinct()
+                .sorted()
+                .toList();
     }
 
     /// A digest of the binding, and of the versions in the topic's subjects and in `others`.
@@ -141,13 +187,13 @@ public final class LaterVersions {
     }
 
     private static Optional<FieldRenames.Version> renames(
-            Parsed version, ParsedSchema schema, List<ParsedSchema> later) {
+            Parsed version, ParsedSchema schema, List<Integer> path, List<ParsedSchema> later) {
         try {
-            TypedReader alone = schema.typedReader(List.of(), List.of());
+            TypedReader alone = schema.typedReader(path, List.of());
             return Optional.of(new FieldRenames.Version(
                     version.ids(),
                     alone.dataType(),
-                    schema.typedReader(List.of(), later).changeSince(alone).renames()));
+                    schema.typedReader(path, later).changeSince(alone).renames()));
         } catch (InvalidPayloadException _) {
             return Optional.empty();
         }

@@ -86,7 +86,8 @@ public final class RecordDecoder {
             ConnectEnvelope envelope = ConnectEnvelope.Start.isIn(data.array(), from, to)
                     ? ConnectEnvelope.read(data.array(), from, to)
                     : null;
-            if (envelope != null) return new Decoded.Typed(envelope.json(), envelope.dataType(), Optional.empty());
+            if (envelope != null)
+                return new Decoded.Typed(envelope.json(), envelope.dataType(), Optional.empty(), Optional.empty());
         }
         return decode(topic, part, header, data, (envelope, found) -> typed(topic, part, envelope, found));
     }
@@ -112,26 +113,30 @@ public final class RecordDecoder {
     /// See [LaterVersions#renames]. It asks the registry, and is empty if that rejects the requests.
     ///
     /// @throws Failure if the registry does not respond
-    public FieldRenames renames(String topic, Collection<String> otherSubjects) {
+    public FieldRenames renames(String topic, Collection<String> otherSubjects, Collection<SchemaLookup> lookups) {
         try {
-            return new LaterVersions(client, topic).renames(RecordPart.VALUE, otherSubjects);
+            return new LaterVersions(client, topic).renames(RecordPart.VALUE, otherSubjects, lookups);
         } catch (Failure e) {
             if (RegistryError.isOutage(e)) throw e;
             return FieldRenames.NONE;
         }
     }
 
-    /// The renames in the subject of a record that was decoded on this basis. They are cached like its schema.
+    /// The renames in the subject of a record, and in its message. They are cached like its schema.
     ///
     /// @throws Failure if the registry does not respond, and never has for them
-    public FieldRenames renames(String topic, RecordPart part, LaterVersions.Basis basis) {
+    public FieldRenames renames(String topic, RecordPart part, Decoded.Typed record) {
+        LaterVersions.Basis basis = record.basis().orElse(null);
+        if (basis == null) return FieldRenames.NONE;
+        List<SchemaLookup> lookups = record.lookup().stream().toList();
         SchemaCache.Tables tables = cache.tables();
-        SchemaCache.Subject key = new SchemaCache.Subject(topic, part, basis);
+        SchemaCache.Subject key = new SchemaCache.Subject(topic, part, basis, lookups);
         SchemaCache.Renames old = tables.renames.get(key);
         if (old != null && nowMs.getAsLong() < old.expiresMs()) return old.renames();
         SchemaCache.View view = view(tables, topic, old == null);
         try {
-            FieldRenames renames = ask(view, all -> all.renames(part, List.of(basis.subject())), FieldRenames.NONE);
+            FieldRenames renames =
+                    ask(view, all -> all.renames(part, List.of(basis.subject()), lookups), FieldRenames.NONE);
             tables.renames.put(key, new SchemaCache.Renames(renames, view.expiresMs()), 1);
             return renames;
         } catch (Failure | KafkaException outage) {
@@ -147,7 +152,8 @@ public final class RecordDecoder {
                     reader(new SchemaCache.Key(topic, part, envelope.id()), found, body.messagePath());
             report.accept(reader.answer());
             TypedReader typed = reader.typed();
-            return new Decoded.Typed(typed.toJson(body.payload()), typed.dataType(), reader.basis());
+            return new Decoded.Typed(
+                    typed.toJson(body.payload()), typed.dataType(), reader.basis(), Optional.of(reader.answer()));
         } catch (InvalidPayloadException e) {
             return new Decoded.Undecodable("does not match schema " + envelope.id() + ": " + e.getMessage());
         } catch (Failure | KafkaException e) {

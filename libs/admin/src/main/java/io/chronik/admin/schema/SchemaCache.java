@@ -44,7 +44,7 @@ public final class SchemaCache {
 
     record KeyUse(boolean isKeySchema, SchemaLookup answer, long expiresMs) {}
 
-    record Subject(String topic, RecordPart part, LaterVersions.Basis basis) {}
+    record Subject(String topic, RecordPart part, LaterVersions.Basis basis, List<SchemaLookup> lookups) {}
 
     record Renames(FieldRenames renames, long expiresMs) {}
 

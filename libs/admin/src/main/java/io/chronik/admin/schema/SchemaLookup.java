@@ -2,13 +2,17 @@ package io.chronik.admin.schema;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.base.BoundedCache;
+import io.chronik.base.Cap;
 import io.chronik.base.Digests;
+import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.wire.SchemaId;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.IntStream;
 
 /// What a decoded key or value relied on: a question to the registry about a schema id, and a digest of the answer.
 /// The answer covers the topic's binding, aliases and deleted versions, and it can be that there is no such schema.
@@ -22,6 +26,9 @@ public record SchemaLookup(Kind kind, RecordPart part, String id, List<Integer> 
 
     /// The answer if the registry rejects the request.
     static final String REJECTED = "rejected";
+
+    private static final BoundedCache<SchemaSource, String> DIGESTS =
+            new BoundedCache<>(Cap.of("schemas.digests.chars", 4 << 20, 1));
 
     public enum Kind {
         /// Which schema has the id?
@@ -85,11 +92,23 @@ public record SchemaLookup(Kind kind, RecordPart part, String id, List<Integer> 
         return new SchemaLookup(kind, part, id, messagePath, "");
     }
 
+    /// An import keeps a schema's text as it was sent, so the digest is of the canonical one.
     static String digest(SchemaSource source) {
-        List<String> dependencies = source.dependencies().stream()
-                .map(dependency -> digest(List.of(dependency.name(), dependency.text())))
+        String known = DIGESTS.get(source);
+        if (known != null) return known;
+        List<SchemaSource.Dependency> all = source.dependencies();
+        List<String> dependencies = IntStream.range(0, all.size())
+                .mapToObj(i -> digest(List.of(
+                        all.get(i).name(),
+                        canonical(new SchemaSource(source.type(), all.get(i).text(), all.subList(0, i))))))
                 .toList();
-        return digest(List.of(source.type().name(), source.text(), digest(dependencies)));
+        String digest = digest(List.of(source.type().name(), canonical(source), digest(dependencies)));
+        DIGESTS.put(source, digest, ParsedSchemas.chars(source));
+        return digest;
+    }
+
+    private static String canonical(SchemaSource source) {
+        return ParsedSchemas.ifValid(source).map(ParsedSchema::canonicalText).orElse(source.text());
     }
 
     static String digest(List<String> texts) {

@@ -84,7 +84,7 @@ final class IndexSchemas {
             isOutdated |= !decoder.areCurrent(spec.topic(), all);
             List<String> named = namedFields().configured();
             if (named.isEmpty()) return;
-            latestRenames = NamedFields.renames(named, decoder.renames(spec.topic(), subjects));
+            latestRenames = NamedFields.renames(named, decoder.renames(spec.topic(), subjects, all));
             isOutdated |= !latestRenames.equals(renames);
         } catch (Failure | KafkaException _) {
             // The next check may succeed.
