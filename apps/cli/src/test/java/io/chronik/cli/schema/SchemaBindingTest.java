@@ -130,6 +130,24 @@ class SchemaBindingTest {
     }
 
     @Test
+    void aValidatingTopicUnderAnotherNameTakesTheLaterVersionsOfItsSubject() throws IOException {
+        // Given
+        register("orders-value", ID, AMOUNT);
+        node.run("topic create orders -p 1" + VALIDATED).ok();
+        produce("orders --schema", "{'id':1,'amount':100}");
+        node.run("backup now").ok();
+        register("orders-value", ID, TOTAL);
+
+        // When
+        node.run("topic restore orders --backup --as restored").ok();
+
+        // Then
+        eventually(() -> produce("restored --subject orders-value", "{'id':2,'total':5}"));
+        assertThat(typed("restored")).isEqualTo(RENAMED);
+        produce("restored --subject restored-value", "{'id':3,'amount':1}");
+    }
+
+    @Test
     void aRenameInTheSubjectOfTheNewNameReachesTheOldRecords() throws IOException {
         // Given
         node.run("topic create orders -p 1").ok();

@@ -75,17 +75,16 @@ public final class SchemaPlanner {
                         as(each.version, Subjects.contextOf(each.version.subject()) + topic.name() + "-" + each.suffix))
                 .toList();
         renamed.forEach(this::requireUnambiguous);
-        boolean validates = SchemaValidationConfig.isEnabled(topic.configs());
         TopicPlan unbased = topic.without(SchemaBinding.BASE_NAME);
         boolean hasShared = shared.stream().allMatch(version -> isRegistered(version, false));
-        if (hasShared && own.stream().allMatch(each -> isRegistered(each.version, true))) {
-            if (base.equals(topic.name())) return new Plan(unbased, onlyIds);
-            // A serializer for a validated topic may expect its schemas under the new name.
-            if (allowsBaseName && !validates)
-                return new Plan(topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()), onlyIds);
-        }
+        boolean hasAll = hasShared && own.stream().allMatch(each -> isRegistered(each.version, true));
+        if (hasAll && base.equals(topic.name())) return new Plan(unbased, onlyIds);
+        boolean keepsBase = hasAll && allowsBaseName;
+        TopicPlan based = keepsBase ? topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()) : unbased;
+        // A serializer for a validated topic may expect its schemas under the new name too.
+        if (keepsBase && !SchemaValidationConfig.isEnabled(topic.configs())) return new Plan(based, onlyIds);
         if (hasShared && renamed.stream().allMatch(version -> isRegistered(version, true)))
-            return new Plan(inContext(unbased, context, List.of()), onlyIds);
+            return new Plan(inContext(based, context, List.of()), onlyIds);
 
         List<SchemaVersion> named =
                 Stream.concat(renamed.stream(), shared.stream()).toList();
@@ -93,7 +92,7 @@ public final class SchemaPlanner {
         ImportPlan inPlace = imports(wanted);
         if (inPlace.conflicts().isEmpty()) {
             String note = "Its schemas are registered with their ids under " + subjects(named) + ".";
-            return new Plan(inContext(unbased, context, List.of(note)), inPlace);
+            return new Plan(inContext(based, context, List.of(note)), inPlace);
         }
 
         String apart = ".restored-" + topic.id();
