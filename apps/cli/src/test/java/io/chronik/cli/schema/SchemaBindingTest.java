@@ -8,6 +8,7 @@ import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.base.SchemaBinding;
 import io.chronik.cli.SecuredNode;
+import io.chronik.harness.Deadline;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.wire.SchemaId;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -248,6 +250,24 @@ class SchemaBindingTest {
         // Then
         assertThat(sum("orders")).contains("[[31]]");
         eventually(() -> assertThat(sum("orders")).contains("[[31]]", "\"parquetRecords\":1"));
+    }
+
+    @Test
+    void aParquetCopyIsWrittenAgainWhenASchemaArrivesInAnotherSubject() throws IOException {
+        // Given
+        register("orders-value", TOTAL);
+        node.run("topic create orders -p 1 -c chronik.sql.parquet.enable=true").ok();
+        try (var producer = node.cluster.producer(Map.of())) {
+            for (String value : List.of("\0\0\0\0\1\2", "\0\0\0\0\2\4"))
+                assertThat(producer.send(new ProducerRecord<>("orders", value))).succeedsWithin(Deadline.get());
+        }
+        eventually(() -> assertThat(sum("orders")).contains("[[1]]", "\"parquetRecords\":2"));
+
+        // When
+        register("unrelated", "{'name':'total','type':'long'}");
+
+        // Then
+        eventually(() -> assertThat(sum("orders")).contains("[[3]]", "\"parquetRecords\":2"));
     }
 
     @Test

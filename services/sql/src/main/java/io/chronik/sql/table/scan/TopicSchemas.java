@@ -34,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
@@ -201,7 +202,20 @@ public final class TopicSchemas {
     Optional<String> subjectsDigest() {
         if (lookups().isEmpty()) return Optional.empty();
         List<String> others = bases().stream().map(LaterVersions.Basis::subject).toList();
-        return ask(() -> laterVersions.digest(others)).or(() -> Optional.of(""));
+        return ask(() -> laterVersions.digest(others) + strayDigests()).or(() -> Optional.of(""));
+    }
+
+    /// Those of the schemas that records have used, and that none of the topic's subjects has.
+    private String strayDigests() {
+        return readers.entrySet().stream()
+                .filter(each -> each.getValue().subject().isEmpty())
+                .map(each -> each.getKey().id())
+                .distinct()
+                .filter(id ->
+                        subjects.usage(RecordPart.VALUE, id, Optional.empty()).isEmpty())
+                .flatMap(id -> digestOf(id).stream())
+                .sorted()
+                .collect(Collectors.joining());
     }
 
     /// The digest of the schema of values that has this id. Empty if it cannot be used.
