@@ -56,6 +56,18 @@ class LaterVersionsTest {
     }
 
     @Test
+    void aNameFollowsTheRenameOfEachEventType() {
+        for (String name : List.of("paid", "refunded")) {
+            register("t-" + name, SchemaType.AVRO, avro("amount", "none"));
+            register("t-" + name, SchemaType.AVRO, avro(name, "amount"));
+        }
+
+        assertThat(decoder.renames("t", List.of("t-paid", "t-refunded"), List.of())
+                        .allPresent("amount"))
+                .containsExactly("paid", "refunded");
+    }
+
+    @Test
     void whiteSpaceMakesNoOtherSchema() {
         String inner = avro("n", "m").replace('\'', '"');
         String outer = "{'type':'array','items':'R'}".replace('\'', '"');
@@ -79,6 +91,10 @@ class LaterVersionsTest {
     }
 
     private void register(SchemaType type, String text) {
-        var _ = registry.register("t-value", SchemaDefinition.of(type, text.replace('\'', '"'), List.of()), false);
+        register("t-value", type, text);
+    }
+
+    private void register(String subject, SchemaType type, String text) {
+        var _ = registry.register(subject, SchemaDefinition.of(type, text.replace('\'', '"'), List.of()), false);
     }
 }

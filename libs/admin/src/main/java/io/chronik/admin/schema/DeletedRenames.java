@@ -24,7 +24,7 @@ record DeletedRenames(ParsedSchema schema, List<ParsedSchema> between) {
             Set<List<String>> renamed = renamedBy(deleted);
             Set<List<String>> claimed = renamedBy(next);
             var names = new FieldRenames(List.of(new FieldRenames.Version(
-                    Set.of(), next.typedReader(List.of(), List.of()).dataType(), Map.of())));
+                    "", Set.of(), next.typedReader(List.of(), List.of()).dataType(), Map.of())));
             for (List<String> path : renamed) {
                 for (int length = 1; length <= path.size(); length++)
                     if (claimed.contains(path.subList(0, length))) return false;

@@ -3,10 +3,12 @@ package io.chronik.admin.schema;
 import io.chronik.schemas.DataType;
 import io.chronik.schemas.FormChange;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// The present names of the fields that the versions of a topic's schemas have had. Settings and flags that name a
@@ -16,10 +18,11 @@ import java.util.stream.Stream;
 public record FieldRenames(List<Version> versions) {
     public static final FieldRenames NONE = new FieldRenames(List.of());
 
+    /// @param event the subject and the Protobuf message, each of which renames fields by itself
     /// @param ids its id and its GUID
     /// @param type with the version's own names
     /// @param renames see [FormChange#renames]
-    public record Version(Set<String> ids, DataType type, Map<List<String>, String> renames) {}
+    public record Version(String event, Set<String> ids, DataType type, Map<List<String>, String> renames) {}
 
     /// Whether a schema is known, so that a path without a [#find] result names no field of it.
     public boolean hasSchemas() {
@@ -28,10 +31,24 @@ public record FieldRenames(List<Version> versions) {
 
     /// The present form of a path with dots, or the path itself if it names no renamed field.
     public String present(String path) {
+        return findDotted(path).orElse(path);
+    }
+
+    /// The same in each type of event that has had the path. Empty if none has.
+    public List<String> allPresent(String path) {
+        return versions.stream()
+                .collect(Collectors.groupingBy(Version::event, LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .flatMap(ofEvent -> new FieldRenames(ofEvent).findDotted(path).stream())
+                .distinct()
+                .toList();
+    }
+
+    private Optional<String> findDotted(String path) {
         return find(List.of(path))
                 .or(() -> find(List.of(path.split("\\.", -1))))
-                .map(names -> String.join(".", names))
-                .orElse(path);
+                .map(names -> String.join(".", names));
     }
 
     /// The present path of the field that the latest version with this path means. Empty if no version has it.

@@ -154,7 +154,7 @@ public final class LaterVersions {
                         .flatMap(name -> schema.messagePath(name).stream())
                         .toList();
                 for (List<Integer> path : paths.isEmpty() ? List.of(List.<Integer>of()) : paths)
-                    renames(version, schema, path, later).ifPresent(versions::add);
+                    renames(subject, version, schema, path, later).ifPresent(versions::add);
             }
         }
         return new FieldRenames(versions);
@@ -187,10 +187,12 @@ public final class LaterVersions {
     }
 
     private static Optional<FieldRenames.Version> renames(
-            Parsed version, ParsedSchema schema, List<Integer> path, List<ParsedSchema> later) {
+            String subject, Parsed version, ParsedSchema schema, List<Integer> path, List<ParsedSchema> later) {
         try {
             TypedReader alone = schema.typedReader(path, List.of());
             return Optional.of(new FieldRenames.Version(
+                    subject + " "
+                            + (path.isEmpty() ? "" : schema.recordName(path).orElse("")),
                     version.ids(),
                     alone.dataType(),
                     schema.typedReader(path, later).changeSince(alone).renames()));

@@ -21,14 +21,14 @@ final class IndexSchemas {
     private final IndexSpec spec;
     private final SchemaLookups lookups;
     private final SortedSet<String> subjects;
-    private final Map<String, String> renames;
-    private Map<String, String> latestRenames;
+    private final Map<String, List<String>> renames;
+    private Map<String, List<String>> latestRenames;
     private int checkedSubjects = -1;
     private boolean isOutdated;
 
     /// @param subjects those in which the records' schemas were found
     /// @param renames the present paths of the fields that the settings name by an earlier one
-    record Stored(List<SchemaLookup> lookups, List<String> subjects, Map<String, String> renames) {
+    record Stored(List<SchemaLookup> lookups, List<String> subjects, Map<String, List<String>> renames) {
         static final Stored NONE = new Stored(List.of(), List.of(), Map.of());
     }
 

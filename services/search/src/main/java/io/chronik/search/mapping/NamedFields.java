@@ -12,18 +12,21 @@ import java.util.stream.Stream;
 /// The fields that the settings of an index name. A setting follows a field that a schema renames, and still applies to
 /// records without a schema that use the earlier name.
 ///
-/// @param renames by its path in the settings, the present path of each field that has another
-public record NamedFields(IndexSpec spec, Map<String, String> renames) {
+/// @param renames by its path in the settings, the present paths of each field that has others. Each type of event
+///     can give it one.
+public record NamedFields(IndexSpec spec, Map<String, List<String>> renames) {
     static final String KEYWORD_SUFFIX = ".keyword";
 
     /// @param configured as [#configured] returns them
-    public static Map<String, String> renames(List<String> configured, FieldRenames schemas) {
-        Map<String, String> renames = new TreeMap<>();
+    public static Map<String, List<String>> renames(List<String> configured, FieldRenames schemas) {
+        Map<String, List<String>> renames = new TreeMap<>();
         for (String path : configured) {
-            String present = schemas.present(path);
-            if (present.equals(path) && path.endsWith(KEYWORD_SUFFIX))
-                present = schemas.present(path.substring(0, path.length() - KEYWORD_SUFFIX.length())) + KEYWORD_SUFFIX;
-            if (!present.equals(path)) renames.put(path, present);
+            List<String> present = schemas.allPresent(path);
+            if (present.isEmpty() && path.endsWith(KEYWORD_SUFFIX))
+                present = schemas.allPresent(path.substring(0, path.length() - KEYWORD_SUFFIX.length())).stream()
+                        .map(name -> name + KEYWORD_SUFFIX)
+                        .toList();
+            if (!present.stream().allMatch(path::equals)) renames.put(path, present);
         }
         return renames;
     }
@@ -42,7 +45,7 @@ public record NamedFields(IndexSpec spec, Map<String, String> renames) {
     }
 
     public String present(String path) {
-        return renames.getOrDefault(path, path);
+        return renames.getOrDefault(path, List.of(path)).getFirst();
     }
 
     /// `chronik.search.fields` with the present paths.
@@ -64,9 +67,9 @@ public record NamedFields(IndexSpec spec, Map<String, String> renames) {
         return spec.vectors().map(given -> new VectorField(present(given.field()), dimensions, given.similarity()));
     }
 
-    private List<String> withPresent(List<String> paths) {
+    List<String> withPresent(List<String> paths) {
         return paths.stream()
-                .flatMap(path -> Stream.of(path, present(path)))
+                .flatMap(path -> Stream.concat(Stream.of(path), renames.getOrDefault(path, List.of()).stream()))
                 .distinct()
                 .toList();
     }

@@ -82,7 +82,7 @@ public final class RecordMapper {
 
     private boolean has(RecordValues values, String configured) {
         if (values.vector() != null && vectorPaths.contains(configured)) return true;
-        List<String> paths = List.of(configured, named.present(configured));
+        List<String> paths = named.withPresent(List.of(configured));
         return values.values().stream().anyMatch(value -> isSelected(paths, value.path()));
     }
 

@@ -82,10 +82,12 @@ class RecordMapperTest {
     void plainJsonHasItsVectorUnderEitherNameOfARenamedField() {
         var vectors = new IndexSpec.Vectors("old", List.of(), Optional.empty(), "cosine");
         var spec = new IndexSpec("t", Uuid.ONE_UUID, false, "standard", List.of(), Optional.of(vectors));
-        mapper = new RecordMapper(new NamedFields(spec, Map.of("old", "new")), Mapping.EMPTY, List.of());
+        mapper = new RecordMapper(
+                new NamedFields(spec, Map.of("old", List.of("new", "other"))), Mapping.EMPTY, List.of());
 
         assertThat(map("{\"new\":[1,2]}").vector()).containsExactly(1, 2);
         assertThat(map("{\"old\":[3,4]}").vector()).containsExactly(3, 4);
+        assertThat(map("{\"other\":[5,6]}").vector()).containsExactly(5, 6);
     }
 
     @Test
