@@ -67,7 +67,10 @@ public final class GroupsFeature implements Feature {
             public CompletableFuture<List<TopicUser>> usersOf(Set<String> topics) {
                 return groups.ifBuilt().isEmpty()
                         ? CostSource.super.usersOf(topics)
-                        : groups.get().groups().statuses().thenApply(all -> GroupUsers.of(topics, all));
+                        : groups.get()
+                                .groups()
+                                .statuses(cluster.metadata().image())
+                                .thenApply(all -> GroupUsers.of(topics, all));
             }
         });
         Lazy<ApiHandler> shares =

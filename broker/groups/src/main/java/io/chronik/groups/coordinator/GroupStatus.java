@@ -15,6 +15,6 @@ public record GroupStatus(String groupId, String type, String state, Set<String>
         return memberIds.size();
     }
 
-    /// The next offset that the group will consume, as it last committed.
+    /// The next offset that the group will consume: the committed one, unless an unclean election has left that ahead.
     public record Offset(TopicPartition partition, long committedOffset) {}
 }

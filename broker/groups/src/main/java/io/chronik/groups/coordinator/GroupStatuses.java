@@ -1,6 +1,8 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.metadata.ClusterImage;
 import io.chronik.partitions.coordinator.Results;
+import io.chronik.server.recovery.OffsetRewinds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -15,12 +17,13 @@ import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
 import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponseGroup;
+import org.apache.kafka.common.message.OffsetFetchResponseData.OffsetFetchResponsePartitions;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Builds each [GroupStatus] from ordinary list, describe and offset requests. It keeps no state, so it costs
 /// nothing between calls. Share groups have no committed offsets, and are left out.
-record GroupStatuses(Groups groups) {
+record GroupStatuses(Groups groups, ClusterImage image) {
     CompletableFuture<List<GroupStatus>> all() {
         return groups.listGroups(InternalContext.of(ApiKeys.LIST_GROUPS), new ListGroupsRequestData())
                 .thenCompose(listed -> {
@@ -91,19 +94,32 @@ record GroupStatuses(Groups groups) {
         OffsetFetchRequestGroup everything =
                 new OffsetFetchRequestGroup().setGroupId(groupId).setTopics(null);
         return groups.fetchOffsets(InternalContext.of(ApiKeys.OFFSET_FETCH), everything, false)
-                .thenApply(GroupStatuses::offsetsOf);
+                .thenApply(this::offsetsOf);
     }
 
-    private static List<GroupStatus.Offset> offsetsOf(OffsetFetchResponseGroup group) {
+    private List<GroupStatus.Offset> offsetsOf(OffsetFetchResponseGroup group) {
         List<GroupStatus.Offset> offsets = new ArrayList<>();
         group.topics()
                 .forEach(topic -> topic.partitions().forEach(partition -> {
                     if (partition.errorCode() == Errors.NONE.code()) {
                         offsets.add(new GroupStatus.Offset(
                                 new TopicPartition(topic.name(), partition.partitionIndex()),
-                                partition.committedOffset()));
+                                positionOf(topic.name(), partition)));
                     }
                 }));
         return offsets;
+    }
+
+    /// The coordinator has already moved back the commits without an epoch.
+    private long positionOf(String topic, OffsetFetchResponsePartitions commit) {
+        return image.topic(topic)
+                .filter(_ -> commit.committedLeaderEpoch() >= 0)
+                .map(known -> OffsetRewinds.validOffsetInEpoch(
+                        image,
+                        known.id(),
+                        commit.partitionIndex(),
+                        commit.committedOffset(),
+                        commit.committedLeaderEpoch()))
+                .orElse(commit.committedOffset());
     }
 }

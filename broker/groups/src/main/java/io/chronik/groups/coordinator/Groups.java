@@ -273,8 +273,10 @@ public final class Groups {
 
     /// What monitoring wants to know about every group here; worked out when asked, from committed state. Empty
     /// before `__consumer_offsets` exists; fails while a partition of it loads.
-    public CompletableFuture<List<GroupStatus>> statuses() {
-        return coordinator.started() ? new GroupStatuses(this).all() : CompletableFuture.completedFuture(List.of());
+    public CompletableFuture<List<GroupStatus>> statuses(ClusterImage image) {
+        return coordinator.started()
+                ? new GroupStatuses(this, image).all()
+                : CompletableFuture.completedFuture(List.of());
     }
 
     private <T> CompletableFuture<T> call(Function<GroupCoordinator, CompletableFuture<T>> request) {

@@ -5,6 +5,7 @@ import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.SeriesLimit;
 import io.chronik.groups.coordinator.GroupStatus;
 import io.chronik.groups.coordinator.Groups;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.history.Sampler;
 import java.util.ArrayList;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -26,6 +28,7 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
     private static final int GROUPS_PER_INTERVAL = 500;
 
     private final Groups groups;
+    private final Supplier<ClusterImage> images;
     private final GroupTimelines timelines;
     private final PartitionEnds partitions;
     private long interval;
@@ -34,6 +37,7 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
 
     public GroupMonitor(ClusterContext cluster, Groups groups, GroupTimelines timelines) {
         this.groups = groups;
+        this.images = cluster.metadata()::image;
         this.timelines = timelines;
         this.partitions = new PartitionEnds(cluster);
     }
@@ -109,7 +113,7 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
 
     /// Empty while the coordinator is loading, and after it has closed.
     private Optional<List<GroupStatus>> statuses() {
-        return groups.statuses()
+        return groups.statuses(images.get())
                 .thenApply(Optional::of)
                 .orTimeout(COORDINATOR_TIMEOUT_S, TimeUnit.SECONDS)
                 .exceptionally(_ -> Optional.empty())

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.metadata.ClusterImage;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -244,6 +245,6 @@ class ClassicGroupsTest {
     }
 
     private GroupStatus status() {
-        return await(node.groups.statuses()).getFirst();
+        return await(node.groups.statuses(ClusterImage.EMPTY)).getFirst();
     }
 }

@@ -219,7 +219,7 @@ class ConsumerGroupsTest {
         // Then
         member.beat();
         assertThat(member.error).isEqualTo(Errors.NONE);
-        assertThat(await(node.groups.statuses()).getFirst()).satisfies(status -> {
+        assertThat(await(node.groups.statuses(ClusterImage.EMPTY)).getFirst()).satisfies(status -> {
             assertThat(status.type()).isEqualTo("consumer");
             assertThat(status.state()).isEqualTo("Stable");
             assertThat(status.memberCount()).isEqualTo(1);

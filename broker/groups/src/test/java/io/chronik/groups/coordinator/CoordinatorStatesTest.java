@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.metadata.ClusterImage;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -37,7 +38,7 @@ class CoordinatorStatesTest {
             // Then
             assertThat(node.coordinator.started()).isFalse();
             assertThatThrownBy(() -> await(commit)).hasCauseInstanceOf(CoordinatorNotAvailableException.class);
-            assertThat(await(node.groups.statuses())).isEmpty();
+            assertThat(await(node.groups.statuses(ClusterImage.EMPTY))).isEmpty();
         }
     }
 

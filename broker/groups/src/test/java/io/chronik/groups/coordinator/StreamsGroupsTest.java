@@ -13,6 +13,7 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.InMemoryCoordinatorLog;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import java.time.Duration;
 import java.util.Collections;
@@ -218,7 +219,7 @@ class StreamsGroupsTest {
         // Then
         assertThat(joined.activeTasks()).hasSize(1);
         assertThat(node.committed("app", "in")).isEqualTo(42);
-        assertThat(await(node.groups.statuses()))
+        assertThat(await(node.groups.statuses(ClusterImage.EMPTY)))
                 .containsExactly(new GroupStatus(
                         "app",
                         "streams",
@@ -248,7 +249,7 @@ class StreamsGroupsTest {
         Awaitility.await()
                 .pollInterval(Duration.ofMillis(2))
                 .ignoreExceptions()
-                .until(() -> await(node.groups.statuses()) != null);
+                .until(() -> await(node.groups.statuses(ClusterImage.EMPTY)) != null);
     }
 
     private StreamsGroupHeartbeatResponseData send(StreamsGroupHeartbeatRequestData request) {

@@ -3,6 +3,8 @@ package io.chronik.links.survey;
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 import static java.util.stream.Collectors.groupingBy;
 
+import io.chronik.admin.group.EpochEnds;
+import io.chronik.admin.group.EpochEnds.Epoch;
 import io.chronik.links.source.SourceClient;
 import io.chronik.links.source.SourceFailure;
 import java.util.ArrayList;
@@ -15,19 +17,13 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderPartition;
-import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopic;
-import org.apache.kafka.common.message.OffsetForLeaderEpochRequestData.OffsetForLeaderTopicCollection;
-import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.MetadataResponse;
-import org.apache.kafka.common.requests.OffsetsForLeaderEpochRequest;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
-/// Finds where a consumer would go on at the source. After an unclean election, a commit can be beyond the end of its
-/// leader epoch, and its consumer then moves back. A copy has no epoch, so the link must do that for it.
+/// Finds where a consumer would go on at the source, by its [EpochEnds]. A copy has no epoch, so the link must do that.
 final class SourceEpochs implements AutoCloseable {
     /// The end of an epoch changes only with the leader's epoch.
-    private record Question(Uuid topicId, TopicPartition partition, int epoch, Node leader, int currentEpoch) {}
+    private record Question(Uuid topicId, Epoch epoch, Node leader) {}
 
     private record Commit(String group, TopicPartition partition, OffsetAndMetadata offset) {}
 
@@ -57,8 +53,7 @@ final class SourceEpochs implements AutoCloseable {
         ends.keySet().retainAll(wanted);
         wanted.stream()
                 .filter(question -> !ends.containsKey(question) && !question.leader.isEmpty())
-                .collect(groupingBy(question -> Map.entry(question.leader, question.epoch)))
-                .values()
+                .collect(groupingBy(Question::leader))
                 .forEach(this::ask);
         for (Commit commit : commits) {
             Question question = questions.get(commit);
@@ -92,36 +87,22 @@ final class SourceEpochs implements AutoCloseable {
                     int epoch = commit.offset.leaderEpoch().orElseThrow();
                     if (epoch < currentEpoch)
                         questions.put(
-                                commit, new Question(topic.topicId(), commit.partition, epoch, leader, currentEpoch));
+                                commit,
+                                new Question(
+                                        topic.topicId(), new Epoch(commit.partition, epoch, currentEpoch), leader));
                 }
             }
         }
         return questions;
     }
 
-    /// All `questions` have the same leader and epoch.
-    private void ask(List<Question> questions) {
-        var topics = new OffsetForLeaderTopicCollection();
-        Map<TopicPartition, Question> byPartition = new HashMap<>();
+    private void ask(Node leader, List<Question> questions) {
+        Map<Epoch, Long> found =
+                EpochEnds.of(questions.stream().map(Question::epoch).toList(), request ->
+                        (OffsetsForLeaderEpochResponse) client.call(leader, request, TIMEOUT_MS));
         for (Question question : questions) {
-            String name = question.partition.topic();
-            if (topics.find(name) == null) topics.add(new OffsetForLeaderTopic().setTopic(name));
-            topics.find(name)
-                    .partitions()
-                    .add(new OffsetForLeaderPartition()
-                            .setPartition(question.partition.partition())
-                            .setLeaderEpoch(question.epoch)
-                            .setCurrentLeaderEpoch(question.currentEpoch));
-            byPartition.put(question.partition, question);
-        }
-        var response = (OffsetsForLeaderEpochResponse) client.call(
-                questions.getFirst().leader, OffsetsForLeaderEpochRequest.Builder.forConsumer(topics), TIMEOUT_MS);
-        for (var topic : response.data().topics()) {
-            for (var answer : topic.partitions()) {
-                Question question = byPartition.get(new TopicPartition(topic.topic(), answer.partition()));
-                if (question != null && answer.errorCode() == Errors.NONE.code())
-                    ends.put(question, answer.endOffset() < 0 ? Long.MAX_VALUE : answer.endOffset());
-            }
+            Long end = found.get(question.epoch);
+            if (end != null) ends.put(question, end);
         }
     }
 

@@ -10,6 +10,7 @@ import io.chronik.metadata.recovery.Loss;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -33,10 +34,20 @@ public final class OffsetRewinds {
 
     /// Where a consumer that has committed `offset` at `timeMs` must go on, so that it skips no record.
     public static long validOffset(ClusterImage image, Uuid topicId, int partition, long offset, long timeMs) {
+        return validOffset(image, topicId, partition, offset, log -> log.positionAtTime(offset, timeMs));
+    }
+
+    /// Where a consumer that has committed `offset` with a leader epoch will go on.
+    public static long validOffsetInEpoch(ClusterImage image, Uuid topicId, int partition, long offset, int epoch) {
+        return validOffset(image, topicId, partition, offset, log -> log.positionInEpoch(offset, epoch));
+    }
+
+    private static long validOffset(
+            ClusterImage image, Uuid topicId, int partition, long offset, Function<LogFacts, LogPosition> position) {
         List<Loss> losses = image.recovery().losses().of(topicId, partition);
         if (losses.isEmpty()) return offset;
         LogFacts log = LogFacts.ofLosses(topicId, partition, losses);
-        return switch (Fate.of(log.positionAtTime(offset, timeMs), log)) {
+        return switch (Fate.of(position.apply(log), log)) {
             // As in Kafka, the consumer deals with removed records.
             case Fate.Continues _, Fate.Removed _ -> offset;
             case Fate.Diverged(LogPosition at) -> at.offset();

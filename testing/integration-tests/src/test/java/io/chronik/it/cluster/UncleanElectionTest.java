@@ -8,8 +8,10 @@ import io.chronik.it.node.Clients;
 import io.chronik.it.node.Pages;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
@@ -31,6 +33,9 @@ class UncleanElectionTest extends ClusterTestBase {
         ClusterProcess.await("one replica in sync")
                 .until(() -> cluster.inSync(topic, 0).size() == 1);
         new Produced(topic, 1).add(cluster, 50);
+        Clients.get(cluster.admin()
+                .alterConsumerGroupOffsets("ahead", Map.of(partition, new OffsetAndMetadata(150, Optional.of(0), "")))
+                .all());
         cluster.node(leader).kill();
         cluster.start(List.of(other));
         // The new controller may unfence the one before it fences the other.
@@ -66,6 +71,16 @@ class UncleanElectionTest extends ClusterTestBase {
                 .containsPattern("\nchronik_cluster_loss_timestamp_seconds [1-9]");
         cluster.start();
         cluster.awaitInSync(topic);
+        new Produced(topic, 1).add(cluster, 60);
+        ClusterProcess.await("the lag of a commit that is ahead").untilAsserted(() -> {
+            assertThat(Pages.get(cluster.node(other).httpAddress(), "/v1/groups/ahead")
+                            .body())
+                    .contains("\"totalLag\":60");
+            assertThat(cluster.ids())
+                    .map(id -> Pages.get(cluster.node(id).httpAddress(), "/metrics")
+                            .body())
+                    .anySatisfy(page -> assertThat(page).containsPattern("kafka_consumergroup_lag\\{.*ahead.*} 60\\b"));
+        });
         cluster.ids().forEach(id -> cluster.node(id).terminate());
         ReplicaFiles.assertIdentical(cluster, topic, 0, List.of(leader, other));
         assertThat(cluster.node(leader).logLines())
