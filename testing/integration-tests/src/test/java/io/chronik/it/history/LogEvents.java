@@ -70,8 +70,8 @@ final class LogEvents {
                 () -> compact(row, true));
     }
 
-    /// Overwrites one key and deletes another. Once all replicas that run have compacted, the cleaner rests, so that
-    /// the log stays as it is scanned.
+    /// Overwrites one key and deletes another. Once all replicas that run have compacted, the cleaner rests, so
+    /// that the log stays as it is scanned.
     private static void compact(Row row, boolean expiresTombstone) {
         List<Entry> live = Entry.latest(row.entries());
         Entry overwritten = live.get(0);

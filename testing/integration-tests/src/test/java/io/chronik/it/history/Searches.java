@@ -143,8 +143,8 @@ final class Searches {
                 || (row.schemas().lacksOne() && warnings(reply).isEmpty());
     }
 
-    /// A busy node says that an index without a lag is behind. Its hits must become right all the same, and the first
-    /// page of a scroll must be complete.
+    /// A busy node says that an index without a lag is behind. Its hits must become right all the same, and the
+    /// first page of a scroll must be complete.
     private boolean isUnconfirmed(RegistryHttp.Reply reply) {
         List<String> warnings = warnings(reply);
         return !warnings.isEmpty() && warnings.stream().allMatch(text -> text.contains("is behind the log, so"));

@@ -18,9 +18,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/// Takes sets of rows through their events, one set after the other on the same site. The rows of a set take each step
-/// at the same time, and share one outage for each event of their sequences. A row that fails takes no further event,
-/// and the next set gets a new site.
+/// Takes sets of rows through their events, one set after the other on the same site. The rows of a set take each
+/// step at the same time, and share one outage for each event of their sequences. A row that fails takes no further
+/// event, and the next set gets a new site.
 final class Trial implements AutoCloseable {
     private final Table table;
     private final Set<Row> failed = ConcurrentHashMap.newKeySet();
