@@ -36,6 +36,7 @@ public final class TransactionsFeature implements Feature {
     @Override
     public void install(ClusterContext cluster) {
         register(cluster.apis(), cluster.coordinators(), new Lazy<>(() -> build(cluster)));
+        cluster.replicas().addLeadershipListener(new LostMarkers(cluster));
     }
 
     /// The simulator calls this with a coordinator that runs on its lanes.

@@ -129,6 +129,30 @@ class TableRestoreTest {
         assertThat(t.version().state().progress().missedOffsets()).isOne();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLatestTableGetsBackTheRowsThatLostRecordsHadReplacedOrDeleted(boolean isRestore) {
+        // Given
+        t.settings.put("chronik.iceberg.mode", "latest");
+        produce(1, 2);
+        t.topics.append("t", 0, 1_000, "k1", null);
+        t.topics.append("t", 0, 1_000, "k2", "{\"n\":666}");
+        t.round();
+
+        // When
+        if (isRestore) restore("first", "second", 1, 2);
+        else {
+            t.topics.create("t", 2);
+            t.epochs = List.of(new EpochStart(0, 0), new EpochStart(1, 2));
+            produce(1, 2);
+            resume(2, Map.of());
+        }
+        commit(3);
+
+        // Then
+        assertRows(1, 2, 3);
+    }
+
     @Test
     void aTruncatedOrRecreatedTopicIsResumed() {
         commit(1, 2);

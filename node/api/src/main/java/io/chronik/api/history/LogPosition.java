@@ -38,8 +38,13 @@ public record LogPosition(Uuid topicId, int partition, long offset, int leaderEp
             if (start.epoch() <= leaderEpoch) shared = start;
             else end = Math.min(end, firstNewOffset(start, leaderEpoch, log));
         }
+        // The epochs below the log start offset are gone, so only the record of an election there is left.
+        if (shared == null)
+            return log.electionsAfter(leaderEpoch).stream()
+                    .mapToLong(Loss::toOffset)
+                    .reduce(end, Math::min);
         // Without an unclean election, an epoch is missing only because an older release has compacted its start away.
-        if (shared == null || shared.epoch() == leaderEpoch || log.uncleanEpoch() <= leaderEpoch) return end;
+        if (shared.epoch() == leaderEpoch || log.uncleanEpoch() <= leaderEpoch) return end;
         return Math.min(end, committedEnd(log, shared.epoch(), leaderEpoch));
     }
 

@@ -85,6 +85,14 @@ class FateTest {
     }
 
     @Test
+    void anElectionBelowTheLogStartIsFound() {
+        log.epochs.clear();
+        log.elect(2, 40).lose(Loss.Cause.UNCLEAN_ELECTION, 10, 10).start = 40;
+
+        assertThat(fateOf(30, 0)).isEqualTo(diverged(10, -1));
+    }
+
+    @Test
     void factsThatAreOlderThanThePositionShowNoLoss() {
         assertThat(List.of(fateOf(150, 0), fateOf(150, 1))).containsOnly(CONTINUES);
     }

@@ -43,7 +43,7 @@ record AppendWriter(
 
     Result run() {
         Progress stored =
-                node.allowsFormat2() ? state.progress().in(node.originOf(topic.id()), logs.values()) : state.progress();
+                node.allowsFormat2() ? state.progressIn(node.originOf(topic.id()), logs.values()) : state.progress();
         Progress noted = stored.lineage().isPresent() ? stored.noting(logs.values()) : stored;
         if (!noted.equals(stored)) return emptyResult(noted, known());
         Progress start = stored.following(

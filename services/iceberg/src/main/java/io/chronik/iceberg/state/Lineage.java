@@ -113,11 +113,14 @@ public record Lineage(
                 || position.originEpoch() < 0
                 || position.originOffset() < end
                 || end == 0) return false;
-        LeaderLog log = leaders.stream()
+        return !position.isOneRestoreBefore(logOf(partition, leaders), end);
+    }
+
+    static LeaderLog logOf(int partition, Collection<LeaderLog> leaders) {
+        return leaders.stream()
                 .filter(each -> each.partition() == partition)
                 .findFirst()
                 .orElseThrow(() -> new Failure("the leader of partition " + partition + " does not respond"));
-        return !position.isOneRestoreBefore(log, end);
     }
 
     /// By cluster id, including the log that the table is leaving.

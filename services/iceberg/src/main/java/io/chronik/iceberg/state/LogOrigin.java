@@ -1,6 +1,7 @@
 package io.chronik.iceberg.state;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.RestoresImage;
 import io.chronik.metadata.tier.TopicOrigin;
@@ -15,14 +16,14 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
     /// @param timeMs identifies it
     /// @param pointMs when the backup was taken
     /// @param sourceClusterId of the backup
-    /// @param isOfOneTopic false if the whole cluster was restored or recovered
+    /// @param isOfSameName whether only this topic was restored, from one of its name
     /// @param endOffsets by partition. The records from there on are new.
     /// @param completeMs by partition. It has all records that were stable at this time, which is -1 if unknown.
     public record Restore(
             long timeMs,
             long pointMs,
             String sourceClusterId,
-            boolean isOfOneTopic,
+            boolean isOfSameName,
             List<Long> endOffsets,
             List<Long> completeMs) {
         boolean isCompleteAt(int partition, long atMs) {
@@ -40,18 +41,22 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
                 topicId,
                 clusterId,
                 Optional.ofNullable(restores.topics().get(topicId))
-                        .map(topic -> restoreOf(topic, restores.cluster(), clusterId)));
+                        .map(topic -> restoreOf(
+                                topic,
+                                restores.cluster(),
+                                clusterId,
+                                image.topic(topicId).map(TopicImage::name).orElse(""))));
     }
 
     /// A recovery also takes partitions from the store, as they are at that moment.
-    static Restore restoreOf(TopicOrigin topic, Optional<ClusterRestore> cluster, String clusterId) {
+    static Restore restoreOf(TopicOrigin topic, Optional<ClusterRestore> cluster, String clusterId, String name) {
         boolean isRecovery = topic.pointMs() == topic.restoredMs();
         Optional<ClusterRestore> cause = cluster.filter(first -> topic.restoredMs() == first.startedMs());
         return new Restore(
                 topic.restoredMs(),
                 topic.pointMs(),
                 cause.map(ClusterRestore::sourceClusterId).orElse(clusterId),
-                cause.isEmpty() && !isRecovery,
+                cause.isEmpty() && !isRecovery && topic.name().equals(name),
                 topic.partitions().stream().map(TopicOrigin.Range::endOffset).toList(),
                 topic.partitions().stream().map(TopicOrigin.Range::completeMs).toList());
     }

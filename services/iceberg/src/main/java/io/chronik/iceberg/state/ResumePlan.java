@@ -27,7 +27,7 @@ public record ResumePlan(Progress progress, List<String> effects) {
                         Lineage.of(new LogOrigin(state.topicId(), origin.clusterId(), Optional.empty()), Map.of()));
         Progress before = isNewTopic
                 ? state.progress().with(lineage.leftFor(origin, state.progress().positions(), nowMs))
-                : state.progress().in(origin, logs);
+                : state.progressIn(origin, logs);
         Map<Integer, Position> moved = new TreeMap<>();
         if (isNewTopic) before.positions().keySet().forEach(partition -> moved.put(partition, Position.ADDED));
         Map<Integer, Long> unused = new TreeMap<>(chosen);
@@ -36,15 +36,18 @@ public record ResumePlan(Progress progress, List<String> effects) {
             Position position = before.of(log);
             if (isNewTopic || position.isAheadOf(log)) {
                 Long offset = unused.remove(log.partition());
-                // In the mode `latest`, the records replace the rows of the topic in between.
-                long readEnd = state.source().isLatest() ? 0 : lineage.readEndIn(log);
+                long readEnd = lineage.readEndIn(log);
+                boolean readsAgain = offset == null && state.source().isLatest();
                 Restart restart;
                 if (offset != null) restart = at(offset, log);
+                else if (readsAgain)
+                    restart = new Restart(
+                            log.startOffset(), "the start of the log, so that each of its keys gets its latest record");
                 else if (!isNewTopic) restart = afterTruncation(position, log);
                 else restart = readEnd > 0 ? inUndeletedTopic(readEnd, log) : inNewTopic(position, log, origin);
                 effects.add("Partition " + log.partition() + " was read up to offset " + position.endOffset()
                         + ", and continues at " + restart.offset() + ", " + restart.reason() + ".");
-                position = position.movedTo(restart.offset());
+                position = readsAgain ? Position.startOf(log) : position.movedTo(restart.offset());
                 moved.put(log.partition(), position);
             }
             if (state.source().isLatest() && position.missedIn(log) > 0)
@@ -79,10 +82,11 @@ public record ResumePlan(Progress progress, List<String> effects) {
 
     private static Restart inNewTopic(Position position, LeaderLog log, LogOrigin origin) {
         return origin.restore()
-                .filter(LogOrigin.Restore::isOfOneTopic)
-                .map(restore -> new Restart(
-                        Math.min(position.endOffset(), restore.endOffset(log.partition())),
-                        "assuming that the topic was restored from a backup of the table's topic"))
+                .filter(LogOrigin.Restore::isOfSameName)
+                .map(
+                        restore -> new Restart(
+                                Math.min(position.endOffset(), restore.endOffset(log.partition())),
+                                "assuming that the topic was restored from a backup of the table's topic. Earlier records that the table lacks are not added"))
                 .orElseGet(() -> new Restart(log.startOffset(), "the start of the new topic"));
     }
 

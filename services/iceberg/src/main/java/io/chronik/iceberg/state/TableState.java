@@ -5,6 +5,8 @@ import io.chronik.api.history.LogPosition;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
+import java.util.Map;
+import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
 /// What a table records about itself, in a property that changes together with its snapshot.
@@ -69,6 +71,19 @@ public record TableState(int format, Source source, long commit, long records, P
                         && decoding.conversion().isEmpty()
                 ? decoding.refilling(source.isLatest())
                 : decoding;
+    }
+
+    /// Follows a restore, if there was one. A table of latest rows then reads a partition that has lost records again
+    /// from its start, because those may have replaced or deleted the rows of others. The result needs format 2.
+    public Progress progressIn(LogOrigin origin, Collection<LeaderLog> logs) {
+        Progress next = progress.in(origin, logs);
+        if (!source.isLatest()) return next;
+        Map<Integer, Position> restarted = new TreeMap<>();
+        progress.positions().forEach((partition, before) -> {
+            if (next.positions().getOrDefault(partition, before).endOffset() < before.endOffset())
+                restarted.put(partition, Position.startOf(Lineage.logOf(partition, logs)));
+        });
+        return restarted.isEmpty() ? next : next.with(restarted);
     }
 
     /// Of the topic that its positions refer to.

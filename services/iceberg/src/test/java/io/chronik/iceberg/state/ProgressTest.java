@@ -110,11 +110,13 @@ class ProgressTest {
         var restoredLater = new TopicOrigin("", "t", 10, 25, List.of(), List.of());
         var recovered = new TopicOrigin("", "t", 30, 30, List.of(), List.of());
 
-        assertThat(LogOrigin.restoreOf(restored, cluster, "own").sourceClusterId())
+        assertThat(LogOrigin.restoreOf(restored, cluster, "own", "t").sourceClusterId())
                 .isEqualTo("lost");
-        assertThat(LogOrigin.restoreOf(recovered, cluster, "own").sourceClusterId())
+        assertThat(LogOrigin.restoreOf(recovered, cluster, "own", "t").sourceClusterId())
                 .isEqualTo("own");
-        assertThat(LogOrigin.restoreOf(restoredLater, cluster, "own").isOfOneTopic())
+        assertThat(LogOrigin.restoreOf(restoredLater, cluster, "own", "t").isOfSameName())
                 .isTrue();
+        assertThat(LogOrigin.restoreOf(restoredLater, cluster, "own", "other").isOfSameName())
+                .isFalse();
     }
 }

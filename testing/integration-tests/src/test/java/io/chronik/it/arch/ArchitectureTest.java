@@ -124,12 +124,13 @@ class ArchitectureTest {
         mayUse("api", belowTheNodeAnd("objectstore"));
         mayUse("quorum", "base", "log", "metadata", "replication", "host", "net");
         mayUse("partitions", belowTheNodeAnd("quorum", "objectstore"));
-        for (String module : List.of("server", "transactions", "security")) mayUse(module, theNodeAnd());
+        for (String module : List.of("server", "security")) mayUse(module, theNodeAnd());
+        mayUse("transactions", theNodeAnd("admin.transaction"));
         for (String module : List.of("groups", "links", "queues", "telemetry", "kubernetes")) {
             mayUse(module, theNodeAnd("admin"));
         }
         // The registry's client in admin has the messages of schemas.protocol in its signatures.
-        mayUse("tiers", theNodeAnd("admin", "objectstore", "schemas.protocol"));
+        mayUse("tiers", theNodeAnd("admin", "objectstore", "schemas.protocol", "schemas.wire"));
         mayUse("console", theNodeAnd("admin", "schemas"));
         for (String service : List.of("registry", "search", "sql")) {
             mayUse(service, belowTheNodeAnd("admin", "schemas", "objectstore", "commands"));

@@ -10,9 +10,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.TransactionState;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
+import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -20,14 +25,69 @@ import org.junit.jupiter.api.Test;
 /// unclean election, only the records that the other replicas never had are lost.
 class UncleanElectionTest extends ClusterTestBase {
     @Test
+    void aTransactionWhoseMarkerIsLostIsAborted() {
+        // Given a commit marker that only the leader has
+        String topic = cluster.createTopic("marker", 1, 2, Map.of("min.insync.replicas", "1"));
+        TopicPartition partition = new TopicPartition(topic, 0);
+        int leader = cluster.leaderOf(topic, 0);
+        int other = followerOf(topic);
+        try (var producer = Clients.producer(cluster, "transactional.id", "payer")) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            Clients.get(producer.send(new ProducerRecord<>(topic, "lost")));
+            cluster.node(other).terminate();
+            producer.commitTransaction();
+        }
+        ClusterProcess.await("the marker").until(() -> stableOffset(partition) == 2);
+        ClusterProcess.await("the end of the transaction")
+                .until(() -> Clients.get(cluster.admin()
+                                        .describeTransactions(List.of("payer"))
+                                        .description("payer"))
+                                .state()
+                        == TransactionState.COMPLETE_COMMIT);
+        replaceLeader(leader, other);
+
+        // When
+        Clients.get(cluster.admin()
+                .electLeaders(ElectionType.UNCLEAN, Set.of(partition))
+                .all());
+        cluster.start();
+
+        // Then
+        ClusterProcess.await("the abort").until(() -> stableOffset(partition) == 2);
+        assertThat(cluster.node(other).logLines()).anyMatch(line -> line.contains("whose marker was lost"));
+    }
+
+    private long stableOffset(TopicPartition partition) {
+        var options = new ListOffsetsOptions(IsolationLevel.READ_COMMITTED);
+        return Clients.get(cluster.admin()
+                        .listOffsets(Map.of(partition, OffsetSpec.latest()), options)
+                        .partitionResult(partition))
+                .offset();
+    }
+
+    private int followerOf(String topic) {
+        int leader = cluster.leaderOf(topic, 0);
+        return cluster.inSync(topic, 0).stream()
+                .filter(id -> id != leader)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    private void replaceLeader(int leader, int other) {
+        cluster.node(leader).kill();
+        cluster.start(List.of(other));
+        // The new controller may unfence the one before it fences the other.
+        ClusterProcess.await("node " + other + " unfenced, and node " + leader + " fenced")
+                .until(cluster::active, active -> active.contains(other) && !active.contains(leader));
+    }
+
+    @Test
     void lossIsBoundedAndReported() {
         String topic = cluster.createTopic("unclean", 1, 2, Map.of("min.insync.replicas", "1"));
         TopicPartition partition = new TopicPartition(topic, 0);
         int leader = cluster.leaderOf(topic, 0);
-        int other = cluster.inSync(topic, 0).stream()
-                .filter(id -> id != leader)
-                .findFirst()
-                .orElseThrow();
+        int other = followerOf(topic);
         Produced produced = new Produced(topic, 1).add(cluster, 100);
         cluster.node(other).kill();
         ClusterProcess.await("one replica in sync")
@@ -36,11 +96,7 @@ class UncleanElectionTest extends ClusterTestBase {
         Clients.get(cluster.admin()
                 .alterConsumerGroupOffsets("ahead", Map.of(partition, new OffsetAndMetadata(150, Optional.of(0), "")))
                 .all());
-        cluster.node(leader).kill();
-        cluster.start(List.of(other));
-        // The new controller may unfence the one before it fences the other.
-        ClusterProcess.await("node " + other + " unfenced, and node " + leader + " fenced")
-                .until(cluster::active, active -> active.contains(other) && !active.contains(leader));
+        replaceLeader(leader, other);
 
         // Then: it waits for the one that has everything
         assertThat(cluster.inSync(topic, 0)).containsExactly(leader);
