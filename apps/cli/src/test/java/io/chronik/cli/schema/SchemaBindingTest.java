@@ -201,12 +201,25 @@ class SchemaBindingTest {
     }
 
     @Test
+    void aTopicWhoseSubjectIsOnlyInAnotherContextIsReadByThat() throws IOException {
+        register("unrelated", AMOUNT, ID);
+        node.run("topic create orders -p 1").ok();
+        register(":.team:orders-value", ID, AMOUNT);
+        produce("orders --subject :.team:orders-value", "{'id':1,'amount':100}");
+        register(":.team:orders-value", ID, TOTAL);
+        produce("orders --subject :.team:orders-value", "{'id':2,'total':5}");
+
+        assertThat(typed("orders")).isEqualTo(RENAMED);
+    }
+
+    @Test
     void aSubjectOfTheSameNameInAnotherContextDecodesNothing() throws IOException {
         // Given records with the ids 1 and 2, of which the default context has the first
         register("Order", ID, AMOUNT);
         register(":.a:orders-value", AMOUNT, ID);
         register(":.a:orders-value", TOTAL, ID);
-        node.run("topic create orders -p 1").ok();
+        node.run("topic create orders -p 1 -c chronik.schema.validation.context=.")
+                .ok();
         produce("orders --subject Order", "{'id':7,'amount':50}");
         produce("orders --subject :.a:orders-value", "{'id':8,'total':60}");
 

@@ -53,14 +53,22 @@ public final class BoundSubjects {
 
     /// The schema that `id` means in a record of the topic.
     public SchemaSource source(RecordPart part, SchemaId id) {
-        TopicIds ids = ids(part);
+        BoundIds ids = ids(part);
         String scope = ids.scope();
         SchemaDefinition definition = id instanceof SchemaId.Guid ? client.schema(id, target(scope)) : ids.schema(id);
         return client.source(definition.references().isEmpty() ? scope : target(scope), definition);
     }
 
-    private TopicIds ids(RecordPart part) {
-        return new TopicIds(client, topic.isEmpty() ? "" : binding(part).scopeOfIds(), ignoresSettings);
+    private BoundIds ids(RecordPart part) {
+        return new BoundIds(client, topic.isEmpty() ? "" : binding(part).scopeOfIds(), () -> isUnbound(part));
+    }
+
+    /// Whether nothing says that the topic is in the default context: neither a setting, nor a subject of its name.
+    private boolean isUnbound(RecordPart part) {
+        return ignoresSettings
+                || (!settings().containsKey(SchemaBinding.CONTEXT)
+                        && binding(part).topicSubjects().stream()
+                                .allMatch(subject -> find(subject).isEmpty()));
     }
 
     /// Empty if the registry does not have the schema, or does not give it to the user.
@@ -104,7 +112,10 @@ public final class BoundSubjects {
         List<RegistryQueries.Usage> usages = usages(part, id);
         for (String subject : binding(part).subjectsToRead(recordName)) {
             Optional<RegistryQueries.Usage> found = last(usages, target(subject)::equals)
-                    .or(() -> last(usages, other -> TopicIds.restoredAs(other).equals(Optional.of(subject))));
+                    .or(() -> last(
+                            usages,
+                            other -> other.endsWith(":" + subject)
+                                    && (BoundIds.restoredAs(other).isPresent() || isUnbound(part))));
             if (found.isPresent()) return found;
         }
         return Optional.empty();
@@ -121,7 +132,7 @@ public final class BoundSubjects {
         SchemaBinding binding = binding(part);
         List<String> prefixes = binding.prefixes();
         Optional<String> next =
-                TopicIds.restoredAs(subject).filter(_ -> binding.context().equals(SchemaBinding.DEFAULT_CONTEXT));
+                BoundIds.restoredAs(subject).filter(_ -> binding.context().equals(SchemaBinding.DEFAULT_CONTEXT));
         if (next.isEmpty() && prefixes.size() > 1) {
             String first = binding.topicSubjects().getFirst();
             next = Optional.of(target(first).equals(subject) ? first : subject)

@@ -95,7 +95,7 @@ public final class SchemaPlanner {
             return new Plan(inContext(based, context, List.of(note)), inPlace);
         }
 
-        String apart = ".restored-" + topic.id();
+        String apart = SchemaBinding.RESTORED_CONTEXT + topic.id();
         List<SchemaVersion> moved = wanted.stream()
                 .map(version -> as(version, ":" + apart + ":" + nameOf(version)))
                 .toList();

@@ -4,15 +4,16 @@ import io.chronik.base.SchemaBinding;
 import io.chronik.schemas.wire.SchemaId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /// Looks up the ids of a topic's records in its own context.
 ///
 /// If a subject names no context and lacks an id, the registry tries the subjects of that name in all others, as
-/// Confluent's deserializers expect. That is right only for a context into which a restore has put the topic's schemas.
+/// Confluent's deserializers expect. That is right for a context into which a restore has put the topic's schemas,
+/// and for a topic that has nothing in the default context.
 ///
 /// @param scope see [SchemaBinding#scopeOfIds]
-/// @param acceptsAnyContext as releases did that knew no binding
-record TopicIds(RegistryClient client, String scope, boolean acceptsAnyContext) {
+record BoundIds(RegistryClient client, String scope, BooleanSupplier acceptsAnyContext) {
     SchemaDefinition schema(SchemaId id) {
         RegistryClient.Located found = client.locate(id, scope);
         return found.subject().filter(this::isGuessed).isPresent()
@@ -37,10 +38,10 @@ record TopicIds(RegistryClient client, String scope, boolean acceptsAnyContext) 
 
     /// Also true if an alias has led to the subject, which the exact scope then does again.
     private boolean isGuessed(String subject) {
-        return !acceptsAnyContext
-                && !scope.startsWith(":.")
+        return !scope.startsWith(":.")
                 && !Subjects.contextOf(subject).isEmpty()
-                && restoredAs(subject).isEmpty();
+                && restoredAs(subject).isEmpty()
+                && !acceptsAnyContext.getAsBoolean();
     }
 
     private String exactScope(SchemaId id) {
