@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// resolves.
 ///
 /// @param context starts with a dot
-/// @param names what the subjects are named after: the [#BASE_NAME] if it is set, and then the topic's name
+/// @param names what the subjects are named after: those in [#BASE_NAME], oldest first, and then the topic's name
 /// @param part `key` or `value`
 public record SchemaBinding(String context, List<String> names, String part, Strategy strategy) {
     public static final String CONTEXT = "chronik.schema.validation.context";
@@ -64,9 +64,7 @@ public record SchemaBinding(String context, List<String> names, String part, Str
         String context = find(settings, CONTEXT).orElse(DEFAULT_CONTEXT);
         return new SchemaBinding(
                 context.startsWith(".") ? context : "." + context,
-                Stream.concat(find(settings, BASE_NAME).stream(), Stream.of(topic))
-                        .distinct()
-                        .toList(),
+                namesOf(topic, settings),
                 part,
                 find(settings, "chronik." + part + ".subject.name.strategy")
                         .or(() -> find(settings, "confluent." + part + ".subject.name.strategy"))
@@ -80,7 +78,17 @@ public record SchemaBinding(String context, List<String> names, String part, Str
 
     /// The [#BASE_NAME] that a topic needs under a new name to keep its subjects. Empty if it needs none.
     public static Optional<String> baseNameAfterRename(String from, String to, Map<String, String> settings) {
-        return Optional.of(find(settings, BASE_NAME).orElse(from)).filter(base -> !base.equals(to));
+        List<String> earlier = namesOf(from, settings).stream()
+                .takeWhile(name -> !name.equals(to))
+                .toList();
+        return earlier.isEmpty() ? Optional.empty() : Optional.of(String.join(",", earlier));
+    }
+
+    private static List<String> namesOf(String topic, Map<String, String> settings) {
+        Stream<String> bases = find(settings, BASE_NAME).stream().flatMap(list -> Stream.of(list.split(",", -1)));
+        return Stream.concat(bases.map(String::strip), Stream.of(topic))
+                .distinct()
+                .toList();
     }
 
     /// The subjects of [Strategy#TOPIC]. Like all subjects here, they have the prefix of a context other than the

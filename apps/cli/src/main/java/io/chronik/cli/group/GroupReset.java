@@ -88,10 +88,12 @@ final class GroupReset extends ClientCommand {
     }
 
     private List<OffsetReset.Move> reset(Admin admin) {
-        OffsetReset reset = new OffsetReset(admin, group);
-        List<OffsetReset.Move> moves = reset.plan(target, arguments);
-        if (!dryRun) reset.apply(moves);
-        return moves;
+        try (NodeClient nodeClient = new NodeClient(connection.clientProperties())) {
+            OffsetReset reset = new OffsetReset(admin, nodeClient, group);
+            List<OffsetReset.Move> moves = reset.plan(target, arguments);
+            if (!dryRun) reset.apply(moves);
+            return moves;
+        }
     }
 
     private List<OffsetReset.Move> resetShareGroup(Admin admin) {

@@ -132,6 +132,42 @@ class SchemaBindingTest {
     }
 
     @Test
+    void aTopicKeepsTheSubjectsOfAllItsNames() throws IOException {
+        // Given a subject that is named after the record too, and a rename under the second name
+        node.run("topic create orders -p 1").ok();
+        register("orders-Order", ID, AMOUNT);
+        produce("orders --subject orders-Order", "{'id':1,'amount':100}");
+        node.run("backup now").ok();
+        node.run("topic restore orders --backup --as second").ok();
+        register("second-Order", ID, TOTAL);
+        eventually(() -> produce("second --subject second-Order", "{'id':2,'total':5}"));
+
+        // When
+        node.run("backup now").ok();
+        node.run("topic restore second --backup --as third").ok();
+        node.run("topic delete second").ok();
+        node.run("topic restore second --as fourth").ok();
+
+        // Then
+        for (String topic : List.of("third", "fourth"))
+            eventually(() -> assertThat(typed(topic)).as(topic).isEqualTo(RENAMED));
+    }
+
+    @Test
+    void aSoftDeletedVersionOfTheNewNameKeepsItsRenames() throws IOException {
+        node.run("topic create orders -p 1 -c " + SchemaBinding.BASE_NAME + "=old")
+                .ok();
+        register("old-value", ID, AMOUNT);
+        produce("orders --schema", "{'id':1,'amount':100}");
+        register("orders-value", ID, TOTAL.replace("total", "mid"));
+        register("orders-value", ID, TOTAL.replace("amount", "mid"));
+
+        node.run("schema delete orders-value --version 1 --yes").ok();
+
+        assertThat(typed("orders")).containsExactly(RENAMED.getFirst());
+    }
+
+    @Test
     void aValidatingTopicUnderAnotherNameTakesTheLaterVersionsOfItsSubject() throws IOException {
         // Given
         register("orders-value", ID, AMOUNT);
@@ -180,6 +216,8 @@ class SchemaBindingTest {
         // Given
         register("Order", ID, AMOUNT);
         register("unrelated-value", ID);
+        node.run("schema delete unrelated-value --yes").ok();
+        node.run("schema delete unrelated-value --permanent --yes").ok();
         node.run("topic create orders -p 1").ok();
         produce("orders --subject Order", "{'id':7,'amount':50}");
         node.run("backup now").ok();

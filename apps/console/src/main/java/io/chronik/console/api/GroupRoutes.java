@@ -172,9 +172,11 @@ public record GroupRoutes(ClientPool clients, Rates rates) {
                 return new ResetPlan(moves);
             });
         }
-        OffsetReset reset = new OffsetReset(clients.admin(call), group);
-        List<OffsetReset.Move> moves = reset.plan(target, arguments);
-        if (applies) reset.apply(moves);
-        return new ResetPlan(moves);
+        return clients.withNodeClient(call, nodes -> {
+            OffsetReset reset = new OffsetReset(clients.admin(call), nodes, group);
+            List<OffsetReset.Move> moves = reset.plan(target, arguments);
+            if (applies) reset.apply(moves);
+            return new ResetPlan(moves);
+        });
     }
 }

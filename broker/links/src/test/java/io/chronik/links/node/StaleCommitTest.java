@@ -3,8 +3,14 @@ package io.chronik.links.node;
 import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.group.OffsetReset;
+import io.chronik.admin.group.ResetTarget;
 import io.chronik.admin.link.LinkSpec;
+import io.chronik.admin.link.verify.ClusterReader.Committed;
+import io.chronik.admin.link.verify.ClusterReader.Group;
+import io.chronik.admin.link.verify.DirectReader;
 import io.chronik.metadata.controller.recovery.LostHistory;
+import io.chronik.protocol.NodeClient;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +38,17 @@ class StaleCommitTest {
             // When
             target.links.create("dr", LinkSpec.of(source.address(), Map.of()));
             eventually(() -> assertThat(target.endOffset("orders")).isEqualTo(10));
+            try (NodeClient nodes = new NodeClient(source.properties())) {
+                assertThat(new OffsetReset(source.admin, nodes, "stale").plan(new ResetTarget.Shift(1), List.of()))
+                        .extracting(OffsetReset.Move::to)
+                        .as("a reset at the source")
+                        .containsExactly(4L);
+                assertThat(DirectReader.ofMirror(source.admin, nodes)
+                                .groups(List.of("orders"))
+                                .get("stale"))
+                        .as("what a verification compares")
+                        .isEqualTo(new Group(false, List.of(new Committed("orders", 0, 3))));
+            }
             target.links.promote("dr", List.of(), false);
 
             // Then

@@ -3,6 +3,7 @@ package io.chronik.tiers.restore;
 import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaTopicFormat;
+import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.admin.schema.migration.ImportPlan;
 import io.chronik.admin.schema.migration.Importer;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
@@ -15,6 +16,7 @@ import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.wire.WireFormat;
 import io.chronik.server.recovery.RestoreRepair;
+import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.restore.plan.SchemaPlanner;
@@ -26,6 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
@@ -34,7 +39,8 @@ import org.apache.kafka.common.utils.Utils;
 ///
 /// @param allowsBaseName whether every node knows the setting that keeps a renamed topic's subjects
 record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBaseName) {
-    private static final int SAMPLED_PARTITIONS = 8;
+    private static final int SAMPLED_PARTITIONS = 32;
+    private static final int SAMPLED_BYTES = 16 << 20;
 
     /// Returns `topic` with the settings and notes that follow. A registry that fails does not keep the records away.
     TopicPlan restore(TopicPlan topic, RestoreSource source, boolean dryRun) {
@@ -42,9 +48,11 @@ record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBa
             Map<ByteBuffer, ByteBuffer> state = registryIn(source);
             if (state.isEmpty()) return topic;
             SchemaTopicFormat format = RestoreRepair.format(SchemaTopicFormat.class);
-            var backup =
-                    new SchemaPlanner.Backup(format.versions(state), format.aliases(state), sampledIds(topic, source));
-            return backup.versions().isEmpty() ? topic : register(topic, backup, dryRun);
+            List<SchemaVersion> versions = format.versions(state);
+            if (versions.isEmpty()) return topic;
+            var backup = new SchemaPlanner.Backup(
+                    versions, format.aliases(state), format.lastIds(state), sampledIds(topic, source, versions));
+            return register(topic, backup, dryRun);
         } catch (StoreFailure | Failure e) {
             return topic.with(
                     Map.of(),
@@ -82,29 +90,52 @@ record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBa
         return state;
     }
 
-    /// From the first block of some partitions.
-    private Set<Integer> sampledIds(TopicPlan topic, RestoreSource source) {
+    /// From the start and from the last segment of some partitions, and so from all records of a small topic.
+    private Set<Integer> sampledIds(TopicPlan topic, RestoreSource source, List<SchemaVersion> versions) {
+        Set<Integer> known = versions.stream().map(SchemaVersion::id).collect(Collectors.toSet());
         Set<Integer> ids = new HashSet<>();
+        IntConsumer onId = id -> {
+            if (known.contains(id)) ids.add(id);
+        };
         TopicImage original =
                 source.point().image().topic(topic.origin().name()).orElse(null);
         if (original == null) return ids;
-        IntStream.range(0, original.partitions().size())
+        List<RemoteLog> logs = IntStream.range(0, original.partitions().size())
                 .mapToObj(partition -> source.remoteLog(original.id(), partition))
                 .filter(log -> !log.isEmpty())
                 .limit(SAMPLED_PARTITIONS)
-                .forEach(log ->
-                        reader.read(reader.segments(log, log.startOffset()), log.startOffset(), (batches, _) -> {
-                            for (var batch :
-                                    MemoryRecords.readableRecords(batches).batches()) {
-                                if (batch.isControlBatch()) continue;
-                                for (var record : batch) {
-                                    if (record.hasKey()) ids.add(WireFormat.prefixId(record.key()));
-                                    if (record.hasValue()) ids.add(WireFormat.prefixId(record.value()));
-                                }
-                            }
-                            return ids.isEmpty();
-                        }));
+                .toList();
+        for (RemoteLog log : logs) {
+            List<RemoteSegment> segments = reader.segments(log, log.startOffset());
+            if (segments.isEmpty()) continue;
+            long endOffset = sample(segments, log.startOffset(), SAMPLED_BYTES / logs.size(), onId);
+            if (endOffset < log.endOffset())
+                sample(
+                        List.of(segments.getLast()),
+                        Math.max(endOffset, segments.getLast().baseOffset()),
+                        SAMPLED_BYTES / logs.size(),
+                        onId);
+        }
         return ids;
+    }
+
+    /// Returns the end of what it has read.
+    private long sample(List<RemoteSegment> segments, long offset, long maxBytes, IntConsumer onId) {
+        AtomicLong readBytes = new AtomicLong();
+        AtomicLong endOffset = new AtomicLong(offset);
+        reader.read(segments, offset, (batches, end) -> {
+            endOffset.set(end);
+            readBytes.addAndGet(batches.remaining());
+            for (var batch : MemoryRecords.readableRecords(batches).batches()) {
+                if (batch.isControlBatch()) continue;
+                for (var record : batch) {
+                    if (record.hasKey()) onId.accept(WireFormat.prefixId(record.key()));
+                    if (record.hasValue()) onId.accept(WireFormat.prefixId(record.value()));
+                }
+            }
+            return readBytes.get() < maxBytes;
+        });
+        return endOffset.get();
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {

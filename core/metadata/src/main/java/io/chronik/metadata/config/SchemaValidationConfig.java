@@ -5,6 +5,7 @@ import io.chronik.base.SchemaBinding.Strategy;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.internals.Topic;
 
 /// How a topic's records are validated against the schema registry. The registry's module declares these settings
@@ -58,8 +59,12 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects) {
                         .map(_ -> "Invalid value for " + SchemaBinding.CONTEXT
                                 + ": write the name without colons, as in .staging"))
                 .or(() -> find(own, SchemaBinding.BASE_NAME)
-                        .filter(name -> !name.isEmpty() && !Topic.isValid(name))
-                        .map(_ -> "Invalid value for " + SchemaBinding.BASE_NAME + ": write the name of a topic"));
+                        .filter(names -> !names.isEmpty()
+                                && !Stream.of(names.split(",", -1))
+                                        .map(String::strip)
+                                        .allMatch(Topic::isValid))
+                        .map(_ -> "Invalid value for " + SchemaBinding.BASE_NAME
+                                + ": write the name of a topic, or several with commas"));
     }
 
     /// The settings of keys or of values, each under Chronik's name and Confluent's.

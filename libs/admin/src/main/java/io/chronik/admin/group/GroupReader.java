@@ -10,17 +10,14 @@ import io.chronik.protocol.NodeClient;
 import io.chronik.protocol.NotFound;
 import io.chronik.protocol.Offsets;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ConsumerGroupDescription;
@@ -32,7 +29,6 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.OffsetNotAvailableException;
-import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the lag of consumer groups. Use an instance for one request only, because it caches offsets and
@@ -44,8 +40,8 @@ public final class GroupReader {
     private final Map<TopicPartition, Node> leaders = new HashMap<>();
     private final Map<TopicPartition, Long> starts = new HashMap<>();
     private final Map<TopicPartition, Long> ends = new HashMap<>();
-    private final Map<EpochEnds.Epoch, Long> epochEnds = new HashMap<>();
     private final Set<String> unreadable = new HashSet<>();
+    private CommitPositions positions = new CommitPositions(Map.of());
     private long readingNs;
 
     /// Computing a lag in seconds means reading a record. Once such reads have taken `readBudgetMs` in total, the
@@ -80,7 +76,7 @@ public final class GroupReader {
         commits.values().forEach(ofGroup -> partitions.addAll(ofGroup.keySet()));
         groups.forEach(group -> partitions.addAll(owners(group).keySet()));
         lookUpPartitions(partitions);
-        lookUpEpochs(commits.values());
+        positions = CommitPositions.of(admin, CommitPositions.through(nodeClient), commits.values());
         return groups.stream()
                 .map(group -> detailsOf(group, present(AdminResults.resultFor(group.groupId(), commits)), withTrend))
                 .toList();
@@ -108,33 +104,6 @@ public final class GroupReader {
         ends.putAll(offsets.lookUpEach(leaders.keySet(), OffsetSpec.latest()));
     }
 
-    private void lookUpEpochs(Collection<Map<TopicPartition, OffsetAndMetadata>> commits) {
-        commits.stream()
-                .flatMap(ofGroup -> present(ofGroup).entrySet().stream())
-                .flatMap(commit -> epochOf(commit.getKey(), commit.getValue()).stream())
-                .filter(epoch -> ends.containsKey(epoch.partition()) && !epochEnds.containsKey(epoch))
-                .collect(Collectors.groupingBy(epoch -> AdminResults.resultFor(epoch.partition(), leaders)))
-                .forEach((leader, epochs) -> {
-                    try {
-                        epochEnds.putAll(EpochEnds.of(
-                                epochs,
-                                request -> nodeClient.send(leader, request, OffsetsForLeaderEpochResponse.class)));
-                    } catch (Failure _) {
-                        // The lag is then that of Kafka's tools.
-                    }
-                });
-    }
-
-    private static Optional<EpochEnds.Epoch> epochOf(TopicPartition partition, OffsetAndMetadata commit) {
-        return commit.leaderEpoch().map(epoch -> new EpochEnds.Epoch(partition, epoch, -1));
-    }
-
-    /// Where the group's consumer will go on.
-    private long positionOf(TopicPartition partition, OffsetAndMetadata commit) {
-        return Math.min(
-                commit.offset(), epochOf(partition, commit).map(epochEnds::get).orElse(Long.MAX_VALUE));
-    }
-
     private GroupDetails detailsOf(
             ConsumerGroupDescription group, Map<TopicPartition, OffsetAndMetadata> commits, boolean withTrend) {
         Map<TopicPartition, MemberDescription> owners = owners(group);
@@ -144,7 +113,7 @@ public final class GroupReader {
         Map<TopicPartition, NextRecord> next = new HashMap<>();
         commits.forEach((partition, commit) -> {
             Long end = ends.get(partition);
-            if (end != null) next.put(partition, nextRecord(partition, positionOf(partition, commit), end));
+            if (end != null) next.put(partition, nextRecord(partition, positions.of(partition, commit), end));
         });
         boolean caughtUp =
                 next.size() == commits.size() && next.values().stream().allMatch(NextRecord::isAbsent);
@@ -203,7 +172,7 @@ public final class GroupReader {
                 commit == null ? null : commit.offset(),
                 starts.get(partition),
                 end,
-                commit == null || end == null ? null : Math.max(0, end - positionOf(partition, commit)),
+                commit == null || end == null ? null : Math.max(0, end - positions.of(partition, commit)),
                 owner == null ? null : owner.consumerId(),
                 owner == null ? null : owner.groupInstanceId().orElse(null),
                 owner == null ? null : owner.clientId(),

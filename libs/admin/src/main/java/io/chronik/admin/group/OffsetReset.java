@@ -3,6 +3,7 @@ package io.chronik.admin.group;
 import io.chronik.admin.cluster.Topics;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
+import io.chronik.protocol.NodeClient;
 import io.chronik.protocol.NotFound;
 import io.chronik.protocol.Offsets;
 import io.chronik.protocol.StartPoint;
@@ -25,7 +26,7 @@ import org.apache.kafka.common.errors.OffsetMetadataTooLarge;
 import org.jspecify.annotations.Nullable;
 
 /// Resets a group's committed offsets in two steps: [#plan] changes nothing, and [#apply] commits the result.
-public record OffsetReset(Admin admin, String group) {
+public record OffsetReset(Admin admin, NodeClient nodes, String group) {
     /// One partition's change. `from` is null if no offset was committed, and `to` is null if the offset is to be
     /// deleted. `readAgain` and `skipped` count offsets.
     public record Move(
@@ -46,7 +47,8 @@ public record OffsetReset(Admin admin, String group) {
     public List<Move> plan(ResetTarget target, List<PartitionsArgument> arguments) {
         Map<TopicPartition, OffsetAndMetadata> commits = commits();
         Map<TopicPartition, Long> committed = new HashMap<>();
-        commits.forEach((partition, at) -> committed.put(partition, at.offset()));
+        var positions = CommitPositions.of(admin, CommitPositions.through(nodes), List.of(commits));
+        commits.forEach((partition, at) -> committed.put(partition, positions.of(partition, at)));
         if (!(target instanceof ResetTarget.Undo)) return planFrom(committed, committed.keySet(), target, arguments);
         if (!arguments.isEmpty()) throw new Failure("undo applies to the whole reset and cannot be limited to a topic");
         var _ = partitions(arguments, committed.keySet()); // Reports a missing group.

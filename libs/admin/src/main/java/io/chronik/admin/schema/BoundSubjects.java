@@ -5,6 +5,7 @@ import io.chronik.protocol.Failure;
 import io.chronik.schemas.ParsedSchema;
 import io.chronik.schemas.SchemaSource;
 import io.chronik.schemas.wire.SchemaId;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -127,35 +128,46 @@ public final class BoundSubjects {
                 .max(Comparator.comparingInt(RegistryQueries.Usage::version));
     }
 
-    /// The subject in which the versions of this one go on, because the topic has got another name or was restored.
-    Optional<String> successor(RecordPart part, String subject) {
+    /// The subjects in which the versions of this one go on, because the topic has got other names or was restored.
+    List<String> successors(RecordPart part, String subject) {
         SchemaBinding binding = binding(part);
-        List<String> prefixes = binding.prefixes();
-        Optional<String> next =
+        Optional<String> restored =
                 BoundIds.restoredAs(subject).filter(_ -> binding.context().equals(SchemaBinding.DEFAULT_CONTEXT));
-        if (next.isEmpty() && prefixes.size() > 1) {
-            String first = binding.topicSubjects().getFirst();
-            next = Optional.of(target(first).equals(subject) ? first : subject)
-                    .filter(name -> name.startsWith(prefixes.getFirst()))
-                    .map(name -> prefixes.getLast()
-                            + name.substring(prefixes.getFirst().length()));
+        List<String> next = new ArrayList<>(restored.stream().toList());
+        List<String> prefixes = binding.prefixes();
+        for (int i = 0; i < prefixes.size() - 1; i++) {
+            String named = binding.topicSubjects().get(i);
+            String name = target(named).equals(subject) ? named : restored.orElse(subject);
+            // Of `orders` and `orders-new`, the subject `orders-new-value` belongs to the second.
+            if (!name.startsWith(prefixes.get(i))
+                    || name.indexOf('-', prefixes.get(i).length()) >= 0) continue;
+            String suffix = name.substring(prefixes.get(i).length());
+            prefixes.subList(i + 1, prefixes.size()).forEach(prefix -> next.add(prefix + suffix));
+            break;
         }
-        return next.flatMap(this::find).filter(found -> !found.equals(subject));
+        return next.stream()
+                .flatMap(name -> find(name).stream())
+                .filter(found -> !found.equals(subject))
+                .distinct()
+                .toList();
     }
 
-    /// The subject that is named after the topic. Of two, it is the topic's own, unless only the other exists or that
-    /// also has the own one's latest schema.
+    /// The subject that is named after the topic. Of several, it is the first that exists, unless a later one has gone
+    /// on to a schema which that lacks.
     public String subject(RecordPart part) {
         List<String> subjects = binding(part).topicSubjects();
-        String own = subjects.getLast();
-        Optional<String> base = subjects.size() > 1 ? find(subjects.getFirst()) : Optional.empty();
-        if (base.isEmpty()) return own;
-        boolean hasGoneOn = find(own)
-                .flatMap(client::findLatest)
+        if (subjects.size() == 1) return subjects.getFirst();
+        return subjects.stream()
+                .filter(subject -> find(subject).isPresent())
+                .reduce((earlier, later) -> hasGoneOn(later, earlier) ? later : earlier)
+                .orElse(subjects.getLast());
+    }
+
+    private boolean hasGoneOn(String later, String earlier) {
+        return client.findLatest(target(later))
                 .filter(latest -> client.usages(new SchemaId.Id(latest.id()), latest.subject()).stream()
-                        .noneMatch(usage -> usage.subject().equals(base.get())))
+                        .noneMatch(usage -> usage.subject().equals(target(earlier))))
                 .isPresent();
-        return hasGoneOn ? own : subjects.getFirst();
     }
 
     /// The subjects that are named after the topic, with aliases resolved. The topic's own is the last.

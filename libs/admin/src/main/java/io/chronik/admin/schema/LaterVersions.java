@@ -17,11 +17,11 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /// Finds the versions by which the records of a topic's schema are resolved: those that follow it in its
-/// [subject][BoundSubjects#usage], and then those that only its [successor][BoundSubjects#successor] has. It asks the
+/// [subject][BoundSubjects#usage], and then those that only its [successors][BoundSubjects#successors] have. It asks
+/// the
 /// registry once for each subject and version, so an object is one view of the registry.
 /// Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
 public final class LaterVersions {
@@ -30,7 +30,7 @@ public final class LaterVersions {
     /// @param latestId of the subject's latest version
     public record Basis(String subject, int latestId) {}
 
-    /// @param bases of the subject and its successor. Empty if later versions cannot matter, or if the schema is in
+    /// @param bases of the subject and its successors. Empty if later versions cannot matter, or if the schema is in
     ///     none of the subjects.
     /// @param digest of the versions
     public record Found(List<ParsedSchema> versions, List<Basis> bases, String digest) {
@@ -76,13 +76,11 @@ public final class LaterVersions {
         if (own.isEmpty()) return Found.NONE;
         String subject = own.get().subject();
         List<Parsed> later = after(part, subject, own.get().version());
-        Optional<String> successor =
-                subjects.successor(part, subject).filter(next -> !numbers(next).isEmpty());
+        Stream<String> successors = subjects.successors(part, subject).stream()
+                .filter(next -> !numbers(next).isEmpty());
         return new Found(
                 like(schema, later.stream()),
-                Stream.concat(Stream.of(subject), successor.stream())
-                        .map(this::basisOf)
-                        .toList(),
+                Stream.concat(Stream.of(subject), successors).map(this::basisOf).toList(),
                 SchemaLookup.digest(later.stream().map(Parsed::digest).toList()));
     }
 
@@ -91,47 +89,47 @@ public final class LaterVersions {
         return new Basis(subject, live.isEmpty() ? 0 : version(subject, live.getLast()).id);
     }
 
-    /// The live versions, and those with [DeletedRenames] between them.
-    private List<Parsed> laterIn(String subject, int number) {
-        List<Integer> live =
-                numbers(subject).stream().filter(other -> other > number).toList();
-        if (live.isEmpty() || live.getLast() - number == live.size())
-            return versions(subject, live.stream()).toList();
-        Optional<ParsedSchema> own = version(subject, number).schema;
-        List<Integer> all = listed(subject, true);
+    /// A serializer registers its schema under the topic's new name too, which does not make it a later one.
+    private List<Parsed> after(RecordPart part, String subject, int number) {
         List<Parsed> later = new ArrayList<>();
-        int previous = number;
-        for (int next : live) {
-            for (int deleted : all) {
-                if (deleted <= previous || deleted >= next || own.isEmpty()) continue;
-                Optional<ParsedSchema> gone = version(subject, deleted).schema;
-                var renames = new DeletedRenames(own.get(), like(own.get(), later.stream()));
-                if (gone.isPresent()
-                        && version(subject, next)
-                                .schema
-                                .filter(kept -> renames.areKept(gone.get(), kept))
-                                .isPresent()) later.add(version(subject, deleted));
-            }
-            later.add(version(subject, next));
+        addLater(later, new RegistryQueries.Usage(subject, number), subject, number, Set.of());
+        Set<String> known = new HashSet<>();
+        String previous = subject;
+        for (String next : subjects.successors(part, subject)) {
+            joined.addAll(List.of(subject, next));
+            List<Integer> live = numbers(previous);
+            int last = Math.max(previous.equals(subject) ? number : 0, live.isEmpty() ? 0 : live.getLast());
+            versions(previous, listed(previous, true).stream().filter(other -> other <= last))
+                    .forEach(version -> known.add(version.digest));
+            addLater(later, new RegistryQueries.Usage(subject, number), next, 0, known);
             previous = next;
         }
         return later;
     }
 
-    /// A serializer registers its schema under the topic's new name too, which does not make it a later one.
-    private List<Parsed> after(RecordPart part, String subject, int number) {
-        List<Integer> live = numbers(subject);
-        Stream<Parsed> later = laterIn(subject, number).stream();
-        String next = subjects.successor(part, subject).orElse(null);
-        if (next == null) return later.toList();
-        joined.addAll(List.of(subject, next));
-        int last = Math.max(number, live.isEmpty() ? 0 : live.getLast());
-        Set<String> known = versions(subject, listed(subject, true).stream().filter(other -> other <= last))
-                .map(Parsed::digest)
-                .collect(Collectors.toSet());
-        return Stream.concat(
-                        later, versions(next, numbers(next).stream()).filter(added -> !known.contains(added.digest)))
-                .toList();
+    /// Adds the live versions of `subject` above `number`, and those with [DeletedRenames] between them.
+    ///
+    /// @param own the version of the records
+    /// @param known the digests of versions to leave out
+    private void addLater(
+            List<Parsed> later, RegistryQueries.Usage own, String subject, int number, Set<String> known) {
+        int previous = number;
+        for (int next : numbers(subject)) {
+            if (next <= number) continue;
+            Parsed kept = version(subject, next);
+            for (int deleted : next == previous + 1 ? List.<Integer>of() : listed(subject, true)) {
+                if (deleted <= previous || deleted >= next) continue;
+                Parsed gone = version(subject, deleted);
+                ParsedSchema schema =
+                        version(own.subject(), own.version()).schema.orElse(null);
+                if (schema == null || gone.schema.isEmpty() || kept.schema.isEmpty() || known.contains(gone.digest))
+                    continue;
+                if (new DeletedRenames(schema, like(schema, later.stream()))
+                        .areKept(gone.schema.get(), kept.schema.get())) later.add(gone);
+            }
+            if (!known.contains(kept.digest)) later.add(kept);
+            previous = next;
+        }
     }
 
     /// The renames in the subjects that are named after the topic, and in `others`.
@@ -142,7 +140,7 @@ public final class LaterVersions {
         List<String> messages = messagesOf(part, lookups);
         List<FieldRenames.Version> versions = new ArrayList<>();
         for (String subject : Stream.concat(others.stream().sorted(), subjects.targets(part).stream())
-                .flatMap(each -> Stream.concat(subjects.successor(part, each).stream(), Stream.of(each)))
+                .flatMap(each -> Stream.concat(subjects.successors(part, each).reversed().stream(), Stream.of(each)))
                 .distinct()
                 .toList()) {
             for (int number : listed(subject, true).reversed()) {

@@ -9,6 +9,9 @@ public interface SchemaTopicFormat {
     /// The versions of all subjects, given the newest value of every key.
     List<SchemaVersion> versions(Map<ByteBuffer, ByteBuffer> state);
 
+    /// The highest id that each context has had, by the prefix of its subjects.
+    Map<String, Integer> lastIds(Map<ByteBuffer, ByteBuffer> state);
+
     /// The target of each subject that is an alias.
     Map<String, String> aliases(Map<ByteBuffer, ByteBuffer> state);
 }

@@ -32,7 +32,7 @@ public record ShareOffsetReset(Admin admin, NodeClient nodeClient, String group)
         }
         if (arguments.isEmpty() && partitions.isEmpty())
             throw new Failure("share group " + group + " has no start offsets; choose the topics to reset with -t");
-        return new OffsetReset(admin, group).planFrom(starts, partitions, target, arguments);
+        return new OffsetReset(admin, nodeClient, group).planFrom(starts, partitions, target, arguments);
     }
 
     /// Creates the group if it does not exist, and fails if it has members.

@@ -1,10 +1,12 @@
 package io.chronik.registry.api;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.chronik.base.SchemaBinding;
 import io.chronik.registry.contract.Guids;
 import io.chronik.registry.contract.SchemaMetadata;
 import io.chronik.registry.state.Change;
 import io.chronik.registry.state.Mode;
+import io.chronik.registry.state.RegistryState;
 import io.chronik.registry.state.Schema;
 import io.chronik.registry.state.SchemaContent;
 import io.chronik.registry.state.SubjectName;
@@ -107,10 +109,30 @@ final class Registration {
             changes.addAll(exchange.losses().assign(exchange.state(), schema.context(), schema.id()));
             changes.add(new Change.SetSchema(schema.key(), schema));
         }
+        requireNoRestoredMeaning(exchange, schema);
         Version version = new Version(number, schema.id(), schema.guid(), exchange.nowMs(), false);
         changes.add(new Change.SetVersion(subject, number, version));
         return Decision.write(
                 changes, compatibility.addWarnings(response(exchange, candidate.request(), version, schema)));
+    }
+
+    /// Readers look for an id in the subject first, and then in its namesake that a topic's restore has put apart.
+    private static void requireNoRestoredMeaning(Exchange exchange, Schema schema) {
+        if (!schema.context().equals(SubjectName.DEFAULT_CONTEXT)) return;
+        RegistryState state = exchange.state();
+        for (String context : state.contexts().toList()) {
+            if (!context.startsWith(SchemaBinding.RESTORED_CONTEXT)) continue;
+            SubjectName restored = new SubjectName(context, exchange.subject().name());
+            Schema other = state.schema(context, schema.id());
+            if (other == null
+                    || other.guid().equals(schema.guid())
+                    || state.users(other.key(), true)
+                            .noneMatch(user -> user.subject().equals(restored))) continue;
+            throw ErrorCode.NOT_PERMITTED.because("This schema has the id " + schema.id()
+                    + ", which means another schema"
+                    + " in the restored records of subject '" + restored + "'. Change the schema, for example its"
+                    + " documentation, or delete that subject permanently if its records are gone.");
+        }
     }
 
     /// A Protobuf schema that arrived as a descriptor is returned as one. The Python client caches the response under

@@ -44,6 +44,16 @@ public final class StoredSchemaVersions implements SchemaTopicFormat {
     }
 
     @Override
+    public Map<String, Integer> lastIds(Map<ByteBuffer, ByteBuffer> state) {
+        Map<String, Integer> lastIds = new HashMap<>();
+        state.forEach((key, value) -> {
+            if (decode(key, value) instanceof Change.SetLastId(String context, int id))
+                lastIds.put(context.equals(SubjectName.DEFAULT_CONTEXT) ? "" : ":" + context + ":", id);
+        });
+        return lastIds;
+    }
+
+    @Override
     public Map<String, String> aliases(Map<ByteBuffer, ByteBuffer> state) {
         Map<String, String> aliases = new HashMap<>();
         state.forEach((key, value) -> {

@@ -109,4 +109,19 @@ class LostIdsTest {
 
         assertThat(register("") - highest).isGreaterThan(100_000);
     }
+
+    @Test
+    void aSubjectCannotGiveAnotherMeaningToTheIdOfARestoredRecord() {
+        String here = newSchema();
+        registry.send("POST", "/subjects/other/versions", here);
+        registry.send("POST", "/subjects/:.restored-x:orders-value/versions", newSchema());
+
+        assertThat(registry.send("POST", "/subjects/orders-value/versions", here)
+                        .body())
+                .contains("means another schema in the restored records");
+        assertThat(json(registry.send("POST", "/subjects/orders-value/versions", newSchema()))
+                        .get("id")
+                        .asInt())
+                .isEqualTo(2);
+    }
 }

@@ -93,13 +93,19 @@ final class Queue {
                 .untilAsserted(
                         () -> assertThat(Entry.serials(Entry.scan(row.site().cluster(), row.deadLetters())))
                                 .containsAll(expected));
-        JsonNode counts = row.site()
-                .http()
-                .send("POST", "/v1/redrive", "{\"group\": \"" + group + "\"}")
-                .ok()
-                .path("counts");
-        assertThat(counts.path("redriven").asInt())
-                .as("the redrive of %s: %s", expected, counts)
+        List<JsonNode> steps = new ArrayList<>();
+        for (String cursor = ""; steps.isEmpty() || !cursor.isEmpty(); ) {
+            String more = cursor.isEmpty() ? "" : ", \"cursor\": \"" + cursor + "\"";
+            steps.add(row.site()
+                    .http()
+                    .send("POST", "/v1/redrive", "{\"group\": \"" + group + "\"" + more + "}")
+                    .ok());
+            cursor = steps.getLast().path("cursor").asText("");
+        }
+        assertThat(steps.stream()
+                        .mapToInt(step -> step.at("/counts/redriven").asInt())
+                        .sum())
+                .as("the redrive of %s: %s", expected, steps)
                 .isEqualTo(expected.size());
         receive(expected);
     }

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -26,17 +27,23 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 /// deserializer names its subject, and the registry then finds the id there.
 public final class SchemaPlanner {
     /// @param aliases the target of each subject that is an alias
+    /// @param lastIds by the prefix of a context
     /// @param sampledIds the schema ids in some of the topic's records
-    public record Backup(List<SchemaVersion> versions, Map<String, String> aliases, Set<Integer> sampledIds) {}
+    public record Backup(
+            List<SchemaVersion> versions,
+            Map<String, String> aliases,
+            Map<String, Integer> lastIds,
+            Set<Integer> sampledIds) {}
 
     public record Plan(TopicPlan topic, ImportPlan imports) {}
 
     /// @param suffix what follows the topic's name in the subject by which the topic finds the version, as `value`
-    private record Own(SchemaVersion version, String suffix) {}
+    private record Own(SchemaVersion version, String context, String name, String suffix) {}
 
     private final TopicPlan topic;
     private final List<SchemaVersion> backup;
     private final Map<String, String> aliases;
+    private final Map<String, Integer> lastIds;
     private final Set<Integer> sampledIds;
     private final RegistrySnapshot existing;
     private final Map<Integer, List<SchemaVersion>> existingById;
@@ -48,6 +55,7 @@ public final class SchemaPlanner {
         this.topic = topic;
         this.backup = backup.versions;
         this.aliases = backup.aliases;
+        this.lastIds = backup.lastIds;
         this.sampledIds = backup.sampledIds;
         this.existing = existing;
         this.existingById = existing.versions().stream().collect(Collectors.groupingBy(SchemaVersion::id));
@@ -58,54 +66,105 @@ public final class SchemaPlanner {
 
     /// @throws InvalidRequestException if a subject of the new name gives one of the ids another meaning
     public Plan plan() {
-        String base = values.names().stream()
+        List<String> names = values.names().stream()
                 .filter(name -> !ownVersions(name).isEmpty())
-                .findFirst()
-                .orElse(topic.name());
-        List<Own> own = ownVersions(base);
-        String context = Subjects.contextOf(
-                own.isEmpty()
-                        ? values.topicSubjects().getFirst()
-                        : own.getFirst().version.subject());
-        List<SchemaVersion> shared = sharedVersions(context, own);
-        ImportPlan onlyIds = imports(List.of());
-        if (own.isEmpty() && shared.isEmpty()) return new Plan(topic.with(Map.of(), otherMeanings()), onlyIds);
+                .toList();
+        List<Own> all =
+                names.stream().flatMap(name -> ownVersions(name).stream()).toList();
+        List<SchemaVersion> shared = sharedVersions(all);
+        if (all.isEmpty() && shared.isEmpty())
+            return new Plan(topic.with(Map.of(), otherMeanings()), imports(List.of()));
+        // Records with ids of the topic's context are not those of another context's subject of the same name.
+        List<Own> own = shared.isEmpty()
+                ? all
+                : all.stream().filter(each -> !isForeign(each)).toList();
         List<SchemaVersion> renamed = own.stream()
+                .filter(each -> each.name.equals(names.getFirst()))
                 .map(each ->
                         as(each.version, Subjects.contextOf(each.version.subject()) + topic.name() + "-" + each.suffix))
                 .toList();
         renamed.forEach(this::requireUnambiguous);
+        String context = own.stream()
+                .map(each -> Subjects.contextOf(each.version.subject()))
+                .filter(prefix -> shared.isEmpty() && !isApart(prefix))
+                .findFirst()
+                .orElse(ownContext());
+
         TopicPlan unbased = topic.without(SchemaBinding.BASE_NAME);
-        boolean hasShared = shared.stream().allMatch(version -> isRegistered(version, false));
-        boolean hasAll = hasShared && own.stream().allMatch(each -> isRegistered(each.version, true));
-        if (hasAll && base.equals(topic.name())) return new Plan(unbased, onlyIds);
-        boolean keepsBase = hasAll && allowsBaseName;
-        TopicPlan based = keepsBase ? topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()) : unbased;
-        // A serializer for a validated topic may expect its schemas under the new name too.
-        if (keepsBase && !SchemaValidationConfig.isEnabled(topic.configs())) return new Plan(based, onlyIds);
-        if (hasShared && renamed.stream().allMatch(version -> isRegistered(version, true)))
-            return new Plan(inContext(based, context, List.of()), onlyIds);
-
-        List<SchemaVersion> named =
-                Stream.concat(renamed.stream(), shared.stream()).toList();
-        List<SchemaVersion> wanted = withReferences(named);
-        ImportPlan inPlace = imports(wanted);
-        if (inPlace.conflicts().isEmpty()) {
-            String note = "Its schemas are registered with their ids under " + subjects(named) + ".";
-            return new Plan(inContext(based, context, List.of(note)), inPlace);
+        List<String> bases =
+                names.stream().takeWhile(name -> !name.equals(topic.name())).toList();
+        boolean isKnown = own.stream().anyMatch(each -> isRegistered(each.version, true));
+        boolean keepsSubjects = bases.isEmpty() ? isKnown : allowsBaseName && (isKnown || names.size() > 1);
+        List<SchemaVersion> original = own.stream().map(Own::version).distinct().toList();
+        TopicPlan based = bases.isEmpty()
+                ? unbased
+                : topic.with(Map.of(SchemaBinding.BASE_NAME, String.join(",", bases)), List.of());
+        if (keepsSubjects) {
+            // A serializer for a validated topic may expect its schemas under the new name too.
+            boolean needsNewName = names.size() == 1 && SchemaValidationConfig.isEnabled(topic.configs());
+            Optional<Plan> kept =
+                    inPlace(based, ownContext(), join(original, needsNewName ? renamed : List.of()), shared);
+            if (kept.isPresent()) return kept.get();
+            if (names.size() > 1) return apart(based, join(original, shared), true);
         }
+        return inPlace(unbased, context, renamed, shared)
+                .orElseGet(() -> apart(unbased, join(renamed, shared), !shared.isEmpty()));
+    }
 
+    /// Empty if an id or a version means something else here.
+    private Optional<Plan> inPlace(
+            TopicPlan plan, String context, List<SchemaVersion> own, List<SchemaVersion> shared) {
+        List<SchemaVersion> named = join(own, shared);
+        if (own.stream().allMatch(version -> isRegistered(version, true))
+                && shared.stream().allMatch(version -> isRegistered(version, false)))
+            return Optional.of(new Plan(inContext(plan, context, List.of()), imports(List.of())));
+        ImportPlan imports = imports(withReferences(named));
+        String note = "Its schemas are registered with their ids under " + subjects(named) + ".";
+        return imports.conflicts().isEmpty()
+                ? Optional.of(new Plan(inContext(plan, context, List.of(note)), imports))
+                : Optional.empty();
+    }
+
+    /// @param needsSetting whether it has subjects that readers do not find by the topic's name
+    private Plan apart(TopicPlan plan, List<SchemaVersion> named, boolean needsSetting) {
         String apart = SchemaBinding.RESTORED_CONTEXT + topic.id();
-        List<SchemaVersion> moved = wanted.stream()
-                .map(version -> as(version, ":" + apart + ":" + nameOf(version)))
+        // What an earlier restore has put apart keeps its context, since its versions have the same numbers.
+        List<SchemaVersion> moved = withReferences(named).stream()
+                .map(version -> isApart(Subjects.contextOf(version.subject()))
+                                && !needsSetting
+                                && !Subjects.contextOf(version.subject()).equals(ownContext())
+                        ? version
+                        : as(version, ":" + apart + ":" + nameOf(version)))
                 .toList();
         String note =
                 "Its schema ids or subjects mean something else here, so its schemas are registered in the context "
                         + apart + ". A consumer gets them if it names the subject (" + subjects(named)
                         + ") or that context, and not by the id alone.";
-        // Only the setting leads readers to subjects that are not named after the topic.
-        TopicPlan bound = shared.isEmpty() ? unbased : unbased.with(Map.of(SchemaBinding.CONTEXT, apart), List.of());
-        return new Plan(inContext(bound, ":" + apart + ":", List.of(note)), imports(moved));
+        TopicPlan bound = needsSetting ? plan.with(Map.of(SchemaBinding.CONTEXT, apart), List.of()) : plan;
+        TopicPlan placed = inContext(bound, ":" + apart + ":", List.of(note));
+        if (apart.equals(placed.configs().get(SchemaBinding.CONTEXT)))
+            placed = placed.with(
+                    Map.of(),
+                    List.of(
+                            "All its records are read in that context. Its producers must register their schemas there too, or new records are rejected or decoded with the wrong schema."));
+        return new Plan(placed, imports(moved));
+    }
+
+    private static List<SchemaVersion> join(List<SchemaVersion> some, List<SchemaVersion> more) {
+        return Stream.concat(some.stream(), more.stream()).distinct().toList();
+    }
+
+    /// Its prefix.
+    private String ownContext() {
+        return Subjects.contextOf(values.topicSubjects().getFirst());
+    }
+
+    private static boolean isApart(String context) {
+        return context.startsWith(":" + SchemaBinding.RESTORED_CONTEXT);
+    }
+
+    private boolean isForeign(Own own) {
+        return !own.context.equals(ownContext()) && !isApart(own.context);
     }
 
     /// A topic with the default binding needs no setting, and so can also get new schemas in the default context.
@@ -120,7 +179,7 @@ public final class SchemaPlanner {
         return plan.with(needsSetting ? Map.of(SchemaBinding.CONTEXT, context) : Map.of(), notes);
     }
 
-    /// Those in the topic's context, or else in the first context that has any.
+    /// Those in the topic's context and those that a restore has put apart, or else in the first context that has any.
     private List<Own> ownVersions(String name) {
         Map<String, List<SchemaVersion>> bySubject =
                 backup.stream().collect(Collectors.groupingBy(SchemaVersion::subject));
@@ -131,24 +190,27 @@ public final class SchemaPlanner {
             String context = Subjects.contextOf(subject);
             if (!subject.startsWith(name + "-", context.length())) continue;
             String suffix = subject.substring(context.length() + name.length() + 1);
-            if (!isOwn(suffix)) continue;
+            if (suffix.contains("-")) continue;
             for (SchemaVersion version : bySubject.getOrDefault(aliases.getOrDefault(subject, subject), List.of()))
-                byContext.computeIfAbsent(context, _ -> new ArrayList<>()).add(new Own(version, suffix));
+                byContext.computeIfAbsent(context, _ -> new ArrayList<>()).add(new Own(version, context, name, suffix));
         }
-        return byContext.isEmpty()
-                ? List.of()
-                : byContext.getOrDefault(
-                        ":" + values.context() + ":", byContext.firstEntry().getValue());
+        List<Own> found = new ArrayList<>(byContext.getOrDefault(ownContext(), List.of()));
+        if (ownContext().isEmpty())
+            byContext.forEach((context, versions) -> found.addAll(isApart(context) ? versions : List.of()));
+        return found.isEmpty() && !byContext.isEmpty() ? byContext.firstEntry().getValue() : found;
     }
 
     /// The subjects that the records use although they are not named after the topic. If there are any, later records
     /// may use any subject that is named after a record.
-    private List<SchemaVersion> sharedVersions(String context, List<Own> own) {
-        Set<Integer> ownIds = own.stream().map(each -> each.version.id()).collect(Collectors.toSet());
+    private List<SchemaVersion> sharedVersions(List<Own> own) {
+        Set<Integer> ownIds = own.stream()
+                .filter(each -> !isForeign(each))
+                .map(each -> each.version.id())
+                .collect(Collectors.toSet());
         Set<String> ownSubjects =
                 own.stream().map(each -> each.version.subject()).collect(Collectors.toSet());
         List<SchemaVersion> others = backup.stream()
-                .filter(version -> Subjects.contextOf(version.subject()).equals(context)
+                .filter(version -> Subjects.contextOf(version.subject()).equals(ownContext())
                         && !ownSubjects.contains(version.subject()))
                 .toList();
         Set<String> used = others.stream()
@@ -161,13 +223,6 @@ public final class SchemaPlanner {
                 .filter(version -> used.contains(version.subject())
                         || (usesRecordNames && !nameOf(version).contains("-")))
                 .toList();
-    }
-
-    private boolean isOwn(String suffix) {
-        if (suffix.equals(keys.part()) || suffix.equals(values.part())) return true;
-        return !suffix.contains("-")
-                && Stream.of(keys, values)
-                        .anyMatch(binding -> binding.strategy() == SchemaBinding.Strategy.TOPIC_RECORD);
     }
 
     private List<String> otherMeanings() {
@@ -215,11 +270,8 @@ public final class SchemaPlanner {
     /// It only adds. Any id of the backup may be in the records, so all of the topic's context are reserved. The
     /// imported ones are also reserved in the default context, where new schemas of the topic may go.
     private ImportPlan imports(List<SchemaVersion> versions) {
-        String context = Subjects.contextOf(values.topicSubjects().getFirst());
-        Map<String, Integer> maxIds = new TreeMap<>();
-        for (SchemaVersion version : backup) {
-            if (Subjects.contextOf(version.subject()).equals(context)) maxIds.merge(context, version.id(), Math::max);
-        }
+        Map<String, Integer> maxIds = new TreeMap<>(lastIds);
+        maxIds.keySet().retainAll(Set.of(ownContext()));
         versions.forEach(version -> maxIds.merge("", version.id(), Math::max));
         ImportPlan plan = ImportPlan.of(new RegistrySnapshot(versions, Map.of(), Map.of(), maxIds), existing, false);
         List<Change> additions = plan.changes().stream()

@@ -4,6 +4,7 @@ import static org.apache.kafka.common.IsolationLevel.READ_COMMITTED;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 
 import io.chronik.admin.cluster.Topics;
+import io.chronik.admin.group.CommitPositions;
 import io.chronik.admin.record.LeaderClient;
 import io.chronik.admin.record.LeaderRequest.Fetched;
 import io.chronik.admin.record.LeaderRequest.Transport;
@@ -28,6 +29,7 @@ import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.admin.ListConsumerGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
@@ -40,8 +42,8 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.AbstractRequest;
+import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchRequest;
-import org.apache.kafka.common.requests.FetchResponse;
 
 /// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
 public final class DirectReader implements ClusterReader {
@@ -57,7 +59,8 @@ public final class DirectReader implements ClusterReader {
     private final Transport transport;
     private final Map<TopicPartition, Node> leaders = new HashMap<>();
 
-    /// `transport` carries the fetches. Its `Failure`s with a retriable cause are retried.
+    /// `transport` carries the fetches, and the requests for leader epochs. Its `Failure`s with a retriable cause are
+    /// retried.
     public DirectReader(Admin admin, Transport transport) {
         this.admin = admin;
         this.transport = transport;
@@ -65,7 +68,12 @@ public final class DirectReader implements ClusterReader {
 
     /// Reads the mirror's side, including the partitions that it withholds from consumers until they are compared.
     public static DirectReader ofMirror(Admin admin, NodeClient nodes) {
-        return new DirectReader(admin, (node, fetch) -> nodes.send(node, asDebugging(fetch), FetchResponse.class));
+        return new DirectReader(
+                admin,
+                (node, request) -> nodes.send(
+                        node,
+                        request.apiKey() == ApiKeys.FETCH ? asDebugging(request) : request,
+                        AbstractResponse.class));
     }
 
     private static AbstractRequest.Builder<FetchRequest> asDebugging(AbstractRequest.Builder<?> fetch) {
@@ -140,10 +148,13 @@ public final class DirectReader implements ClusterReader {
             // With Describe on the cluster, the list also has groups that the user may not describe.
             var readable = ifAllowed(response.partitionsToOffsetAndMetadata(group.groupId()));
             if (readable.isEmpty()) continue;
-            readable.get().forEach((partition, committed) -> {
-                if (committed != null && wanted.contains(partition.topic()))
-                    offsets.add(new Committed(partition.topic(), partition.partition(), committed.offset()));
-            });
+            Map<TopicPartition, OffsetAndMetadata> commits = new HashMap<>(readable.get());
+            commits.entrySet()
+                    .removeIf(commit -> commit.getValue() == null
+                            || !wanted.contains(commit.getKey().topic()));
+            var positions = CommitPositions.of(admin, transport, List.of(commits));
+            commits.forEach((partition, commit) -> offsets.add(
+                    new Committed(partition.topic(), partition.partition(), positions.of(partition, commit))));
             GroupState state = group.groupState().orElse(GroupState.EMPTY);
             groups.put(group.groupId(), new Group(state != GroupState.EMPTY && state != GroupState.DEAD, offsets));
         }
