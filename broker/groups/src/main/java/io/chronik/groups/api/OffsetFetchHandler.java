@@ -10,6 +10,7 @@ import io.chronik.partitions.coordinator.CoordinatorRequest;
 import io.chronik.partitions.coordinator.CoordinatorTopic;
 import io.chronik.partitions.coordinator.Results;
 import io.chronik.quorum.controller.MetadataService;
+import io.chronik.server.recovery.OffsetRewinds;
 import io.chronik.server.trash.TrashChange;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,25 +34,50 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
         implements ApiHandler {
     private static final long CATCH_UP_MS = 2_000;
 
+    /// It checks the leader epoch of the commit that it starts from, and may want to hear of a truncation (KIP-320).
+    private static final String VALIDATING_CLIENT = "apache-kafka-java";
+
     @Override
     public void handle(ClientRequest request) {
         CoordinatorRequest call = new CoordinatorRequest(request);
         call.replyWith(() -> offsetsTopic
                 .ready()
                 .exceptionally(_ -> null)
-                .thenCompose(_ -> fetch(call, (OffsetFetchRequest) request.body())));
+                .thenCompose(_ -> fetch(
+                        call,
+                        (OffsetFetchRequest) request.body(),
+                        request.connection().softwareName())));
     }
 
-    private CompletableFuture<OffsetFetchResponse> fetch(CoordinatorRequest call, OffsetFetchRequest body) {
+    private CompletableFuture<OffsetFetchResponse> fetch(
+            CoordinatorRequest call, OffsetFetchRequest body, String client) {
         List<CompletableFuture<OffsetFetchResponseGroup>> fetches = new ArrayList<>();
         for (OffsetFetchRequestGroup group : body.groups()) {
             fetches.add(whenRestoresAreKnown(group)
                     .thenCompose(_ -> groups.whenOffsetsFollow(metadata.image(), group.groupId()))
                     .thenCompose(_ -> fetchGroup(call, group, body.requireStable()))
+                    .thenApply(fetched -> client.equals(VALIDATING_CLIENT) ? fetched : withoutTruncated(fetched))
                     .exceptionally(failure -> OffsetFetchResponse.groupError(
                             group, Errors.forException(ErrorResponses.causeOf(failure)), call.version())));
         }
         return Results.ofAll(fetches).thenApply(all -> new OffsetFetchResponse.Builder(all).build(call.version()));
+    }
+
+    /// librdkafka commits an epoch, but starts from the commit as it is. It would skip the records at reused offsets.
+    private OffsetFetchResponseGroup withoutTruncated(OffsetFetchResponseGroup fetched) {
+        ClusterImage image = metadata.image();
+        if (image.recovery().losses().byTopic().isEmpty()) return fetched;
+        for (OffsetFetchResponseTopics topic : fetched.topics()) {
+            Uuid id = image.topic(topic.name()).map(TopicImage::id).orElse(topic.topicId());
+            for (OffsetFetchResponsePartitions commit : topic.partitions()) {
+                if (commit.committedLeaderEpoch() < 0) continue;
+                long valid = OffsetRewinds.validOffsetInEpoch(
+                        image, id, commit.partitionIndex(), commit.committedOffset(), commit.committedLeaderEpoch());
+                if (valid < commit.committedOffset())
+                    commit.setCommittedOffset(valid).setCommittedLeaderEpoch(RecordBatch.NO_PARTITION_LEADER_EPOCH);
+            }
+        }
+        return fetched;
     }
 
     /// A consumer can learn of a restored topic from another node before this one has. Told that there is no

@@ -43,7 +43,8 @@ public final class StoredOffsets implements InternalFormats.Groups {
     public InternalFormats.Offsets.Commit commit(ByteBuffer value) {
         short version = value.getShort();
         OffsetCommitValue parsed = new OffsetCommitValue(new ByteBufferAccessor(value), version);
-        return new InternalFormats.Offsets.Commit(parsed.offset(), parsed.topicId(), parsed.commitTimestamp());
+        return new InternalFormats.Offsets.Commit(
+                parsed.offset(), parsed.topicId(), parsed.leaderEpoch(), parsed.commitTimestamp());
     }
 
     @Override

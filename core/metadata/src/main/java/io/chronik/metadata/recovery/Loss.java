@@ -10,7 +10,8 @@ import org.apache.kafka.common.Uuid;
 /// @param leaderEpoch the epoch that an unclean election began, or that in which a skip took place
 /// @param fromOffset the first offset of a skip, or the high watermark of an unclean election's winner. All that any
 ///     leader has committed below that is still there.
-/// @param toOffset the end of a skip, or of the winner's log. From there on, offsets are used again. It is
+/// @param toOffset the end of a skip, or of what the winner shares with its predecessor.
+///     From there on, offsets are used again. It is
 ///     [#UNREPORTED] until a leader has looked at its log.
 public record Loss(
         Cause cause,

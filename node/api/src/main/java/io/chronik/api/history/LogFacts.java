@@ -80,7 +80,10 @@ public record LogFacts(
         for (LeaderState.EpochStart start : leader.epochs()) {
             if (start.epoch() <= leaderEpoch && start.offset() < offset) epoch = start.epoch();
         }
-        return new LogPosition(topicId, leader.partition(), offset, epoch < 0 ? leaderEpoch : epoch);
+        // The log lacks the epoch of such an election, so the follower has read a history that a later one replaced.
+        boolean isOfOtherBranch = electionsAfter(epoch).stream()
+                .anyMatch(election -> election.leaderEpoch() <= leaderEpoch && election.toOffset() < offset);
+        return new LogPosition(topicId, leader.partition(), offset, epoch < 0 || isOfOtherBranch ? leaderEpoch : epoch);
     }
 
     /// For a follower that knows only when it has stored `offset`.
@@ -106,7 +109,9 @@ public record LogFacts(
                         start.highWatermark(),
                         start.endOffset()));
         Stream<Loss> recorded = losses.stream()
-                .filter(loss -> leader.uncleanStart().isEmpty() || loss.leaderEpoch() != leader.leaderEpoch());
+                .filter(loss -> !loss.isUnreported()
+                        || leader.uncleanStart().isEmpty()
+                        || loss.leaderEpoch() != leader.leaderEpoch());
         return Stream.concat(recorded, own)
                 .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION && loss.leaderEpoch() > leaderEpoch)
                 .toList();

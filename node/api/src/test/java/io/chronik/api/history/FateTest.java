@@ -85,6 +85,18 @@ class FateTest {
     }
 
     @Test
+    void aReaderOfAnEpochThatAReturningLeaderNeverHadHasDiverged() {
+        log.leaderEpoch = 2;
+        LogFacts facts = log.lose(Loss.Cause.UNCLEAN_ELECTION, 10, 10)
+                .electUnclean(4, 100, 100)
+                .facts();
+
+        assertThat(Fate.of(facts.positionInEpoch(25, 2), facts)).isEqualTo(diverged(10, 0));
+        assertThat(List.of(facts.positionInEpoch(10, 2), facts.positionInEpoch(25, 1), facts.positionInEpoch(25, 4)))
+                .allSatisfy(valid -> assertThat(Fate.of(valid, facts)).isEqualTo(CONTINUES));
+    }
+
+    @Test
     void anElectionBelowTheLogStartIsFound() {
         log.epochs.clear();
         log.elect(2, 40).lose(Loss.Cause.UNCLEAN_ELECTION, 10, 10).start = 40;

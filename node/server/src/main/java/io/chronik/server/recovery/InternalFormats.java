@@ -18,8 +18,8 @@ public record InternalFormats(Offsets offsets, Transactions transactions, ShareS
     public interface Offsets {
         record Key(String group, TopicPartition partition) {}
 
-        /// `topicId` is zero if it was not recorded.
-        record Commit(long offset, Uuid topicId, long timeMs) {}
+        /// `topicId` is zero, and `leaderEpoch` -1, if it was not recorded.
+        record Commit(long offset, Uuid topicId, int leaderEpoch, long timeMs) {}
 
         /// Empty for a record that is not an offset commit.
         Optional<Key> key(ByteBuffer key);

@@ -46,10 +46,23 @@ public record LossReports(ClusterContext cluster) implements LeadershipListener 
     @Override
     public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
         TopicIdPartition id = partition.id();
-        for (Loss loss : cluster.metadata().image().recovery().losses().of(id.topicId(), id.partition())) {
+        List<Loss> losses = cluster.metadata().image().recovery().losses().of(id.topicId(), id.partition());
+        for (Loss loss : losses) {
             if (loss.isUnreported() && loss.leaderEpoch() <= leaderEpoch)
-                report(partition, reportOf(loss, partition.view()));
+                report(partition, sharedWithEarlier(reportOf(loss, partition.view()), losses, partition.view()));
         }
+    }
+
+    /// A winner that has missed an earlier election has other records than its predecessor from there on.
+    private static Loss sharedWithEarlier(Loss election, List<Loss> losses, PartitionView view) {
+        int lastEpoch = view.log().epochAt(election.toOffset() - 1).orElse(Integer.MAX_VALUE);
+        long endOffset = losses.stream()
+                .filter(earlier -> earlier.cause() == Loss.Cause.UNCLEAN_ELECTION
+                        && earlier.leaderEpoch() > lastEpoch
+                        && earlier.leaderEpoch() < election.leaderEpoch())
+                .mapToLong(Loss::toOffset)
+                .reduce(election.toOffset(), Math::min);
+        return election.reported(election.timeMs(), Math.min(election.fromOffset(), endOffset), endOffset);
     }
 
     /// A successor of the winner cannot know how much that had committed.

@@ -60,7 +60,9 @@ public final class OffsetRewinds {
     long ofCommit(String group, TopicImage topic, int partition, InternalFormats.Offsets.Commit commit) {
         long offset = Math.min(
                 endOffsets.applyAsLong(topic.id(), partition),
-                validOffset(image, topic.id(), partition, commit.offset(), commit.timeMs()));
+                commit.leaderEpoch() < 0
+                        ? validOffset(image, topic.id(), partition, commit.offset(), commit.timeMs())
+                        : validOffsetInEpoch(image, topic.id(), partition, commit.offset(), commit.leaderEpoch()));
         if (offset < commit.offset())
             rewound.add(new RewoundOffset(group, topic.name(), partition, commit.offset(), offset));
         return offset;
