@@ -42,6 +42,8 @@ record Exchange(
     /// Whose config or mode the path names: a subject's, a context's, or the global one.
     SubjectName scope() {
         SubjectName scope = SubjectName.parse(variable("subject"), call.context());
+        if (IdLosses.isMark(scope))
+            throw ErrorCode.INVALID_SUBJECT.because("This subject is reserved. Use another name.");
         return scope.equals(GLOBAL_CONTEXT) ? SubjectName.GLOBAL : scope;
     }
 

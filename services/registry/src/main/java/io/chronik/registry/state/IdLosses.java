@@ -39,6 +39,10 @@ public record IdLosses(int count, int uncleanEpoch, long branchedMs) {
         return List.of(last, new Change.SetConfig(subjectOf(context), mark));
     }
 
+    public static boolean isMark(SubjectName subject) {
+        return subject.name().startsWith(SUBJECT_PREFIX);
+    }
+
     private static IdLosses handled(RegistryState state, String context) {
         String[] parts =
                 state.subject(subjectOf(context)).config().get(ConfigKey.ALIAS).split(" ", -1);

@@ -38,6 +38,7 @@ class LostIdsTest {
         registry.losses = new IdLosses(1, -1, 0);
 
         assertThat(register("")).isEqualTo(1_000_002);
+        assertThat(registry.send("DELETE", "/config/\0ids:.", "").body()).contains("reserved");
         assertThat(register("")).isEqualTo(1_000_003);
         assertThat(register(":.team:")).isEqualTo(1_000_001);
         assertThat(register(":.team:")).isEqualTo(1_000_002);

@@ -73,7 +73,7 @@ public final class SchemaPlanner {
                 names.stream().flatMap(name -> ownVersions(name).stream()).toList();
         List<SchemaVersion> shared = sharedVersions(all);
         if (all.isEmpty() && shared.isEmpty())
-            return new Plan(topic.with(Map.of(), otherMeanings()), imports(List.of()));
+            return new Plan(topic.with(laterSubjects(), otherMeanings()), imports(List.of()));
         // Records with ids of the topic's context are not those of another context's subject of the same name.
         List<Own> own = shared.isEmpty()
                 ? all
@@ -223,6 +223,16 @@ public final class SchemaPlanner {
                 .filter(version -> used.contains(version.subject())
                         || (usesRecordNames && !nameOf(version).contains("-")))
                 .toList();
+    }
+
+    /// The setting for a topic that has got its first subject since the backup.
+    private Map<String, String> laterSubjects() {
+        boolean hasSubject = existing.versions().stream()
+                .anyMatch(version -> values.subjectsToRead(Optional.empty()).contains(version.subject()));
+        return SchemaBinding.baseNameAfterRename(topic.origin().name(), topic.name(), topic.configs())
+                .filter(_ -> hasSubject && allowsBaseName)
+                .map(base -> Map.of(SchemaBinding.BASE_NAME, base))
+                .orElse(Map.of());
     }
 
     private List<String> otherMeanings() {
