@@ -154,6 +154,19 @@ class SchemaBindingTest {
     }
 
     @Test
+    void aTopicUnderAnotherNameKeepsASubjectThatIsNewerThanItsBackup() throws IOException {
+        node.run("topic create orders -p 1").ok();
+        node.run("backup now").ok();
+        register("orders-value", ID, AMOUNT);
+
+        node.run("topic restore orders --backup --as second").ok();
+
+        eventually(() -> produce("second --schema", "{'id':1,'amount':100}"));
+        register("orders-value", ID, TOTAL);
+        assertThat(typed("second")).containsExactly(RENAMED.getFirst());
+    }
+
+    @Test
     void aSoftDeletedVersionOfTheNewNameKeepsItsRenames() throws IOException {
         node.run("topic create orders -p 1 -c " + SchemaBinding.BASE_NAME + "=old")
                 .ok();

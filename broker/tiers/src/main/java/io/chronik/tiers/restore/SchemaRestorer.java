@@ -9,8 +9,10 @@ import io.chronik.admin.schema.migration.Importer;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.protocol.Failure;
@@ -36,9 +38,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.utils.Utils;
 
 /// Brings a restored topic's schemas from its backup into this cluster's registry. Blocks.
-///
-/// @param allowsBaseName whether every node knows the setting that keeps a renamed topic's subjects
-record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBaseName) {
+record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage image) {
     private static final int SAMPLED_PARTITIONS = 32;
     private static final int SAMPLED_BYTES = 16 << 20;
 
@@ -46,10 +46,9 @@ record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBa
     TopicPlan restore(TopicPlan topic, RestoreSource source, boolean dryRun) {
         try {
             Map<ByteBuffer, ByteBuffer> state = registryIn(source);
-            if (state.isEmpty()) return topic;
+            if (state.isEmpty() && image.topic(InternalTopics.SCHEMAS).isEmpty()) return topic;
             SchemaTopicFormat format = RestoreRepair.format(SchemaTopicFormat.class);
             List<SchemaVersion> versions = format.versions(state);
-            if (versions.isEmpty()) return topic;
             var backup = new SchemaPlanner.Backup(
                     versions, format.aliases(state), format.lastIds(state), sampledIds(topic, source, versions));
             return register(topic, backup, dryRun);
@@ -66,7 +65,8 @@ record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBa
         try (RegistryConnection connection = new RegistryConnection(client.clientProperties(Impersonation.OF_NODE))) {
             RegistryClient registry = new RegistryClient(connection::send);
             RegistrySnapshot existing = RegistrySnapshot.read(registry);
-            SchemaPlanner.Plan plan = new SchemaPlanner(topic, backup, existing, allowsBaseName).plan();
+            SchemaPlanner.Plan plan =
+                    new SchemaPlanner(topic, backup, existing, SchemaValidationCheck.allowsBaseName(image)).plan();
             ImportPlan result = dryRun ? plan.imports() : Importer.apply(plan.imports(), registry, existing);
             if (!result.conflicts().isEmpty())
                 throw new Failure(result.conflicts().getFirst().subject() + ": "
@@ -99,7 +99,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, boolean allowsBa
         };
         TopicImage original =
                 source.point().image().topic(topic.origin().name()).orElse(null);
-        if (original == null) return ids;
+        if (original == null || known.isEmpty()) return ids;
         List<RemoteLog> logs = IntStream.range(0, original.partitions().size())
                 .mapToObj(partition -> source.remoteLog(original.id(), partition))
                 .filter(log -> !log.isEmpty())

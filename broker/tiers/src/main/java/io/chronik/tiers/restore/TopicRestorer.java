@@ -12,7 +12,6 @@ import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.configs.ConfigValueCheck;
-import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.TopicOrigin;
@@ -150,7 +149,7 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
         TopicPlan plan = new SchemaRestorer(
                         cluster.client(),
                         new CopyReader(stores),
-                        SchemaValidationCheck.allowsBaseName(cluster.metadata().image()))
+                        cluster.metadata().image())
                 .restore(planned, source, dryRun);
         TopicOrigin origin =
                 RestoreService.DECISION.await(cluster.metadata(), new RestoreService.Creation(plan, dryRun));
