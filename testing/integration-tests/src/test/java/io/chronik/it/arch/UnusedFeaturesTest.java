@@ -68,6 +68,7 @@ class UnusedFeaturesTest {
                             "io.chronik.telemetry.TelemetryFeature",
                             "io.chronik.tiers.TiersFeature",
                             "io.chronik.tiers.store.StoreSettings",
+                            "io.chronik.transactions.LostMarkers",
                             "io.chronik.transactions.TransactionsFeature",
                             "io.chronik.transactions.api.TransactionAuthorization",
                             "io.chronik.transactions.api.TransactionChanges",
