@@ -10,13 +10,15 @@ import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.kafka.clients.admin.Admin;
-import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.internals.Topic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,9 @@ final class LostMarkers implements LeadershipListener {
     private static final Logger LOG = LoggerFactory.getLogger(LostMarkers.class);
     private static final Duration PAUSE = Duration.ofSeconds(1);
     private static final int TIMEOUT_MS = 5_000;
+
+    /// One listing can miss a live transaction whose coordinator is moving.
+    private static final int CERTAIN_ABSENCES = 30;
 
     private final ClusterContext cluster;
     private final Set<ReadOnlyReplica> watched = ConcurrentHashMap.newKeySet();
@@ -63,17 +68,33 @@ final class LostMarkers implements LeadershipListener {
     }
 
     private void run() {
-        try {
-            do {
-                while (!watched.isEmpty()) {
-                    if (allCoordinatorsLead()) abortHanging();
-                    Thread.sleep(PAUSE);
-                    watched.removeIf(partition -> suspects(partition).isEmpty());
-                }
+        do {
+            try {
+                abortUntilNoneIsLeft();
+            } catch (InterruptedException _) {
+                return;
+            } finally {
                 isRunning.set(false);
-            } while (!watched.isEmpty() && isRunning.compareAndSet(false, true));
-        } catch (InterruptedException _) {
-            isRunning.set(false);
+            }
+        } while (!watched.isEmpty() && isRunning.compareAndSet(false, true));
+    }
+
+    private void abortUntilNoneIsLeft() throws InterruptedException {
+        Admin admin = null;
+        Map<TransactionStart, Integer> absences = Map.of();
+        try {
+            while (!watched.isEmpty()) {
+                try {
+                    if (admin == null) admin = Admin.create(cluster.client().clientProperties(Impersonation.OF_NODE));
+                    absences = allCoordinatorsLead() ? abortHanging(admin, absences) : Map.of();
+                    watched.removeIf(partition -> suspects(partition).isEmpty());
+                } catch (RuntimeException failure) {
+                    LOG.atDebug().setCause(failure).log("cannot look for transactions without a marker; retrying");
+                }
+                Thread.sleep(PAUSE);
+            }
+        } finally {
+            if (admin != null) admin.close(Duration.ZERO);
         }
     }
 
@@ -84,20 +105,26 @@ final class LostMarkers implements LeadershipListener {
                 .allMatch(PartitionImage::hasLeader);
     }
 
-    private void abortHanging() throws InterruptedException {
-        try (Admin admin = Admin.create(cluster.client().clientProperties(Impersonation.OF_NODE))) {
-            TransactionAborter aborter = new TransactionAborter(admin, TIMEOUT_MS, false);
-            for (ReadOnlyReplica partition : watched) {
-                for (TransactionStart start : suspects(partition)) abort(aborter, start);
+    /// Returns how often in a row no coordinator has listed each transaction's producer.
+    private Map<TransactionStart, Integer> abortHanging(Admin admin, Map<TransactionStart, Integer> earlierAbsences)
+            throws InterruptedException {
+        TransactionAborter aborter = new TransactionAborter(admin, TIMEOUT_MS, false);
+        Map<TransactionStart, Integer> absences = new HashMap<>();
+        for (ReadOnlyReplica partition : watched) {
+            for (TransactionStart start : suspects(partition)) {
+                int count = earlierAbsences.getOrDefault(start, 0) + 1;
+                report(start, aborter.hanging(start, () -> {
+                    absences.put(start, count);
+                    return count >= CERTAIN_ABSENCES;
+                }));
             }
-        } catch (KafkaException failure) {
-            LOG.atDebug().setCause(failure).log("cannot look for transactions without a marker; retrying");
         }
+        return absences;
     }
 
-    private static void abort(TransactionAborter aborter, TransactionStart start) throws InterruptedException {
+    private static void report(TransactionStart start, Future<?> abort) throws InterruptedException {
         try {
-            aborter.hanging(start).get();
+            abort.get();
             LOG.atWarn()
                     .addKeyValue("partition", start.topicPartition())
                     .addKeyValue("offset", start.startOffset())

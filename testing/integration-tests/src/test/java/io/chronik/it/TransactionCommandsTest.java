@@ -3,6 +3,8 @@ package io.chronik.it;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.admin.transaction.TransactionAborter;
+import io.chronik.admin.transaction.TransactionStart;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -116,6 +118,9 @@ class TransactionCommandsTest {
                     .asString()
                     .containsPattern("^- +Hanging +[0-9]+ +20[^ ]+Z +[0-9]+s +1 +hanging:0@0$");
             assertThat(metrics(node)).contains(LAG + " 1.0").doesNotContain(AGE + " 0.0");
+            var doubting = new TransactionAborter(admin, 10_000, false);
+            assertThatThrownBy(doubting.hanging(new TransactionStart("hanging", 0, 0), () -> false)::get)
+                    .hasMessageContaining("no coordinator has listed its producer");
 
             // When
             assertThat(chronik(node, "transactions abort --hanging hanging:0@0")

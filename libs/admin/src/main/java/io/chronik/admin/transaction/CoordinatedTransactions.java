@@ -52,10 +52,10 @@ final class CoordinatedTransactions {
         return new CoordinatedTransactions(open);
     }
 
-    /// The open transactions of one producer.
-    static CoordinatedTransactions of(Admin admin, long producerId) {
+    /// The transactional IDs of one producer, in any state. A coordinator that moves meanwhile may list none.
+    static Collection<TransactionListing> listings(Admin admin, long producerId) {
         var options = new ListTransactionsOptions().filterProducerIds(Set.of(producerId));
-        return of(admin, AdminResults.await(admin.listTransactions(options).all()));
+        return AdminResults.await(admin.listTransactions(options).all());
     }
 
     Map<String, TransactionDescription> open() {

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.FenceProducersOptions;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -46,7 +47,7 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
 
     /// Fails if a coordinator knows the transaction, because it would then be aborted in only one of its
     /// partitions.
-    private Future<?> abort(TransactionStart start) {
+    private Future<?> abort(TransactionStart start, BooleanSupplier trustsAbsence) {
         TopicPartition partition = start.topicPartition();
         var producers = admin.describeProducers(List.of(partition)).partitionResult(partition);
         Optional<PartitionTransaction> found = AdminResults.await(producers).activeProducers().stream()
@@ -57,8 +58,11 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
             return rejected("no open transaction starts at this offset");
         }
         PartitionTransaction write = found.get();
-        Optional<String> owner =
-                CoordinatedTransactions.of(admin, write.writer().producerId()).owner(write.writer());
+        var listings = CoordinatedTransactions.listings(admin, write.writer().producerId());
+        if (listings.isEmpty() && !trustsAbsence.getAsBoolean()) {
+            return rejected("no coordinator has listed its producer");
+        }
+        Optional<String> owner = CoordinatedTransactions.of(admin, listings).owner(write.writer());
         if (owner.isPresent()) {
             return rejected("the transaction is not hanging; abort it by its transactional ID, " + owner.get());
         }
@@ -69,8 +73,13 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
 
     /// Aborts a hanging transaction. A failed lookup is returned as a failed future.
     public Future<?> hanging(TransactionStart start) {
+        return hanging(start, () -> true);
+    }
+
+    /// @param trustsAbsence asked if no coordinator lists the producer, which can also mean that its own is moving
+    public Future<?> hanging(TransactionStart start, BooleanSupplier trustsAbsence) {
         try {
-            return abort(start);
+            return abort(start, trustsAbsence);
         } catch (Failure e) {
             return CompletableFuture.failedFuture(e.getCause() == null ? e : e.getCause());
         }
