@@ -12,7 +12,6 @@ import io.chronik.it.node.Pages;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -47,14 +46,18 @@ class TieredStoragePageTest {
                     .containsPattern("chronik_storage_remote_bytes\\{topic=\"events\"} [1-9]")
                     .containsPattern("chronik_storage_requests_total\\{operation=\"put\"} [1-9]");
 
-            Path first = firstSegment(store);
-            Path aside = Files.move(first, directory.resolve("aside"));
+            List<Path> first = firstSegments(store);
+            Path aside = Files.createDirectory(directory.resolve("aside"));
+            for (Path object : first) Files.move(object, aside.resolve(object.getFileName()));
             assertThat(page.run("consume", 1).err()).contains("corrupt");
             assertThat(chronik(node, "health").out())
-                    .contains("missing or damaged", first.getFileName().toString());
+                    .contains("missing or damaged")
+                    .containsAnyOf(first.stream()
+                            .map(object -> object.getFileName().toString())
+                            .toArray(String[]::new));
             assertThat(page.run("storage status", 1).err()).contains("events: partition 0: ");
 
-            Files.move(aside, first);
+            for (Path object : first) Files.move(aside.resolve(object.getFileName()), object);
             ClusterProcess.await("the object to be read again")
                     .ignoreExceptions()
                     .untilAsserted(() -> page.runAsShown("consume"));
@@ -66,11 +69,11 @@ class TieredStoragePageTest {
         }
     }
 
-    private static Path firstSegment(Path store) throws IOException {
+    /// An upload that was merged or repeated leaves a second object that starts at offset 0.
+    private static List<Path> firstSegments(Path store) throws IOException {
         try (Stream<Path> files = Files.walk(store.resolve("topics"))) {
-            return files.filter(file -> file.toString().endsWith(".segment"))
-                    .min(Comparator.naturalOrder())
-                    .orElseThrow();
+            return files.filter(file -> file.getFileName().toString().matches("0+-.*\\.segment"))
+                    .toList();
         }
     }
 
