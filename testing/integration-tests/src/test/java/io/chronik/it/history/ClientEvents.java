@@ -10,6 +10,11 @@ final class ClientEvents {
     /// Each client needs a few times the quota's window at this rate.
     private static final int BYTES_PER_SECOND = 80;
 
+    /// A quota counts for each node, and a producer sends fewer bytes than its consumers fetch.
+    private static final int PRODUCED_BYTES_PER_SECOND = 40;
+
+    private static final int MAX_FURTHER_WRITES = 3;
+
     private ClientEvents() {}
 
     static Steps groupReset(Row row) {
@@ -52,11 +57,18 @@ final class ClientEvents {
                 for (String id : clientIds)
                     row.site()
                             .chronik("security quota set --client-id %s producer_byte_rate=%d consumer_byte_rate=%d"
-                                    .formatted(id, BYTES_PER_SECOND, BYTES_PER_SECOND));
+                                    .formatted(id, PRODUCED_BYTES_PER_SECOND, BYTES_PER_SECOND));
             }
 
             @Override
             public void finish() {
+                // How many records reach a quota depends on their sizes and on the time between the requests.
+                for (int i = 0;
+                        i < MAX_FURTHER_WRITES && !row.throttling().clientIds().containsAll(clientIds);
+                        i++) {
+                    row.writer().write(row.site().cluster(), Writer.MANY);
+                    row.compare(Effect.KEEPS);
+                }
                 for (String id : clientIds) row.site().chronik("security quota remove --client-id " + id);
                 assertThat(row.throttling().clientIds())
                         .as("the throttled clients")

@@ -40,6 +40,7 @@ final class Writer {
         try (var plain = producer(cluster, "client.id", row.name());
                 var transactional = transactionalProducer(cluster)) {
             committed.addAll(send(plain, records(count)));
+            row.throttling().note(row.name(), plain.metrics());
             end(transactional, begin(transactional), true);
             end(transactional, begin(transactional), false);
             ProducerRecord<byte[], byte[]> reminder = records(1).getFirst();
@@ -48,7 +49,6 @@ final class Writer {
                             Entry.DUE,
                             Long.toString(System.currentTimeMillis() + DAY_MS).getBytes(UTF_8));
             committed.addAll(send(plain, List.of(reminder)));
-            row.throttling().note(row.name(), plain.metrics());
         }
         lastWritten = committed.stream().filter(serial -> serial >= first).toList();
     }
