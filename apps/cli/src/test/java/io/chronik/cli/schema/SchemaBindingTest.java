@@ -251,6 +251,31 @@ class SchemaBindingTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {2, 33})
+    void aRestoreSaysWhichSubjectsTheRecordsBeyondItsSampleMayNeed(int partitions) throws IOException {
+        // Given
+        register("orders-value", ID, AMOUNT);
+        register("Refund", AMOUNT);
+        node.run("topic create orders -p " + partitions).ok();
+        for (int i = 0; i < partitions - 1; i++) produce("orders --schema -p " + i, "{'id':7,'amount':50}");
+        produce("orders --subject Refund -p " + (partitions - 1), "{'amount':9}");
+        node.run("backup now").ok();
+        try (SecuredNode other = new SecuredNode(directory.resolve("other"))) {
+            String restore = "topic restore orders --from file://" + directory.resolve("store");
+
+            // When
+            String planned = other.run(restore + " --dry-run -o json").ok();
+            other.run(restore + " -c chronik.value.subject.name.strategy=record")
+                    .ok();
+
+            // Then
+            assertThat(planned).contains("Refund");
+            assertThat(planned.contains("Only a sample of its records")).isEqualTo(partitions > 32);
+            assertThat(other.run("schema get Refund -o json").ok()).containsPattern("\"id\" ?: ?2");
+        }
+    }
+
     @Test
     void aTopicWhoseSubjectIsOnlyInAnotherContextIsReadByThat() throws IOException {
         register("unrelated", AMOUNT, ID);

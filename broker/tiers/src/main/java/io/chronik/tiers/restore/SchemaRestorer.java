@@ -50,7 +50,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
             SchemaTopicFormat format = RestoreRepair.format(SchemaTopicFormat.class);
             List<SchemaVersion> versions = format.versions(state);
             var backup = new SchemaPlanner.Backup(
-                    versions, format.aliases(state), format.lastIds(state), sampledIds(topic, source, versions));
+                    versions, format.aliases(state), format.lastIds(state), sample(topic, source, versions));
             return register(topic, backup, dryRun);
         } catch (StoreFailure | Failure e) {
             return topic.with(
@@ -91,7 +91,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
     }
 
     /// From the start and from the last segment of some partitions, and so from all records of a small topic.
-    private Set<Integer> sampledIds(TopicPlan topic, RestoreSource source, List<SchemaVersion> versions) {
+    private SchemaPlanner.Sample sample(TopicPlan topic, RestoreSource source, List<SchemaVersion> versions) {
         Set<Integer> known = versions.stream().map(SchemaVersion::id).collect(Collectors.toSet());
         Set<Integer> ids = new HashSet<>();
         IntConsumer onId = id -> {
@@ -99,28 +99,27 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
         };
         TopicImage original =
                 source.point().image().topic(topic.origin().name()).orElse(null);
-        if (original == null || known.isEmpty()) return ids;
+        if (original == null || known.isEmpty()) return new SchemaPlanner.Sample(ids, known.isEmpty());
         List<RemoteLog> logs = IntStream.range(0, original.partitions().size())
                 .mapToObj(partition -> source.remoteLog(original.id(), partition))
                 .filter(log -> !log.isEmpty())
-                .limit(SAMPLED_PARTITIONS)
                 .toList();
-        for (RemoteLog log : logs) {
+        int count = Math.min(logs.size(), SAMPLED_PARTITIONS);
+        boolean isWhole = count == logs.size();
+        for (RemoteLog log : logs.subList(0, count)) {
             List<RemoteSegment> segments = reader.segments(log, log.startOffset());
             if (segments.isEmpty()) continue;
-            long endOffset = sample(segments, log.startOffset(), SAMPLED_BYTES / logs.size(), onId);
-            if (endOffset < log.endOffset())
-                sample(
-                        List.of(segments.getLast()),
-                        Math.max(endOffset, segments.getLast().baseOffset()),
-                        SAMPLED_BYTES / logs.size(),
-                        onId);
+            long endOffset = read(segments, log.startOffset(), SAMPLED_BYTES / count, onId);
+            if (endOffset >= log.endOffset()) continue;
+            long tailOffset = Math.max(endOffset, segments.getLast().baseOffset());
+            long tailEndOffset = read(List.of(segments.getLast()), tailOffset, SAMPLED_BYTES / count, onId);
+            isWhole &= tailOffset == endOffset && tailEndOffset >= log.endOffset();
         }
-        return ids;
+        return new SchemaPlanner.Sample(ids, isWhole);
     }
 
     /// Returns the end of what it has read.
-    private long sample(List<RemoteSegment> segments, long offset, long maxBytes, IntConsumer onId) {
+    private long read(List<RemoteSegment> segments, long offset, long maxBytes, IntConsumer onId) {
         AtomicLong readBytes = new AtomicLong();
         AtomicLong endOffset = new AtomicLong(offset);
         reader.read(segments, offset, (batches, end) -> {

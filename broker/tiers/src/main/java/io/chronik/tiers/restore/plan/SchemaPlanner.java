@@ -28,12 +28,13 @@ import org.apache.kafka.common.errors.InvalidRequestException;
 public final class SchemaPlanner {
     /// @param aliases the target of each subject that is an alias
     /// @param lastIds by the prefix of a context
-    /// @param sampledIds the schema ids in some of the topic's records
     public record Backup(
-            List<SchemaVersion> versions,
-            Map<String, String> aliases,
-            Map<String, Integer> lastIds,
-            Set<Integer> sampledIds) {}
+            List<SchemaVersion> versions, Map<String, String> aliases, Map<String, Integer> lastIds, Sample sample) {}
+
+    /// The schema ids in some of the topic's records.
+    ///
+    /// @param isWhole whether those were all of its records
+    public record Sample(Set<Integer> ids, boolean isWhole) {}
 
     public record Plan(TopicPlan topic, ImportPlan imports) {}
 
@@ -44,7 +45,7 @@ public final class SchemaPlanner {
     private final List<SchemaVersion> backup;
     private final Map<String, String> aliases;
     private final Map<String, Integer> lastIds;
-    private final Set<Integer> sampledIds;
+    private final Sample sample;
     private final RegistrySnapshot existing;
     private final Map<Integer, List<SchemaVersion>> existingById;
     private final SchemaBinding keys;
@@ -56,7 +57,7 @@ public final class SchemaPlanner {
         this.backup = backup.versions;
         this.aliases = backup.aliases;
         this.lastIds = backup.lastIds;
-        this.sampledIds = backup.sampledIds;
+        this.sample = backup.sample;
         this.existing = existing;
         this.existingById = existing.versions().stream().collect(Collectors.groupingBy(SchemaVersion::id));
         this.allowsBaseName = allowsBaseName;
@@ -78,6 +79,13 @@ public final class SchemaPlanner {
         List<Own> own = shared.isEmpty()
                 ? all
                 : all.stream().filter(each -> !isForeign(each)).toList();
+        Plan placed = place(names, own, shared);
+        List<SchemaVersion> restored = join(own.stream().map(Own::version).toList(), shared);
+        return new Plan(placed.topic.with(Map.of(), unsampledMeanings(restored)), placed.imports);
+    }
+
+    /// @param names those of the topic's names that have subjects
+    private Plan place(List<String> names, List<Own> own, List<SchemaVersion> shared) {
         List<SchemaVersion> renamed = own.stream()
                 .filter(each -> each.name.equals(names.getFirst()))
                 .map(each ->
@@ -214,7 +222,7 @@ public final class SchemaPlanner {
                         && !ownSubjects.contains(version.subject()))
                 .toList();
         Set<String> used = others.stream()
-                .filter(version -> sampledIds.contains(version.id()) && !ownIds.contains(version.id()))
+                .filter(version -> sample.ids.contains(version.id()) && !ownIds.contains(version.id()))
                 .map(SchemaVersion::subject)
                 .collect(Collectors.toSet());
         boolean usesRecordNames = !used.isEmpty()
@@ -245,6 +253,21 @@ public final class SchemaPlanner {
                 ? List.of()
                 : List.of("No subject is named after it, so no schemas were restored. If its records have schema ids: "
                         + count + " of the backup's are unknown here or mean another schema.");
+    }
+
+    /// Warns of the ids that records beyond the sample may have, and that would be misread here.
+    private List<String> unsampledMeanings(List<SchemaVersion> restored) {
+        if (sample.isWhole) return List.of();
+        Set<Integer> restoredIds = restored.stream().map(SchemaVersion::id).collect(Collectors.toSet());
+        List<SchemaVersion> doubtful = backup.stream()
+                .filter(version -> Subjects.contextOf(version.subject()).equals(ownContext())
+                        && !restoredIds.contains(version.id())
+                        && !isRegistered(version, false))
+                .toList();
+        if (doubtful.isEmpty()) return List.of();
+        return List.of("Only a sample of its records was searched for schema ids. If others use the subjects "
+                + subjects(doubtful) + ", they are undecodable here or decoded with the wrong schema. For subjects that"
+                + " are named after records, restore it with -c chronik.value.subject.name.strategy=record.");
     }
 
     private void requireUnambiguous(SchemaVersion version) {
