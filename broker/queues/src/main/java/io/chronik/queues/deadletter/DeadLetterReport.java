@@ -1,6 +1,7 @@
 package io.chronik.queues.deadletter;
 
 import io.chronik.api.HealthChecks;
+import io.chronik.base.SchemaBinding;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -29,7 +30,11 @@ public final class DeadLetterReport {
     /// The dead letters of one group that have no copy, because their records were gone.
     private record Loss(Letters latest, long count, long atMs) {}
 
+    /// Dead letters whose schema ids are looked up in another context than that of their source.
+    private record Misreading(String finding, long atMs) {}
+
     private final LongSupplier nowMs;
+    private final Map<String, Misreading> misreadings = new TreeMap<>();
     private final Map<String, Loss> losses = new TreeMap<>();
     private final Map<Outbox, Backlog> backlogs = new LinkedHashMap<>();
     private final Map<Line, Long> loggedAtMs = new HashMap<>();
@@ -50,6 +55,22 @@ public final class DeadLetterReport {
         backlogs.remove(outbox);
     }
 
+    synchronized void onDestination(Letters letters, Destination.Ready to) {
+        String topic = to.partition().topic();
+        String route = letters.source().topic() + " in " + topic;
+        to.otherContext()
+                .ifPresentOrElse(
+                        context -> misreadings.put(
+                                route,
+                                new Misreading(
+                                        "the dead letters of " + route
+                                                + " are decoded in another schema context than their"
+                                                + " source, so they can show wrong fields. Use a dead-letter topic for each context. "
+                                                + Destination.alter(topic, SchemaBinding.CONTEXT + "=" + context),
+                                        nowMs.getAsLong())),
+                        () -> misreadings.remove(route));
+    }
+
     synchronized void onWritten(Letters letters, int count, int withoutOriginal) {
         writtenCount += count;
         if (withoutOriginal == 0) return;
@@ -66,6 +87,7 @@ public final class DeadLetterReport {
 
     private void forgetOldLosses() {
         losses.values().removeIf(loss -> nowMs.getAsLong() - loss.atMs > LOSS_FINDING_MS);
+        misreadings.values().removeIf(misreading -> nowMs.getAsLong() - misreading.atMs > LOSS_FINDING_MS);
     }
 
     /// Logs each message once a minute for each group.
@@ -90,7 +112,7 @@ public final class DeadLetterReport {
         return backlogs.values().stream().filter(one -> one.stall() != null).count();
     }
 
-    /// One sentence for each group whose dead letters are stalled, and for a day for each that has lost records.
+    /// One sentence for each group whose dead letters are stalled, and for a day for each loss or misreading.
     public synchronized List<String> findings() {
         Map<String, List<Backlog>> byGroup = new TreeMap<>();
         for (Backlog one : backlogs.values()) {
@@ -107,6 +129,10 @@ public final class DeadLetterReport {
                 losses.values().stream().map(DeadLetterReport::finding).toList(),
                 MAX_FINDINGS,
                 "share groups have lost failed records"));
+        findings.addAll(HealthChecks.firstOf(
+                misreadings.values().stream().map(Misreading::finding).toList(),
+                MAX_FINDINGS,
+                "topics have dead letters in another schema context"));
         return findings;
     }
 

@@ -1,12 +1,17 @@
 package io.chronik.queues.deadletter;
 
+import io.chronik.base.SchemaBinding;
 import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.ListValue;
+import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.protocol.deadletter.DeadLetter;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.internals.Topic;
@@ -18,14 +23,20 @@ public sealed interface Destination {
 
     /// The topic does not exist, and the node may create it.
     ///
-    /// @param configs what it needs to take the source topic's records
+    /// @param configs what it needs to take the source topic's records, and to decode them
     record ToCreate(String topic, Map<String, String> configs) implements Destination {}
 
     /// @param reason what is wrong, and how to fix it
     record Unusable(String reason) implements Destination {}
 
     /// @param copiesRecords whether dead letters get the key, value, headers and timestamp of the original
-    record Ready(TopicIdPartition partition, boolean copiesRecords, int maxBatchBytes, boolean isCompacted)
+    /// @param otherContext the source's schema context, if the ids in the copies are looked up in another
+    record Ready(
+            TopicIdPartition partition,
+            boolean copiesRecords,
+            int maxBatchBytes,
+            boolean isCompacted,
+            Optional<String> otherContext)
             implements Destination {}
 
     /// `configs` are those of `image`. Settings that an earlier release stored without checking may be invalid.
@@ -50,29 +61,43 @@ public sealed interface Destination {
         if (topic == null) {
             return isTrue(configs.nodeValue("errors.deadletterqueue.auto.create.topics.enable")
                             .orElse(""))
-                    ? toCreate(configs, name, source.topic())
+                    ? toCreate(image, configs, name, source.topic())
                     : unusable(name, "does not exist. Run: chronik topic create " + name + " -c " + ENABLE + "=true");
         }
         if (!isTrue(configs.topicValue(name, ENABLE).orElse("")))
             return unusable(name, "does not accept dead letters. " + alter(name, ENABLE + "=true"));
         if (image.links().readOnlyMirror(topic.id()).isPresent())
             return unusable(name, "is a read-only mirror. " + another + ", or run chronik link promote");
+        boolean copies = isTrue(group.getOrDefault("errors.deadletterqueue.copy.record.enable", "true"));
         return new Ready(
                 new TopicIdPartition(
                         topic.id(), source.partition() % topic.partitions().size(), name),
-                isTrue(group.getOrDefault("errors.deadletterqueue.copy.record.enable", "true")),
+                copies,
                 maxBatchBytes(configs, name, source.topic()),
                 ListValue.elements(configs.topicValue(name, "cleanup.policy").orElseThrow())
-                        .contains("compact"));
+                        .contains("compact"),
+                Optional.of(contextOf(image, source.topic()))
+                        .filter(context -> copies && !context.equals(contextOf(image, name))));
     }
 
-    private static ToCreate toCreate(EffectiveConfig configs, String topic, String source) {
+    private static ToCreate toCreate(ClusterImage image, EffectiveConfig configs, String topic, String source) {
+        Map<String, String> settings = new TreeMap<>(ownConfigs(image, source));
+        Optional<String> base = SchemaBinding.baseNameAfterRename(source, topic, settings);
+        settings.keySet().retainAll(SchemaBinding.SETTINGS);
+        if (image.topic(InternalTopics.SCHEMAS).isPresent() && SchemaValidationCheck.allowsBaseName(image))
+            base.ifPresent(names -> settings.put(SchemaBinding.BASE_NAME, names));
         int sourceBytes = maxMessageBytes(configs, source);
-        return new ToCreate(
-                topic,
-                sourceBytes > maxMessageBytes(configs, topic)
-                        ? Map.of("max.message.bytes", Integer.toString(sourceBytes))
-                        : Map.of());
+        if (sourceBytes > maxMessageBytes(configs, topic))
+            settings.put("max.message.bytes", Integer.toString(sourceBytes));
+        return new ToCreate(topic, settings);
+    }
+
+    private static String contextOf(ClusterImage image, String topic) {
+        return SchemaBinding.ofValues(topic, ownConfigs(image, topic)).context();
+    }
+
+    private static Map<String, String> ownConfigs(ClusterImage image, String topic) {
+        return image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic));
     }
 
     /// A limit below the source topic's is meant as it is.

@@ -158,6 +158,7 @@ final class PartitionOutbox implements Outbox {
         else if (to.isCompacted() && batch.lacksKey()) onFailed(covered, Obstacle.lacksKey(to, firstOffset));
         else if (batch.letterCount() == 0) onWritten(batch);
         else {
+            node.report().onDestination(letters, to);
             await(
                     node.client().produce(to.partition(), batch.records()),
                     covered,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.api.authorization.ClientPermissions;
 import io.chronik.api.authorization.ResourcePermission;
+import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
@@ -62,10 +63,10 @@ class NodeDestinationsTest {
         TopicIdPartition second = new TopicIdPartition(new Uuid(2, 2), 1, "dlq.jobs");
 
         set(GROUP, DeadLetter.TOPIC_SETTING, "dlq.jobs");
-        assertThat(destination()).isEqualTo(new Destination.Ready(second, true, 5_000, false));
+        assertThat(destination()).isEqualTo(new Destination.Ready(second, true, 5_000, false, Optional.empty()));
 
         set(GROUP, COPY, "false");
-        assertThat(destination()).isEqualTo(new Destination.Ready(second, false, 5_000, false));
+        assertThat(destination()).isEqualTo(new Destination.Ready(second, false, 5_000, false, Optional.empty()));
     }
 
     @ParameterizedTest
@@ -106,6 +107,21 @@ class NodeDestinationsTest {
         set(ClusterImage.ALL_NODES, "errors.deadletterqueue.auto.create.topics.enable", "true");
 
         assertThat(destination()).isEqualTo(new Destination.ToCreate("failures", Map.of()));
+    }
+
+    @Test
+    void aCreatedTopicGetsTheSchemaContextOfItsSourceAndAnotherIsComparedWithIt() {
+        Map<String, String> staged = Map.of(SchemaBinding.CONTEXT, ".staging");
+        image = image.apply(topic(SOURCE.topic(), 4, staged));
+        set(ClusterImage.ALL_NODES, "errors.deadletterqueue.auto.create.topics.enable", "true");
+
+        set(GROUP, DeadLetter.TOPIC_SETTING, "dlq.new");
+        assertThat(destination()).isEqualTo(new Destination.ToCreate("dlq.new", staged));
+
+        set(GROUP, DeadLetter.TOPIC_SETTING, "dlq.jobs");
+        assertThat(((Destination.Ready) destination()).otherContext()).contains(".staging");
+        set(new ConfigResource(ConfigResource.Type.TOPIC, "dlq.jobs"), SchemaBinding.CONTEXT, "staging");
+        assertThat(((Destination.Ready) destination()).otherContext()).isEmpty();
     }
 
     @ParameterizedTest

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.TopicIdPartition;
@@ -37,7 +38,7 @@ class PartitionOutboxTest {
     private final Lane lane = lanes.lane();
     private final InMemoryTopics topics = new InMemoryTopics();
     private final List<Long> archived = new ArrayList<>();
-    private Destination destination = new Destination.Ready(DEAD, true, 100_000, false);
+    private Destination destination = new Destination.Ready(DEAD, true, 100_000, false, Optional.empty());
     private final DeadLetters node = new DeadLetters((_, _) -> destination, topics, lanes::nowMs, lanes.lane());
     private final Outbox outbox = open();
 
@@ -102,7 +103,7 @@ class PartitionOutboxTest {
     @Test
     void withCopyingOffADeadLetterHasNothingOfTheOriginal() {
         produce(1);
-        destination = new Destination.Ready(DEAD, false, 100_000, false);
+        destination = new Destination.Ready(DEAD, false, 100_000, false, Optional.empty());
 
         reject(0, 0);
 
@@ -126,6 +127,20 @@ class PartitionOutboxTest {
                 .asString()
                 .contains("workers", "(2, the latest in jobs-3)", "without content");
         lanes.advance(25 * 3_600_000L);
+        assertThat(node.report().findings()).isEmpty();
+    }
+
+    @Test
+    void deadLettersInAnotherSchemaContextAreWrittenAndReported() {
+        produce(2);
+        destination = new Destination.Ready(DEAD, true, 100_000, false, Optional.of(".staging"));
+
+        reject(0, 0);
+        assertThat(archived).containsExactly(0L);
+        assertThat(node.report().findings()).singleElement().asString().contains("validation.context=.staging");
+
+        destination = new Destination.Ready(DEAD, true, 100_000, false, Optional.empty());
+        reject(1, 1);
         assertThat(node.report().findings()).isEmpty();
     }
 
@@ -189,7 +204,7 @@ class PartitionOutboxTest {
         assertThat(archived).containsExactly(1L);
         assertThat(outbox.stall().orElseThrow()).contains("max.message.bytes");
 
-        destination = new Destination.Ready(DEAD, true, 200_000, false);
+        destination = new Destination.Ready(DEAD, true, 200_000, false, Optional.empty());
         lanes.advance(2_000);
 
         assertThat(archived).containsExactly(1L, 0L);
@@ -198,7 +213,7 @@ class PartitionOutboxTest {
     @Test
     void aCompactedTopicTakesOnlyRecordsWithAKey() {
         topics.append(JOBS, Compression.NONE, new SimpleRecord(bytes("no key")), job(1));
-        destination = new Destination.Ready(DEAD, true, 100_000, true);
+        destination = new Destination.Ready(DEAD, true, 100_000, true, Optional.empty());
 
         reject(0, 1);
 

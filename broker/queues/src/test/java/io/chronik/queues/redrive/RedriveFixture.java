@@ -69,7 +69,10 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     private final Lane lane = lanes.lane();
     private final DeadLetters deadLetters = new DeadLetters(
-            (_, _) -> new Destination.Ready(DEAD, copies, 1 << 20, false), topics, lanes::nowMs, lanes.lane());
+            (_, _) -> new Destination.Ready(DEAD, copies, 1 << 20, false, Optional.empty()),
+            topics,
+            lanes::nowMs,
+            lanes.lane());
     private final List<RedriveQueue> queues = new ArrayList<>();
 
     static QueueSettings settings(int window, Backoff backoff, boolean keyOrder) {
