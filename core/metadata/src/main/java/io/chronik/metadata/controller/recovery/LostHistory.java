@@ -109,7 +109,9 @@ public final class LostHistory {
             if (!(command instanceof Command.SetPartitionLeader(List<TopicElections> topics))) continue;
             for (TopicElections topic : topics) {
                 for (Command.Election election : topic.partitions()) {
-                    if (election.unclean()) all.addAll(ofPartition(image, lossOf(topic.topicId(), election, nowMs)));
+                    if (election.unclean())
+                        all.addAll(ofElection(
+                                image, topic.topicId(), election.partition(), election.leaderEpoch(), nowMs));
                 }
             }
         }
@@ -118,16 +120,11 @@ public final class LostHistory {
         return all;
     }
 
-    private static Loss lossOf(Uuid topicId, Command.Election election, long nowMs) {
-        return new Loss(
-                Cause.UNCLEAN_ELECTION,
-                0,
-                nowMs,
-                topicId,
-                election.partition(),
-                election.leaderEpoch(),
-                0,
-                Loss.UNREPORTED);
+    /// The record of an unclean election, also of one that takes a topic out of the trash. It must come first.
+    public static List<Command> ofElection(
+            ClusterImage image, Uuid topicId, int partition, int leaderEpoch, long nowMs) {
+        return ofPartition(
+                image, new Loss(Cause.UNCLEAN_ELECTION, 0, nowMs, topicId, partition, leaderEpoch, 0, Loss.UNREPORTED));
     }
 
     /// Gives `loss` its number, or completes the record of an election. A repeated report changes nothing.
@@ -135,9 +132,11 @@ public final class LostHistory {
         List<Loss> known = image.recovery().losses().of(loss.topicId(), loss.partition());
         Optional<Loss> same =
                 known.stream().filter(other -> isSameEvent(other, loss)).findFirst();
-        if (!isRecorded(image)
+        boolean exists = image.trash().topic(loss.topicId()).isPresent()
                 || image.partition(new TopicIdPartition(loss.topicId(), loss.partition(), null))
-                        .isEmpty()
+                        .isPresent();
+        if (!isRecorded(image)
+                || !exists
                 || same.filter(other -> !other.isUnreported()).isPresent()) return List.of();
         return List.of(new RecoveryCommand.RecordLoss(
                 loss.numbered(same.map(Loss::number).orElse(Losses.count(known) + 1))));

@@ -20,6 +20,7 @@ import io.chronik.metadata.controller.configs.TieringCheck;
 import io.chronik.metadata.controller.partitions.LogComparison;
 import io.chronik.metadata.controller.partitions.Reassignments;
 import io.chronik.metadata.controller.partitions.RestoredPartitions;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
@@ -119,7 +120,13 @@ public final class RestoreDecision {
                     + ". It is an ordinary topic now: it accepts writes, and no longer follows the source.");
         }
         Uuid id = request.name().equals(topic.name()) ? topic.id() : request.newId();
-        List<Command> commands = new ArrayList<>(TrashCommand.ofPartitions(topic.id(), partitions));
+        List<Command> commands = new ArrayList<>();
+        for (int index = 0; index < partitions.size(); index++) {
+            int epoch = partitions.get(index).leaderEpoch();
+            if (partitions.get(index).uncleanEpoch() == epoch)
+                commands.addAll(LostHistory.ofElection(image, topic.id(), index, epoch, request.nowMs()));
+        }
+        commands.addAll(TrashCommand.ofPartitions(topic.id(), partitions));
         if (!topic.link().isEmpty())
             commands.addAll(GroupWaits.beginAfterMirroring(image, topic.id(), request.nowMs()));
         else if (!id.equals(topic.id()))

@@ -152,6 +152,7 @@ class TrashDecisionsTest {
 
     @Test
     void lostInSyncReplicasFailTheRestoreUnlessItIsForced() {
+        image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LOST_HISTORY));
         delete("orders", DELETED_MS);
         remove(2);
         Map<Integer, Set<Integer>> missing = Map.of(1, Set.of(0));
@@ -163,6 +164,9 @@ class TrashDecisionsTest {
         assertThat(forced.warnings()).singleElement().asString().contains("records are missing");
         assertThat(first().leader()).isEqualTo(3);
         assertThat(first().uncleanEpoch()).isEqualTo(first().leaderEpoch());
+        assertThat(image.recovery().losses().of(ORDERS, 0))
+                .singleElement()
+                .matches(loss -> loss.leaderEpoch() == first().leaderEpoch() && loss.isUnreported());
     }
 
     @Test
