@@ -65,7 +65,7 @@ public sealed interface TrashCommand extends Command {
         }
     }
 
-    /// In snapshots only: the next [TopicDeletion] of the topic whose current id is `topicId`.
+    /// In snapshots and cluster restores: the next [TopicDeletion] of the topic whose current id is `topicId`.
     record AddTopicDeletion(Uuid topicId, Uuid deletedId, String name, long deletedMs, int endEpoch)
             implements TrashCommand {}
 }

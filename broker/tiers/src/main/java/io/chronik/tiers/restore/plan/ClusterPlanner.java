@@ -9,6 +9,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.EffectiveConfig;
@@ -153,7 +154,20 @@ public final class ClusterPlanner {
                     planner.plan(topic, TopicPlanner.Target.unchanged(topic)).awaiting(awaited));
             count += topic.partitions().size();
         }
-        return creation.commands();
+        return creation.commands().isEmpty() ? nextDeletions(image) : creation.commands();
+    }
+
+    /// What follows a topic that was undeleted can still know it by a former id. The trash itself is left out.
+    private List<Command> nextDeletions(ClusterImage image) {
+        return restoredTopics()
+                .map(TopicImage::id)
+                .sorted()
+                .flatMap(id -> backup.trash().deletionsOf(id).stream()
+                        .skip(image.trash().deletionsOf(id).size())
+                        .<Command>map(past -> new TrashCommand.AddTopicDeletion(
+                                id, past.topicId(), past.name(), past.deletedMs(), past.endEpoch())))
+                .limit(PARTITIONS_PER_STEP.value())
+                .toList();
     }
 
     public static List<Command> complete(ClusterImage image) {

@@ -13,6 +13,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
@@ -64,6 +65,19 @@ class ClusterPlannerTest {
         assertThat(OPEN_NODE.missing(withUsers)).containsExactly(Protection.CLIENT_AUTHENTICATION);
         assertThat(OPEN_NODE.missing(source(backup(), "").point()))
                 .contains(Protection.AUTHORIZATION, Protection.INTERNAL_TLS);
+    }
+
+    @Test
+    void anUndeletedTopicKeepsItsFormerIds() {
+        Uuid id = topic(backup(), "events").id();
+        Uuid former = new Uuid(77, 77);
+        ClusterImage backup = backup().apply(new TrashCommand.AddTopicDeletion(id, former, "old", 5, 1));
+
+        ClusterImage image = restored(backup, "", NOW_MS, cluster(3));
+
+        assertThat(image.trash().deletionsOf(id)).isEqualTo(backup.trash().deletionsOf(id));
+        assertThat(image.trash().currentId(former)).isEqualTo(id);
+        assertThat(image.trash().topics()).isEmpty();
     }
 
     @Test
