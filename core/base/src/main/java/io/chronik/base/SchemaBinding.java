@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 /// resolves.
 ///
 /// @param context starts with a dot
-/// @param names what the subjects are named after: those in [#BASE_NAME], oldest first, and then the topic's name
+/// @param names what the subjects are named after: those in [#BASE_NAME], oldest first, and the topic's name
 /// @param part `key` or `value`
 public record SchemaBinding(String context, List<String> names, String part, Strategy strategy) {
     public static final String CONTEXT = "chronik.schema.validation.context";
@@ -78,10 +78,14 @@ public record SchemaBinding(String context, List<String> names, String part, Str
 
     /// The [#BASE_NAME] that a topic needs under a new name to keep its subjects. Empty if it needs none.
     public static Optional<String> baseNameAfterRename(String from, String to, Map<String, String> settings) {
-        List<String> earlier = namesOf(from, settings).stream()
-                .takeWhile(name -> !name.equals(to))
-                .toList();
-        return earlier.isEmpty() ? Optional.empty() : Optional.of(String.join(",", earlier));
+        return baseNameOf(to, namesOf(from, settings));
+    }
+
+    /// The [#BASE_NAME] that gives `topic` the subjects of `names`. A name that it gets back keeps its place.
+    public static Optional<String> baseNameOf(String topic, List<String> names) {
+        boolean endsWithOwn = !names.isEmpty() && names.getLast().equals(topic);
+        List<String> bases = endsWithOwn ? names.subList(0, names.size() - 1) : names;
+        return bases.isEmpty() ? Optional.empty() : Optional.of(String.join(",", bases));
     }
 
     private static List<String> namesOf(String topic, Map<String, String> settings) {

@@ -15,8 +15,10 @@ import io.chronik.schemas.wire.SchemaId;
 import io.chronik.schemas.wire.WireFormat;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 
 /// Sees to it that the schema ids in copied records mean in the target what they mean in the source. One thread.
@@ -26,9 +28,12 @@ final class CopiedSchemas {
     private final BoundSubjects from;
     private final BoundSubjects to;
     private final ImpossibleIds impossibleIds;
+    private final Consumer<String> warnings;
     private final BoundedCache<Map.Entry<RecordPart, SchemaId>, Boolean> checked = new BoundedCache<>(10_000);
+    private boolean hasWarned;
 
-    CopiedSchemas(RegistryClient registry, String source, String target) {
+    CopiedSchemas(RegistryClient registry, String source, String target, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.source = source;
         this.target = target;
         from = new BoundSubjects(registry, source);
@@ -43,6 +48,7 @@ final class CopiedSchemas {
             settings.remove(SchemaBinding.BASE_NAME);
             if (from.exists(RecordPart.VALUE)
                     || from.exists(RecordPart.KEY)
+                    || from.hasAnySubject()
                     || !from.settings().isEmpty())
                 SchemaBinding.baseNameAfterRename(source, target, from.settings())
                         .ifPresent(base -> settings.put(SchemaBinding.BASE_NAME, base));
@@ -50,6 +56,19 @@ final class CopiedSchemas {
         } catch (Failure e) {
             if (RegistryError.isOutage(e)) throw e;
             return Map.of();
+        }
+    }
+
+    /// The base name that an existing target lacks to read renamed fields and keys as the source does. Empty if it has
+    /// subjects or settings of its own, or needs more settings than that.
+    Optional<String> missingBaseName() {
+        Map<String, String> wanted = settingsOfTarget();
+        try {
+            return Optional.ofNullable(wanted.get(SchemaBinding.BASE_NAME))
+                    .filter(_ -> wanted.size() == 1 && to.settings().isEmpty() && !to.hasAnySubject());
+        } catch (Failure e) {
+            if (RegistryError.isOutage(e)) throw e;
+            return Optional.empty();
         }
     }
 
@@ -66,7 +85,24 @@ final class CopiedSchemas {
                         new Failure("the schema " + id + " of its " + part.field() + " is another schema or none in "
                                 + target + ". Give that topic the same " + SchemaBinding.CONTEXT + " and "
                                 + SchemaBinding.BASE_NAME + " as " + source + ", or pass --raw"));
+            else if (!hasWarned && losesSubject(part, id, meant.get())) {
+                hasWarned = true;
+                warnings.accept(
+                        "no subject of " + target + " has the schema " + id + ", so its readers miss renamed fields"
+                                + " and may not decode keys. Add " + source + " to its " + SchemaBinding.BASE_NAME);
+            }
             checked.put(Map.entry(part, id), true, 1);
+        }
+    }
+
+    private boolean losesSubject(RecordPart part, SchemaId id, SchemaSource schema) {
+        try {
+            Optional<String> name = RegistryClient.parse(schema).recordName(List.of());
+            return from.usage(part, id, name).isPresent()
+                    && to.usage(part, id, name).isEmpty();
+        } catch (Failure e) {
+            // A schema that is invalid, or a subject that the user may not read
+            return false;
         }
     }
 

@@ -23,6 +23,8 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.CreateTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -38,6 +40,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
 import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -160,7 +163,9 @@ public final class TopicCopy extends ClientCommand {
                     connection.timeoutMs(),
                     loss -> onLoss(admin, from, loss));
             RecordChanges changes = options.changes(new RegistryClient(registry::send));
-            var schemas = new CopiedSchemas(new RegistryClient(registry::send), source, target);
+            if (done.isEmpty() && !append && !into.isNew && !options.isRaw() && !dryRun)
+                bindEmptyTarget(admin, schemasIn(registry));
+            CopiedSchemas schemas = schemasIn(registry);
             Consumer<ConsumerRecord<byte[], byte[]>> sender = sender(
                     options.isRaw() || (dryRun && into.isNew) ? _ -> {} : schemas::check,
                     CopyTarget.of(admin, target, into.partitionCount, output::warn),
@@ -289,7 +294,7 @@ public final class TopicCopy extends ClientCommand {
         Map<String, String> configs = new HashMap<>(Topics.settingsOf(admin, source));
         configs.keySet().retainAll(INHERITED);
         try (RegistryConnection registry = new RegistryConnection(connection.clientProperties(), output::warn)) {
-            configs.putAll(new CopiedSchemas(new RegistryClient(registry::send), source, target).settingsOfTarget());
+            configs.putAll(schemasIn(registry).settingsOfTarget());
         } catch (Failure e) {
             if (!options.isRaw())
                 throw new Failure(
@@ -308,6 +313,24 @@ public final class TopicCopy extends ClientCommand {
                     + " until you finalize the cluster's upgrade and set " + SchemaBinding.BASE_NAME + "=" + base);
             return created;
         }
+    }
+
+    private CopiedSchemas schemasIn(RegistryConnection registry) {
+        return new CopiedSchemas(new RegistryClient(registry::send), source, target, output::warn);
+    }
+
+    private void bindEmptyTarget(Admin admin, CopiedSchemas schemas) {
+        schemas.missingBaseName().ifPresent(base -> {
+            var change = new AlterConfigOp(new ConfigEntry(SchemaBinding.BASE_NAME, base), AlterConfigOp.OpType.SET);
+            var resource = new ConfigResource(ConfigResource.Type.TOPIC, target);
+            try {
+                AdminResults.await(admin.incrementalAlterConfigs(Map.of(resource, List.of(change)))
+                        .all());
+            } catch (Failure e) {
+                output.warn("could not set " + SchemaBinding.BASE_NAME + "=" + base + " on " + target + ": "
+                        + e.getMessage());
+            }
+        });
     }
 
     private Target createTarget(Admin admin, int count, Map<String, String> configs) {

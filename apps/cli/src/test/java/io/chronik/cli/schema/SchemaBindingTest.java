@@ -148,9 +148,20 @@ class SchemaBindingTest {
         node.run("topic delete second").ok();
         node.run("topic restore second --as fourth").ok();
 
+        node.run("topic copy fourth copy").ok();
+        node.run("topic copy orders plain-copy").ok();
+        node.run("topic create wider -p 2").ok();
+        node.run("topic copy fourth wider --repartition").ok();
+        node.run("topic delete orders --purge").ok();
+        node.run("topic delete fourth").ok();
+        node.run("topic restore fourth --as orders").ok();
+
         // Then
-        for (String topic : List.of("third", "fourth"))
+        for (String topic : List.of("third", "copy", "orders"))
             eventually(() -> assertThat(typed(topic)).as(topic).isEqualTo(RENAMED));
+        assertThat(sum("wider")).contains("[[105]]");
+        register("orders-Order", ID, TOTAL);
+        assertThat(typed("plain-copy")).containsExactly(RENAMED.getFirst());
     }
 
     @Test
@@ -285,7 +296,43 @@ class SchemaBindingTest {
         register(":.team:orders-value", ID, TOTAL);
         produce("orders --subject :.team:orders-value", "{'id':2,'total':5}");
 
-        assertThat(typed("orders")).isEqualTo(RENAMED);
+        node.run("backup now").ok();
+        node.run("topic restore orders --backup --as restored").ok();
+        node.run("topic copy orders copy").ok();
+
+        for (String topic : List.of("orders", "restored", "copy"))
+            eventually(() -> assertThat(typed(topic)).as(topic).isEqualTo(RENAMED));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anIdThatTwoContextsCouldMeanIsNotDecodedUntilTheTopicNamesOne(boolean isOfRecord) throws IOException {
+        // Given
+        node.run("topic create orders -p 1").ok();
+        register(isOfRecord ? "Order" : "unrelated-value", ID, AMOUNT);
+        register(":.team:orders-value", AMOUNT, ID);
+        produce("orders --subject " + (isOfRecord ? "Order" : ":.team:orders-value"), "{'id':7,'amount':50}");
+
+        // When
+        if (!isOfRecord) register("orders-value", ID);
+
+        // Then
+        assertThat(typed("orders")).containsExactly("{}");
+        node.run("topic alter orders -c " + SchemaBinding.CONTEXT + "=" + (isOfRecord ? "." : ".team"))
+                .ok();
+        assertThat(typed("orders")).containsExactly(isOfRecord ? "{id:7,amount:50}" : "{amount:50,id:7}");
+    }
+
+    @Test
+    void aCopyIsWrittenByItsOwnSubjectOnceThatOfItsSourceIsDeleted() throws IOException {
+        createWithRename("orders");
+        node.run("topic copy orders copy").ok();
+        register("copy-value", ID, TOTAL);
+        node.run("schema delete orders-value --yes").ok();
+
+        produce("copy --schema", "{'id':3,'total':1}");
+
+        assertThat(typed("copy")).endsWith("{id:3,total:1}");
     }
 
     @Test

@@ -56,12 +56,18 @@ public final class BoundSubjects {
     public SchemaSource source(RecordPart part, SchemaId id) {
         BoundIds ids = ids(part);
         String scope = ids.scope();
-        SchemaDefinition definition = id instanceof SchemaId.Guid ? client.schema(id, target(scope)) : ids.schema(id);
+        SchemaDefinition definition = id instanceof SchemaId.Guid || ignoresSettings
+                ? client.schema(id, id instanceof SchemaId.Guid ? target(scope) : scope)
+                : ids.schema(id);
         return client.source(definition.references().isEmpty() ? scope : target(scope), definition);
     }
 
     private BoundIds ids(RecordPart part) {
-        return new BoundIds(client, topic.isEmpty() ? "" : binding(part).scopeOfIds(), () -> isUnbound(part));
+        return new BoundIds(
+                client,
+                topic.isEmpty() ? Optional.empty() : Optional.of(binding(part)),
+                settings().containsKey(SchemaBinding.CONTEXT),
+                () -> isUnbound(part));
     }
 
     /// Whether nothing says that the topic is in the default context: neither a setting, nor a subject of its name.
@@ -105,7 +111,9 @@ public final class BoundSubjects {
 
     /// The versions that have the schema which `id` means in a record of the topic, in any subject.
     public List<RegistryQueries.Usage> usages(RecordPart part, SchemaId id) {
-        return ids(part).usages(id);
+        return ignoresSettings
+                ? client.usages(id, ids(part).scope())
+                : ids(part).usages(id);
     }
 
     /// The last version that has this schema, in the first of the topic's subjects that has it.
@@ -152,14 +160,17 @@ public final class BoundSubjects {
                 .toList();
     }
 
-    /// The subject that is named after the topic. Of several, it is the first that exists, unless a later one has gone
-    /// on to a schema which that lacks.
+    /// The subject that is named after the topic. Of several, it is the first with a live version, unless a later one
+    /// has gone on to a schema which that lacks.
     public String subject(RecordPart part) {
         List<String> subjects = binding(part).topicSubjects();
         if (subjects.size() == 1) return subjects.getFirst();
         return subjects.stream()
                 .filter(subject -> find(subject).isPresent())
-                .reduce((earlier, later) -> hasGoneOn(later, earlier) ? later : earlier)
+                .reduce((earlier, later) -> hasGoneOn(later, earlier)
+                                || client.findLatest(target(earlier)).isEmpty()
+                        ? later
+                        : earlier)
                 .orElse(subjects.getLast());
     }
 
@@ -170,7 +181,7 @@ public final class BoundSubjects {
                 .isPresent();
     }
 
-    /// The subjects that are named after the topic, with aliases resolved. The topic's own is the last.
+    /// The subjects that are named after the topic, oldest first, with aliases resolved.
     List<String> targets(RecordPart part) {
         return binding(part).topicSubjects().stream().map(this::target).toList();
     }
@@ -178,6 +189,14 @@ public final class BoundSubjects {
     /// Whether the [#subject] has a version that the user may read.
     public boolean exists(RecordPart part) {
         return find(subject(part)).isPresent();
+    }
+
+    /// Whether the user may read any subject that is named after the topic, in any context and by any strategy.
+    public boolean hasAnySubject() {
+        List<String> names = binding(RecordPart.VALUE).names();
+        return client.subjects(true).stream()
+                .map(subject -> subject.substring(Subjects.contextOf(subject).length()))
+                .anyMatch(subject -> names.contains(subject.substring(0, Math.max(subject.lastIndexOf('-'), 0))));
     }
 
     /// The topic's settings that its binding follows from.

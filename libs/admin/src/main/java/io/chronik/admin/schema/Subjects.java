@@ -15,4 +15,10 @@ public final class Subjects {
         if (referenced.startsWith(":.:")) return referenced.substring(3);
         return referenced.startsWith(":.") ? referenced : contextOf(referrer) + referenced;
     }
+
+    /// Whether the subject could be that of the strategy `record` for this schema. It does not parse the schema.
+    public static boolean mayBeNamedAfterRecord(String subject, SchemaDefinition schema) {
+        String name = subject.substring(contextOf(subject).length());
+        return !name.contains("-") && schema.text().contains(name.substring(name.lastIndexOf('.') + 1));
+    }
 }

@@ -99,14 +99,12 @@ public final class SchemaPlanner {
                 .orElse(ownContext());
 
         TopicPlan unbased = topic.without(SchemaBinding.BASE_NAME);
-        List<String> bases =
-                names.stream().takeWhile(name -> !name.equals(topic.name())).toList();
+        Optional<String> bases = SchemaBinding.baseNameOf(topic.name(), names);
         boolean isKnown = own.stream().anyMatch(each -> isRegistered(each.version, true));
         boolean keepsSubjects = bases.isEmpty() ? isKnown : allowsBaseName && (isKnown || names.size() > 1);
         List<SchemaVersion> original = own.stream().map(Own::version).distinct().toList();
-        TopicPlan based = bases.isEmpty()
-                ? unbased
-                : topic.with(Map.of(SchemaBinding.BASE_NAME, String.join(",", bases)), List.of());
+        TopicPlan based = bases.map(base -> topic.with(Map.of(SchemaBinding.BASE_NAME, base), List.of()))
+                .orElse(unbased);
         if (keepsSubjects) {
             // A serializer for a validated topic may expect its schemas under the new name too.
             boolean needsNewName = names.size() == 1 && SchemaValidationConfig.isEnabled(topic.configs());
@@ -221,7 +219,14 @@ public final class SchemaPlanner {
                 .filter(version -> Subjects.contextOf(version.subject()).equals(ownContext())
                         && !ownSubjects.contains(version.subject()))
                 .toList();
+        // Without the setting, readers take such an id from the subject of the topic's name in the other context.
+        Set<Integer> foreignIds = own.stream()
+                .filter(each -> isForeign(each) && !topic.configs().containsKey(SchemaBinding.CONTEXT))
+                .map(each -> each.version.id())
+                .collect(Collectors.toSet());
         Set<String> used = others.stream()
+                .filter(version -> !foreignIds.contains(version.id())
+                        || Subjects.mayBeNamedAfterRecord(version.subject(), version.definition()))
                 .filter(version -> sample.ids.contains(version.id()) && !ownIds.contains(version.id()))
                 .map(SchemaVersion::subject)
                 .collect(Collectors.toSet());
