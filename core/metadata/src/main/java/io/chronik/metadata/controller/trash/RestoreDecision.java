@@ -126,6 +126,8 @@ public final class RestoreDecision {
             if (partitions.get(index).uncleanEpoch() == epoch)
                 commands.addAll(LostHistory.ofElection(image, topic.id(), index, epoch, request.nowMs()));
         }
+        if (!topic.link().isEmpty())
+            commands.addAll(LostHistory.ofPromotion(image, topic.link(), false, request.nowMs()));
         commands.addAll(TrashCommand.ofPartitions(topic.id(), partitions));
         if (!topic.link().isEmpty())
             commands.addAll(GroupWaits.beginAfterMirroring(image, topic.id(), request.nowMs()));

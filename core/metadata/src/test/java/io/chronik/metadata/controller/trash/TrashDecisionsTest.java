@@ -23,6 +23,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
 import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.controller.nodes.UnregisterNode;
+import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.recovery.Survivor;
 import io.chronik.metadata.controller.topics.DeleteTopics;
@@ -255,6 +256,19 @@ class TrashDecisionsTest {
         assertThatThrownBy(() -> restore("orders", false)).hasMessageContainingAll(doubt, "--force");
         assertThat(restore("orders", true).warnings()).contains(doubt);
         assertThat(image.links().gapsEnds()).isEmpty();
+    }
+
+    @Test
+    void aMirrorThatIsUndeletedCountsAsPromoted() {
+        image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.LOST_HISTORY))
+                .apply(SampleLinks.all().getFirst())
+                .apply(new LinkCommand.SetMirror(
+                        new Mirror(ORDERS, "orders", "old", Uuid.ZERO_UUID, new MirrorState.Paused())));
+        delete("orders", DELETED_MS);
+
+        restore("orders", false);
+
+        assertThat(LostHistory.count(image)).isOne();
     }
 
     @Test
