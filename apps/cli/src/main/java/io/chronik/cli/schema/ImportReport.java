@@ -65,7 +65,8 @@ record ImportReport(boolean dryRun, List<Row> changes, int unchanged, List<Confl
                 conflict -> output.warn("conflict in " + name(conflict.subject()) + ": " + conflict.reason()));
         if (!conflicts.isEmpty())
             output.warn("no schema was overwritten; to replace a subject here with the source's, run"
-                    + " `chronik schema delete SUBJECT --permanent` and import again");
+                    + " `chronik schema delete SUBJECT --permanent` and import again, but only if no record has"
+                    + " an id that it got here");
     }
 
     private void print(PrintWriter out) {

@@ -2,6 +2,7 @@ package io.chronik.cli.schema;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.SchemaDefinition;
@@ -17,6 +18,7 @@ import io.chronik.schemas.SchemaReference;
 import io.chronik.schemas.SchemaType;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
+import io.chronik.schemas.wire.SchemaId;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -121,6 +123,28 @@ class MigrationTest {
 
         assertThat(target.history("z/money")).isEqualTo(before);
         assertThat(target.subjects(true)).containsExactly(":.eu:東京", "locked", "own", "z/money");
+    }
+
+    @Test
+    void aVersionThatBothRegistriesHaveNumberedKeepsBothItsIds() {
+        // Given a standby that has missed a version, and has skipped ids since
+        register(source, "orders", "Order");
+        assertThat(importAll(false).conflicts()).isEmpty();
+        register(source, "orders", "Order", "a");
+        target.reserveIds("", 1_000);
+        register(target, "orders", "Order", "a");
+
+        // When
+        assertThat(importAll(false).conflicts()).extracting(Conflict::subject).containsExactly("orders");
+
+        // Then
+        assertThat(target.history("orders"))
+                .extracting(SchemaVersion::id, SchemaVersion::deleted)
+                .containsExactly(tuple(1, false), tuple(1_001, false), tuple(2, true));
+        assertThat(target.schema(new SchemaId.Id(2), "orders")).isEqualTo(source.schema(new SchemaId.Id(2), "orders"));
+        assertThat(importAll(false).changes()).isEmpty();
+        register(target, "orders", "Order", "a");
+        assertThat(target.history("orders")).hasSize(3);
     }
 
     @Test

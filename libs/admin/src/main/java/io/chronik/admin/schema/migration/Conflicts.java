@@ -3,10 +3,13 @@ package io.chronik.admin.schema.migration;
 import io.chronik.admin.schema.SchemaDefinition;
 import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.admin.schema.Subjects;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +42,24 @@ final class Conflicts {
             source.forEach(version -> conflicts.add(version, conflicts.skippedReference(version, sourceVersions)));
         }
         return conflicts.bySubject;
+    }
+
+    /// The versions of conflicting subjects whose ids the target lacks, once for each id. Records can have those ids.
+    static List<SchemaVersion> withUnknownIds(
+            List<SchemaVersion> source, List<SchemaVersion> target, Map<String, Conflict> bySubject) {
+        Conflicts conflicts = new Conflicts(target);
+        conflicts.bySubject.putAll(bySubject);
+        Map<VersionKey, SchemaVersion> sourceVersions = VersionKey.index(source);
+        Set<ContextId> known = new HashSet<>(conflicts.targetIds.keySet());
+        source.stream()
+                .filter(version -> !bySubject.containsKey(version.subject()))
+                .forEach(version -> known.add(ContextId.of(version)));
+        List<SchemaVersion> unknown = new ArrayList<>();
+        for (SchemaVersion version : sourceVersions.values()) {
+            if (conflicts.skippedReference(version, sourceVersions).isEmpty() && known.add(ContextId.of(version)))
+                unknown.add(version);
+        }
+        return unknown;
     }
 
     private void add(SchemaVersion version, Optional<String> reason) {

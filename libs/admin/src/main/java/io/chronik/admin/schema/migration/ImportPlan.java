@@ -6,7 +6,7 @@ import java.util.List;
 /// schema, and never deletes one permanently.
 ///
 /// @param changes in the order in which to apply them
-/// @param conflicts the subjects that the plan leaves alone
+/// @param conflicts the subjects whose versions stay; they only get the source's unknown ids, soft-deleted
 /// @param notes differences that remain on purpose
 /// @param unchanged the number of versions that the target already has
 public record ImportPlan(List<Change> changes, List<Conflict> conflicts, List<String> notes, int unchanged) {

@@ -4,6 +4,7 @@ import io.chronik.admin.schema.SchemaVersion;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -37,6 +38,7 @@ final class ImportPlanner {
         wanted.addAll(deletedFromSource());
         wanted.removeIf(version -> conflicts.containsKey(version.subject()));
         planVersions(DependencyOrder.of(wanted));
+        planUnknownIds();
         planReservations();
         for (String scope : source.scopes()) {
             if (conflicts.containsKey(scope)) continue;
@@ -79,6 +81,21 @@ final class ImportPlanner {
             else deletions.addFirst(new Change.SoftDelete(version));
         }
         changes.addAll(deletions);
+    }
+
+    /// After a failover, both registries have given the same version number to a schema, with different ids. The
+    /// source's goes behind the subject's versions, where it changes nothing but makes its records readable.
+    private void planUnknownIds() {
+        Map<String, Integer> lastNumbers = new HashMap<>();
+        target.versions().forEach(version -> lastNumbers.merge(version.subject(), version.version(), Math::max));
+        for (SchemaVersion version : Conflicts.withUnknownIds(source.versions(), target.versions(), conflicts)) {
+            if (!lastNumbers.containsKey(version.subject())) continue;
+            int number = lastNumbers.merge(version.subject(), 1, Integer::sum);
+            changes.add(new Change.Add(new SchemaVersion(
+                    version.subject(), number, version.id(), version.guid(), true, version.definition())));
+            notes.add("the source's " + version.label() + " is the soft-deleted version " + number
+                    + " here, so that records with id " + version.id() + " can be read");
+        }
     }
 
     /// Records can have any id of the source, even one that is deleted there, or whose schema is not imported.
