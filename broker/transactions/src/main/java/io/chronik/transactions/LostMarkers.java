@@ -6,6 +6,7 @@ import io.chronik.api.client.Impersonation;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.partitions.LeadershipListener;
+import io.chronik.replication.DoubtedTransactions;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.server.feature.ClusterContext;
@@ -54,14 +55,11 @@ final class LostMarkers implements LeadershipListener {
         watched.remove(partition);
     }
 
-    /// The open transactions that began before the last unclean election.
     private static List<TransactionStart> suspects(ReadOnlyReplica partition) {
         PartitionView view = partition.view();
-        int uncleanEpoch = view.assignment().uncleanEpoch();
-        if (uncleanEpoch < 0 || !view.leading() || view.assignment().isMirror()) return List.of();
-        return view.log().producers().stream()
+        if (!view.leading()) return List.of();
+        return DoubtedTransactions.in(view.assignment(), view.log()).stream()
                 .map(ActiveProducer::transactionStart)
-                .filter(start -> start >= 0 && view.log().epochAt(start).orElse(-1) < uncleanEpoch)
                 .map(start -> new TransactionStart(
                         partition.id().topic(), partition.id().partition(), start))
                 .toList();

@@ -66,6 +66,7 @@ final class Leading implements ReplicaRole {
     private final PendingAcks leaderAcks;
     private final PendingAcks allAcks;
     private final Optional<UncleanStart> uncleanStart;
+    private final DoubtedTransactions doubted;
 
     /// The log end offset when this epoch started, or after the markers of inherited transactions.
     private long electedEnd;
@@ -81,6 +82,7 @@ final class Leading implements ReplicaRole {
         this.uncleanStart = assignment.uncleanEpoch() == assignment.leaderEpoch()
                 ? Optional.of(new UncleanStart(replica.wallClock.nowMs(), replica.highWatermark(), electedEnd))
                 : Optional.empty();
+        this.doubted = new DoubtedTransactions(assignment, replica.log.view());
         this.progress = new ReplicaProgress(
                 replica.self, assignment.isr(), required(), replica.highWatermark(), replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());
@@ -147,6 +149,7 @@ final class Leading implements ReplicaRole {
 
     void append(MemoryRecords records, Acks acks, int timeoutMs, AppendReply reply) {
         if (replica.assignment().isMirror()) rejectAsReadOnly(reply);
+        else if (doubted.areContinuedBy(records, replica.log.view())) rejectAsDoubted(reply);
         else if (lacksReplicas(acks)) {
             // Before the reply, after which the caller may reuse the buffer.
             replica.log.onRetriableRejection(records);
@@ -183,6 +186,17 @@ final class Leading implements ReplicaRole {
                 + ". To write to it, run `chronik link promote " + link + "`.";
         reply.on(new AppendOutcome.Rejected(
                 Errors.POLICY_VIOLATION, message, List.of(), replica.log.view().startOffset()));
+    }
+
+    /// Clients abort after this error, and their marker ends the doubted transaction too.
+    private void rejectAsDoubted(AppendReply reply) {
+        String message = "An unclean election may have lost records or the marker of this producer's open transaction."
+                + " Abort this transaction and repeat it.";
+        reply.on(new AppendOutcome.Rejected(
+                Errors.UNKNOWN_PRODUCER_ID,
+                message,
+                List.of(),
+                replica.log.view().startOffset()));
     }
 
     private boolean lacksReplicas(Acks acks) {

@@ -66,4 +66,13 @@ final class CoordinatedTransactions {
     Optional<String> owner(Writer writer) {
         return Optional.ofNullable(owners.get(writer));
     }
+
+    /// Whether the open transaction of `id` is a later one than that of `producerEpoch`. One that is ending can have a
+    /// higher epoch than its records.
+    boolean hasGoneOn(String id, short producerEpoch) {
+        TransactionDescription transaction = open.get(id);
+        return transaction != null
+                && TransactionStatus.of(transaction.state()) == TransactionStatus.Ongoing
+                && transaction.producerEpoch() > producerEpoch;
+    }
 }

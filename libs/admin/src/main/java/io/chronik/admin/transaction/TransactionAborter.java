@@ -62,7 +62,9 @@ public record TransactionAborter(Admin admin, int timeoutMs, boolean dryRun) {
         if (listings.isEmpty() && !trustsAbsence.getAsBoolean()) {
             return rejected("no coordinator has listed its producer");
         }
-        Optional<String> owner = CoordinatedTransactions.of(admin, listings).owner(write.writer());
+        CoordinatedTransactions coordinated = CoordinatedTransactions.of(admin, listings);
+        Optional<String> owner =
+                coordinated.owner(write.writer()).filter(id -> !coordinated.hasGoneOn(id, write.producerEpoch()));
         if (owner.isPresent()) {
             return rejected("the transaction is not hanging; abort it by its transactional ID, " + owner.get());
         }

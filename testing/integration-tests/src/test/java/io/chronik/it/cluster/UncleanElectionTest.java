@@ -2,24 +2,31 @@ package io.chronik.it.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.load.Produced;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Pages;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.apache.kafka.clients.admin.FeatureUpdate;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TransactionState;
+import org.apache.kafka.clients.admin.UpdateFeaturesOptions;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.ElectionType;
 import org.apache.kafka.common.IsolationLevel;
+import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The last ISR member is permanently lost. No data is given up automatically. After the operator requests an
 /// unclean election, only the records that the other replicas never had are lost.
@@ -39,12 +46,7 @@ class UncleanElectionTest extends ClusterTestBase {
             producer.commitTransaction();
         }
         ClusterProcess.await("the marker").until(() -> stableOffset(partition) == 2);
-        ClusterProcess.await("the end of the transaction")
-                .until(() -> Clients.get(cluster.admin()
-                                        .describeTransactions(List.of("payer"))
-                                        .description("payer"))
-                                .state()
-                        == TransactionState.COMPLETE_COMMIT);
+        awaitEnd("payer", TransactionState.COMPLETE_COMMIT);
         replaceLeader(leader, other);
 
         // When
@@ -56,6 +58,69 @@ class UncleanElectionTest extends ClusterTestBase {
         // Then
         ClusterProcess.await("the abort").until(() -> stableOffset(partition) == 2);
         assertThat(cluster.node(other).logLines()).anyMatch(line -> line.contains("whose marker was lost"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aProducerThatGoesOnDoesNotCommitWhatItHadAborted(int transactionVersion) {
+        // Given an abort marker that only the leader has
+        setTransactionVersion(transactionVersion);
+        String id = "resumed-" + transactionVersion;
+        String topic = cluster.createTopic(id, 1, 2, Map.of("min.insync.replicas", "1"));
+        TopicPartition partition = new TopicPartition(topic, 0);
+        int leader = cluster.leaderOf(topic, 0);
+        int other = followerOf(topic);
+        try (var producer = Clients.producer(cluster, "transactional.id", id, "max.block.ms", Deadline.ms())) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            Clients.get(producer.send(new ProducerRecord<>(topic, "aborted")));
+            cluster.node(other).terminate();
+            producer.abortTransaction();
+            awaitEnd(id, TransactionState.COMPLETE_ABORT);
+            replaceLeader(leader, other);
+
+            // When its next transaction has begun before the election
+            producer.beginTransaction();
+            var _ = producer.send(new ProducerRecord<>(topic, "committed"));
+            Clients.get(cluster.admin()
+                    .electLeaders(ElectionType.UNCLEAN, Set.of(partition))
+                    .all());
+            cluster.start();
+            try {
+                producer.commitTransaction();
+            } catch (KafkaException abortable) {
+                producer.abortTransaction();
+                producer.beginTransaction();
+                var _ = producer.send(new ProducerRecord<>(topic, "committed"));
+                producer.commitTransaction();
+            }
+        }
+
+        // Then
+        try (var consumer = Clients.consumer(cluster, "isolation.level", "read_committed")) {
+            consumer.assign(List.of(partition));
+            consumer.seekToBeginning(List.of(partition));
+            var first = ClusterProcess.await("a committed record")
+                    .until(() -> consumer.poll(Duration.ofMillis(100)), records -> !records.isEmpty());
+            assertThat(first).extracting(ConsumerRecord::value).containsExactly("committed");
+        }
+    }
+
+    private void setTransactionVersion(int version) {
+        var type = version < 2 ? FeatureUpdate.UpgradeType.SAFE_DOWNGRADE : FeatureUpdate.UpgradeType.UPGRADE;
+        var update = Map.of("transaction.version", new FeatureUpdate((short) version, type));
+        Clients.get(cluster.admin()
+                .updateFeatures(update, new UpdateFeaturesOptions())
+                .all());
+    }
+
+    private void awaitEnd(String id, TransactionState state) {
+        ClusterProcess.await("the end of the transaction")
+                .until(() -> Clients.get(cluster.admin()
+                                        .describeTransactions(List.of(id))
+                                        .description(id))
+                                .state()
+                        == state);
     }
 
     private long stableOffset(TopicPartition partition) {

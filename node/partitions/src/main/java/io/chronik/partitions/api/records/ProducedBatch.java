@@ -87,8 +87,7 @@ final class ProducedBatch implements Runnable, AppendReply {
             // The client now aborts, and a retriable error would leave it waiting for a batch that it never resends.
             on(new AppendOutcome.Rejected(
                     before.error(),
-                    "The batch before this one reused a sequence number of a transaction that has ended. Abort this"
-                            + " transaction and repeat it.",
+                    "The batch before this one does not fit its transaction. Abort this transaction and repeat it.",
                     List.of(),
                     partition().view().startOffset()));
             return;
