@@ -2,11 +2,14 @@ package io.chronik.server.trash;
 
 import io.chronik.api.extension.PeerCall;
 import io.chronik.base.Tags;
+import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
 import io.chronik.server.feature.ClusterContext;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -61,10 +64,23 @@ record TrashCopies(Map<Uuid, Map<Integer, TrashFiles.Copy>> byTopic, List<Intege
                 .sum();
     }
 
-    /// By node id, the partitions whose files are gone there.
-    Map<Integer, Set<Integer>> missing(Uuid topicId) {
+    /// By node id, the partitions whose files are gone there. A node with a new disk does not know that it had any,
+    /// so a replica that was not in sync also counts if it is empty and another is not.
+    Map<Integer, Set<Integer>> missing(TrashedTopic topic) {
+        Map<Integer, TrashFiles.Copy> copies = of(topic.id());
+        Set<Integer> withRecords = new HashSet<>();
+        copies.values().forEach(copy -> withRecords.addAll(copy.sizeBytes().keySet()));
         Map<Integer, Set<Integer>> missing = new HashMap<>();
-        of(topicId).forEach((node, copy) -> missing.put(node, copy.missing()));
+        copies.forEach((node, copy) -> {
+            Set<Integer> gone = new HashSet<>(copy.missing());
+            for (int index : withRecords) {
+                PartitionImage state = topic.partitions().get(index);
+                if (state.replicas().contains(node)
+                        && !state.isCandidate(node)
+                        && !copy.sizeBytes().containsKey(index)) gone.add(index);
+            }
+            missing.put(node, gone);
+        });
         return missing;
     }
 

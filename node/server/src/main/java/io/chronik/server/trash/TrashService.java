@@ -106,7 +106,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
     }
 
     private static TrashEntry entry(TrashedTopic topic, TrashCopies copies, TrashStatus status) {
-        Map<Integer, Set<Integer>> missing = copies.missing(topic.id());
+        Map<Integer, Set<Integer>> missing = copies.missing(topic);
         long lost = IntStream.range(0, topic.partitions().size())
                 .filter(index -> topic.partitions().get(index).candidates().stream()
                         .allMatch(node -> missing.getOrDefault(node, Set.of()).contains(index)))
@@ -142,7 +142,7 @@ final class TrashService implements ExtensionService<TrashRequest, TrashResponse
                 Uuid.randomUuid(),
                 request.configs(),
                 request.force(),
-                copies.missing(topic.id()),
+                copies.missing(topic),
                 clock.nowMs());
         RestoreDecision.Restored restored = TrashChange.DECISION
                 .await(metadata, new TrashChange.Restore(decided))
