@@ -64,6 +64,19 @@ class ListedTransactionTest {
     }
 
     @Test
+    void anOngoingTransactionOfAHigherEpochIsALaterOne() {
+        var ongoing = new TransactionDescription(
+                1, TransactionState.ONGOING, 2, 5, 60_000, OptionalLong.of(0), Set.of(ORDERS));
+        var ending = new TransactionDescription(
+                1, TransactionState.PREPARE_COMMIT, 3, 5, 60_000, OptionalLong.of(0), Set.of(ORDERS));
+        var coordinated = new CoordinatedTransactions(Map.of("ongoing", ongoing, "ending", ending));
+
+        assertThat(coordinated.hasGoneOn("ongoing", (short) 4)).isTrue();
+        assertThat(coordinated.hasGoneOn("ongoing", (short) 5)).isFalse();
+        assertThat(coordinated.hasGoneOn("ending", (short) 4)).isFalse();
+    }
+
+    @Test
     void coordinatorOwnsWhatItsProducerWroteInItsPartitionsOnly() {
         CoordinatedTransactions coordinated = new CoordinatedTransactions(Map.of("id", open(2, 0, ORDERS)));
         assertThat(coordinated.owner(new Writer(2, ORDERS))).contains("id");
