@@ -71,6 +71,7 @@ public final class LogCompaction {
     private volatile boolean isPressed;
     /// Over the steps of the running compaction.
     private long savedBytes;
+    private long stepCount;
 
     private record Abandoned(String violation, long atMs) {}
 
@@ -306,6 +307,10 @@ public final class LogCompaction {
         return stepBytes;
     }
 
+    long stepCount() {
+        return stepCount;
+    }
+
     private void onFailed(SegmentCompaction.Failure failure) {
         Failed last = failed;
         failed = new Failed(failure, last == null ? 1 : last.count + 1);
@@ -340,6 +345,7 @@ public final class LogCompaction {
     private void replace(SegmentCompaction step, List<Segment> sources, CompactionSwap swap) {
         Runnable onReplaced = () -> {
             state = swap.cleaner();
+            stepCount++;
             log.publish();
         };
         try {

@@ -201,6 +201,7 @@ final class SegmentedLog implements PartitionLog {
                 segments.sealedEndOffset(extent.end()),
                 compaction.cleanEndOffset(),
                 compaction.state().level(),
+                compaction.stepCount(),
                 writtenBytes,
                 timeOrder);
     }

@@ -279,6 +279,11 @@ final class TieredLog implements LogView {
     }
 
     @Override
+    public long compactionCount() {
+        return local.compactionCount();
+    }
+
+    @Override
     public long sizeBytes() {
         return local.sizeBytes();
     }

@@ -49,6 +49,7 @@ public record LogState(
         long sealedEndOffset,
         long cleanEndOffset,
         CompactionLevel compactionLevel,
+        long compactionCount,
         long writtenBytes,
         TimeOrder timeOrder)
         implements LogView {
@@ -80,6 +81,7 @@ public record LogState(
                 sealedEndOffset,
                 cleanEndOffset,
                 compactionLevel,
+                compactionCount,
                 writtenBytes,
                 timeOrder);
     }

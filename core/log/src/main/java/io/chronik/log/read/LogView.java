@@ -38,6 +38,10 @@ public interface LogView {
 
     CompactionLevel compactionLevel();
 
+    /// How many steps of compactions have changed this replica since its log was opened. One that removes a tombstone
+    /// need not move any of the offsets.
+    long compactionCount();
+
     /// Bytes in all segments.
     long sizeBytes();
 

@@ -257,6 +257,29 @@ class CompactionTest {
     }
 
     @Test
+    void aPassThatPurgesBelowThePurgedEndIsCounted() throws IOException {
+        // Given: the earlier tombstone expires later, because the clock was ahead.
+        delete("early");
+        putMany(100);
+        compact(2000 + 5 * DAY_MS);
+        delete("late");
+        putMany(300);
+        compact(2000);
+        compact(2000 + 2 * DAY_MS);
+        LogView before = log.view();
+        assertThat(tombstones()).isOne();
+
+        // When
+        compact(2000 + 7 * DAY_MS);
+
+        // Then
+        assertThat(tombstones()).isZero();
+        assertThat(log.view().cleanEndOffset()).isEqualTo(before.cleanEndOffset());
+        assertThat(log.view().compactionLevel()).isEqualTo(before.compactionLevel());
+        assertThat(log.view().compactionCount()).isGreaterThan(before.compactionCount());
+    }
+
+    @Test
     void anExpiredTombstoneGoesAlthoughTheNewKeysFillTheMap() throws IOException {
         log = logs.with(TestLogs.compacting(40)).open(SETTINGS);
         delete("deleted");

@@ -15,6 +15,7 @@ import java.util.Optional;
 /// @param purgedEndOffset tombstones and markers may be missing below it. An older release does not say.
 /// @param epochs ascending
 /// @param uncleanStart present if the leader has won an unclean election, which the metadata may not have recorded yet
+/// @param compactionCount see [LogView#compactionCount]. An older release does not say.
 public record LeaderState(
         int partition,
         int leaderEpoch,
@@ -25,7 +26,32 @@ public record LeaderState(
         long cleanEndOffset,
         Optional<Long> purgedEndOffset,
         List<EpochStart> epochs,
-        Optional<UncleanStart> uncleanStart) {
+        Optional<UncleanStart> uncleanStart,
+        Optional<Long> compactionCount) {
+    public LeaderState(
+            int partition,
+            int leaderEpoch,
+            long startOffset,
+            long stableOffset,
+            long highWatermark,
+            long sealedEndOffset,
+            long cleanEndOffset,
+            Optional<Long> purgedEndOffset,
+            List<EpochStart> epochs,
+            Optional<UncleanStart> uncleanStart) {
+        this(
+                partition,
+                leaderEpoch,
+                startOffset,
+                stableOffset,
+                highWatermark,
+                sealedEndOffset,
+                cleanEndOffset,
+                purgedEndOffset,
+                epochs,
+                uncleanStart,
+                Optional.empty());
+    }
 
     public record EpochStart(int epoch, long offset) {}
 
@@ -54,7 +80,8 @@ public record LeaderState(
                 withEpochs.epochs().starts().stream()
                         .map(start -> new EpochStart(start.epoch(), start.startOffset()))
                         .toList(),
-                view.uncleanStart());
+                view.uncleanStart(),
+                Optional.of(log.compactionCount()));
     }
 
     /// [LogPosition#NO_EPOCH] if it is unknown.

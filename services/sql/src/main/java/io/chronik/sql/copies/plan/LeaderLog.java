@@ -74,9 +74,10 @@ public record LeaderLog(LogFacts facts) {
     /// Each replica is compacted at its own times, so the number also changes with the leader epoch.
     long compactionAt(long offset) {
         if (cleanEndOffset() < 0) return 0;
-        // A pass that only removes tombstones and markers leaves the clean end where it is.
+        // A pass that only removes tombstones and markers may move neither end. The count starts again with the node.
+        long count = facts.leader().compactionCount().orElse(0L);
         long purgedEnd = facts.leader().purgedEndOffset().orElse(0L);
-        long progress = offset < sealedEndOffset() ? cleanEndOffset() + purgedEnd + 1 : 0;
+        long progress = offset < sealedEndOffset() ? cleanEndOffset() + purgedEnd + count + 1 : 0;
         return ((leaderEpoch() + 1L) << COMPACTION_EPOCH_SHIFT) + progress;
     }
 

@@ -22,8 +22,17 @@ class LeaderLogTest {
     void aPassThatOnlyPurgesTombstonesOutdatesAFile() {
         LeaderLog before = LeaderLogs.of(0, 0, 20, 20, 14, 14, List.of(new EpochStart(0, 0)));
 
-        assertThat(LeaderLogs.purgedTo(before, 13).originAt(0)).isNotEqualTo(before.originAt(0));
-        assertThat(LeaderLogs.purgedTo(before, 13).originAt(14)).isEqualTo(before.originAt(14));
+        assertThat(LeaderLogs.purgedTo(before, 13, 0).originAt(0)).isNotEqualTo(before.originAt(0));
+        assertThat(LeaderLogs.purgedTo(before, 13, 0).originAt(14)).isEqualTo(before.originAt(14));
+    }
+
+    @Test
+    void aPassThatMovesNoOffsetOutdatesAFile() {
+        LeaderLog log = LeaderLogs.of(0, 0, 20, 20, 14, 14, List.of(new EpochStart(0, 0)));
+        CopyFile file = copyOf(LeaderLogs.purgedTo(log, 13, 2));
+
+        assertThat(LeaderLogs.purgedTo(log, 13, 2).matches(file)).isTrue();
+        assertThat(LeaderLogs.purgedTo(log, 13, 3).matches(file)).isFalse();
     }
 
     @Test

@@ -31,7 +31,7 @@ public final class LeaderLogs {
         return new LeaderLog(new LogFacts(Uuid.ONE_UUID, "t", List.of(), leader, -1, Optional.empty(), List.of()));
     }
 
-    public static LeaderLog purgedTo(LeaderLog log, long purgedEnd) {
+    public static LeaderLog purgedTo(LeaderLog log, long purgedEnd, long compactionCount) {
         var leader = new LeaderState(
                 log.partition(),
                 log.leaderEpoch(),
@@ -42,7 +42,8 @@ public final class LeaderLogs {
                 log.cleanEndOffset(),
                 Optional.of(purgedEnd),
                 log.facts().leader().epochs(),
-                Optional.empty());
+                Optional.empty(),
+                Optional.of(compactionCount));
         return new LeaderLog(new LogFacts(Uuid.ONE_UUID, "t", List.of(), leader, -1, Optional.empty(), List.of()));
     }
 
