@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,12 @@ public final class SchemaLookups {
     /// @throws Failure if the registry does not respond
     public static boolean areCurrent(RegistryClient client, String topic, Collection<SchemaLookup> lookups) {
         return lookups.stream().allMatch(new Check(new LaterVersions(client, topic))::isCurrent);
+    }
+
+    /// Those that fail [#areCurrent].
+    public static Set<SchemaLookup> outdated(RegistryClient client, String topic, Set<SchemaLookup> lookups) {
+        Check check = new Check(new LaterVersions(client, topic));
+        return lookups.stream().filter(lookup -> !check.isCurrent(lookup)).collect(Collectors.toSet());
     }
 
     /// Compares lookups with one view of the registry. Not thread-safe.

@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 record CopyContext(
         Leadership leadership,
         CopyWriter writer,
+        SchemaChecks.Registry registry,
         Optional<ClaimedStore> store,
         LongSupplier clockMs,
         long settleMs,

@@ -1,8 +1,13 @@
 package io.chronik.sql.copies.node;
 
+import io.chronik.admin.carrier.RegistryConnection;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.schema.RegistryClient;
+import io.chronik.admin.schema.SchemaLookup;
+import io.chronik.admin.schema.SchemaLookups;
 import io.chronik.api.ServiceCluster;
 import io.chronik.api.ServingNode;
+import io.chronik.api.client.Impersonation;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.host.lane.Interruptible;
 import io.chronik.log.space.DiskSpace;
@@ -72,6 +77,7 @@ final class NodeCopies implements AutoCloseable {
         context = new CopyContext(
                 new ClusterLeadership(cluster, () -> serving.obstacle().get().isEmpty()),
                 writer,
+                this::outdatedLookups,
                 hasStore ? cluster.replicas().clusterStore().map(store -> store) : Optional.empty(),
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 settings.longNumber("chronik.sql.parquet.settle.ms"),
@@ -88,6 +94,12 @@ final class NodeCopies implements AutoCloseable {
                 context.clockMs(),
                 count);
         space.relief().register(SpaceUse.CACHES, new CopySpace(sqlDirectory, cache));
+    }
+
+    private Set<SchemaLookup> outdatedLookups(String topic, Set<SchemaLookup> lookups) {
+        try (var connection = new RegistryConnection(cluster.client().clientProperties(Impersonation.OF_NODE))) {
+            return SchemaLookups.outdated(new RegistryClient(connection::send), topic, lookups);
+        }
     }
 
     /// The set of topics may have changed.

@@ -18,12 +18,14 @@ import io.chronik.sql.copies.plan.TailSchedule;
 import io.chronik.sql.copies.query.CopiesRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -44,10 +46,14 @@ final class TopicCopier {
     private final TopicFiles files;
     private final CacheStarts starts;
     private final FileChecks checks;
+    private final SchemaChecks schemas;
     private final Optional<TopicObjects> objects;
     private final Failures<Integer> writes;
     private final Failures<Integer> uploads;
     private final Map<Integer, TailSchedule> schedules = new HashMap<>();
+    /// By partition, the files that were written again for their schemas, and whose objects have not gone yet.
+    private final Map<Integer, List<CopyFile>> decodedAgain = new ConcurrentHashMap<>();
+
     private final LayoutRefresh refresh = new LayoutRefresh();
     private final LayoutRefresh evictedRefresh = new LayoutRefresh();
     private final AtomicBoolean doubtsColumns = new AtomicBoolean();
@@ -68,6 +74,7 @@ final class TopicCopier {
         files = TopicFiles.open(directory, topic.name(), counters.damagedFiles()::increment);
         starts = new CacheStarts(directory, context.cache().limitBytes());
         checks = new FileChecks(files, context.clockMs(), CHECK_INTERVAL * context.settleMs());
+        schemas = new SchemaChecks(context, files);
         objects = context.store().map(store -> new TopicObjects(store, new BucketLayout(topic.name(), topic.id())));
         String copies = " the Parquet copies of " + topic.name() + "-";
         writes = new Failures<>(index -> "write" + copies + index, context.clockMs(), counters.failures()::increment);
@@ -90,6 +97,7 @@ final class TopicCopier {
         // Twice what a write needs, so that the cache does not start and stop with each file.
         if (context.cache().hasRoomFor(2 * localFileBytes())) starts.onRoom();
         checks.scrub(current.partitions());
+        schemas.runIfDue(current.name());
         refresh.update(files.all(), context.nowMs());
         objects.ifPresent(bucket -> evictedRefresh.update(evictedObjects(bucket), context.nowMs()));
         boolean hasChanged = false;
@@ -98,7 +106,10 @@ final class TopicCopier {
             hasChanged |= writes.attempt(log.partition(), () -> writeNext(log));
             if (objects.isPresent() && isLeader(log))
                 hasChanged |= uploads.attempt(log.partition(), () -> uploadNext(objects.get(), log));
-            else uploads.forget(log.partition());
+            else {
+                uploads.forget(log.partition());
+                decodedAgain.remove(log.partition());
+            }
         }
         files.deleteUnfinished();
         starts.saveIfChanged();
@@ -124,6 +135,7 @@ final class TopicCopier {
 
     void doubtColumns() {
         doubtsColumns.set(true);
+        schemas.doubt();
     }
 
     /// As of the last round.
@@ -135,7 +147,7 @@ final class TopicCopier {
         long lag = 0;
         long bucketLag = 0;
         long evictedOffsets = 0;
-        boolean isSettled = logs.size() == partitionCount && !doubtsColumns.get();
+        boolean isSettled = logs.size() == partitionCount && !doubtsColumns.get() && decodedAgain.isEmpty();
         for (LeaderLog log : logs.values()) {
             List<CopyFile> matching = matching(log);
             List<CopyFile> current =
@@ -144,7 +156,7 @@ final class TopicCopier {
             long evicted = CopyPlanner.lag(matching, log) - CopyPlanner.lag(matching, log, cached.start());
             evictedOffsets += evicted;
             lag += CopyPlanner.lag(current, log) - evicted;
-            isSettled &= CopyPlanner.next(current, log, cached, localFileBytes() / 2, _ -> false)
+            isSettled &= CopyPlanner.next(current, log, cached, localFileBytes() / 2, schemas::isOutdated)
                             .isEmpty()
                     && current.size() == files.of(log.partition()).size();
             if (objects.isEmpty() || !isLeader(log)) continue;
@@ -182,7 +194,7 @@ final class TopicCopier {
         if (context.cache().limitBytes() == 0) starts.raise(partition, dueOffset);
         else if (!context.cache().hasRoomFor(localFileBytes())) starts.raiseForRoom(partition, dueOffset);
         Optional<CopyPlanner.Write> next = CopyPlanner.next(
-                files.of(partition), log, cachedUpTo(partition, dueOffset), localFileBytes() / 2, refresh::isOutdated);
+                files.of(partition), log, cachedUpTo(partition, dueOffset), localFileBytes() / 2, this::isOutdated);
         if (next.isEmpty()) {
             if (!doubtsColumns.get() || nowMs < nextColumnCheckMs) return false;
             nextColumnCheckMs = nowMs + CHECK_INTERVAL * context.settleMs();
@@ -193,13 +205,29 @@ final class TopicCopier {
         WrittenFile written =
                 write(log, range, next.get().mayEndEarly() ? localFileBytes() : Long.MAX_VALUE, files.unfinished());
         CopyFile file = written.describe(range.start(), log.originAt(range.start()));
-        if (isStillValid(file, log)) files.publish(partition, file, written.contents(), context.nowMs());
+        if (isStillValid(file, log)) {
+            // The bucket's planner replaces an object only for another layout.
+            if (BucketPlanner.overlapping(files.of(partition), file.start(), file.end()).stream()
+                    .anyMatch(old -> schemas.isOutdated(old) && old.layout() == file.layout()))
+                decodedAgain.computeIfAbsent(partition, _ -> new ArrayList<>()).add(file);
+            files.publish(partition, file, written.contents(), context.nowMs());
+            schemas.onWritten(file);
+        }
         context.cache().trim();
         return true;
     }
 
     private boolean uploadNext(TopicObjects bucket, LeaderLog log) throws IOException {
         List<CopyFile> stored = bucket.list(log, context.nowMs());
+        List<CopyFile> decoded = decodedAgain.getOrDefault(log.partition(), List.of());
+        List<CopyFile> outdated = stored.stream()
+                .filter(object -> decoded.stream().anyMatch(file -> file.overlaps(object.start(), object.end())))
+                .toList();
+        if (!outdated.isEmpty()) {
+            bucket.delete(log.partition(), outdated);
+            return true;
+        }
+        decodedAgain.remove(log.partition());
         Optional<BucketPlanner.Step> next =
                 BucketPlanner.next(stored, matching(log), log, layout, evicted(log, evictedRefresh::isOutdated));
         if (next.isEmpty() || !isLeader(log)) return false;
@@ -302,6 +330,11 @@ final class TopicCopier {
 
     private long localFileBytes() {
         return Math.min(fileBytes, context.cache().maxFileBytes());
+    }
+
+    /// Files of another layout wait for a pass of the [LayoutRefresh].
+    private boolean isOutdated(CopyFile file) {
+        return refresh.isOutdated(file) || (schemas.isOutdated(file) && hasCurrentLayout(file));
     }
 
     private boolean hasCurrentLayout(CopyFile file) {

@@ -6,10 +6,13 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import io.chronik.admin.scan.MemoryTopics;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.admin.schema.SchemaLookups;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.host.files.FileHarm;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.space.DiskSpace;
+import io.chronik.objectstore.MemoryStore;
+import io.chronik.schemas.SchemaType;
 import io.chronik.sql.copies.child.ParquetWriter;
 import io.chronik.sql.copies.disk.Checksums;
 import io.chronik.sql.copies.disk.ParquetSql;
@@ -24,6 +27,7 @@ import io.chronik.sql.message.SqlQuery;
 import io.chronik.sql.message.SqlStats;
 import io.chronik.sql.process.TemporaryRoom;
 import io.chronik.sql.protocol.QueryLimits;
+import io.chronik.sql.table.MemorySubject;
 import io.chronik.sql.table.ScanBounds;
 import io.chronik.sql.table.TableColumn;
 import io.chronik.sql.table.TableCopies;
@@ -47,11 +51,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.duckdb.DuckDBConnection;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
@@ -69,6 +75,7 @@ class CopiedTablesTest {
 
     private final MemoryTopics topics = new MemoryTopics();
     private final SourceTopic topic = topics.create("orders", 2);
+    private final MemoryStore store = new MemoryStore();
     private TopicCopier copier;
     private long nowMs;
     private long maxFileBytes = 1 << 20;
@@ -101,7 +108,8 @@ class CopiedTablesTest {
                 new CopyContext(
                         leadership,
                         writer,
-                        Optional.empty(),
+                        (name, lookups) -> SchemaLookups.outdated(topics.registry(), name, lookups),
+                        Optional.of(() -> Optional.of(store)),
                         () -> nowMs,
                         10,
                         maxFileBytes,
@@ -421,5 +429,32 @@ class CopiedTablesTest {
             while (result.next()) rows.add(result.getString(1));
         }
         return rows;
+    }
+
+    @Test
+    void aFileIsWrittenAgainWhenTheSchemaOfARecordOutsideTheSampleArrives() throws Exception {
+        // Given
+        MemorySubject subject = new MemorySubject("orders-value");
+        topics.useRegistry(subject::respond);
+        byte[] rare = subject.encode(
+                SchemaType.AVRO, "{'type':'record','name':'R','fields':[{'name':'n','type':'long'}]}", "{'n':7}");
+        subject.status = 404;
+        for (int i = 0; i < 6_000; i++) {
+            if (i == 5_900) topics.append("orders", 0, new SimpleRecord(1L, rare));
+            else topics.append("orders", 0, 1, "k", "{\"n\":1}");
+        }
+        catchUp();
+        Function<TopicTable, String> all = table -> table.select(ScanBounds.ALL, "n"::equals);
+        assertThat(assertSame(all)).isEqualTo(6_000);
+        var objects = Set.copyOf(store.objects().keySet());
+
+        // When
+        subject.status = 200;
+
+        // Then
+        assertThat(assertSame(all)).isLessThan(6_000);
+        catchUp();
+        assertThat(assertSame(all)).isEqualTo(6_000);
+        assertThat(store.objects().keySet()).hasSameSizeAs(objects).isNotEqualTo(objects);
     }
 }

@@ -416,6 +416,7 @@ class TopicCopierTest {
         contexts[node] = new CopyContext(
                 leadership,
                 log,
+                (_, _) -> Set.of(),
                 Optional.of(() -> Optional.of(store)),
                 () -> nowMs,
                 SETTLE_MS,
