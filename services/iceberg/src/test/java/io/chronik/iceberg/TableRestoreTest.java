@@ -12,6 +12,7 @@ import io.chronik.iceberg.state.ResumePlan;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class TableRestoreTest {
     private final TestTable t;
     private int restores;
+    private long nowMs = System.currentTimeMillis();
     private long completeMs = 1;
 
     TableRestoreTest(@TempDir Path directory) {
@@ -49,6 +51,14 @@ class TableRestoreTest {
                 ++restores, restores, from, false, List.of((long) values.length, 0L), List.of(completeMs, completeMs)));
     }
 
+    /// The topic gets another id, and is from the backup of one that had its name at `pointMs`.
+    private void restoreTopic(long pointMs, Number... values) {
+        t.topic = t.topics.create("t", 2);
+        produce(values);
+        t.restore = Optional.of(new LogOrigin.Restore(
+                ++restores, pointMs, t.clusterId, true, List.of((long) values.length, 0L), List.of()));
+    }
+
     private void assertRows(Integer... values) {
         assertThat(t.rows("n::INTEGER")).map(Integer::valueOf).containsExactlyInAnyOrder(values);
     }
@@ -58,7 +68,13 @@ class TableRestoreTest {
         return t.committer.resume(
                 TableSettings.of("t", t.settings),
                 t.version().state().source(),
-                state -> ResumePlan.of(state, t.originOf(t.topic.id()), List.of(log), offsets, 1));
+                state -> ResumePlan.of(
+                        state,
+                        t.originOf(t.topic.id()),
+                        List.of(log),
+                        offsets,
+                        (each, position) -> t.committer.hasLast("t", t.topic, each, position),
+                        ++nowMs));
     }
 
     @Test
@@ -170,15 +186,17 @@ class TableRestoreTest {
         assertRows(1, 2, 3, 4, 5);
     }
 
-    @Test
-    void aTopicThatIsUndeletedInPlaceOfItsSuccessorIsResumedWhereTheTableLeftIt() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 12})
+    void aTopicThatIsUndeletedInPlaceOfItsSuccessorIsResumedWhereTheTableLeftIt(int successors) {
         // Given
         commit(1, 2);
         SourceTopic first = t.topic;
-        t.topic = t.topics.create("t", 2);
-        produce(10);
-        resume(1, Map.of());
-        t.round();
+        for (int i = 0; i < successors; i++) {
+            t.topic = t.topics.create("t", 2);
+            resume(0, Map.of());
+        }
+        commit(10);
 
         // When
         t.topic = t.topics.create("t", 2);
@@ -253,5 +271,64 @@ class TableRestoreTest {
         resume(0, Map.of());
 
         assertThat(t.step(t.committer)).isInstanceOf(RoundOutcome.Converting.class);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void recordsThatARestoreBringsBackBelowTheFirstRowAreCounted(boolean isOfCluster) {
+        // Given
+        produce(1, 2, 3, 4, 5);
+        t.topics.deleteBefore("t", 0, 3);
+        t.round();
+
+        // When
+        if (isOfCluster) restore("first", "second", 1, 2, 3, 4, 5);
+        else {
+            restoreTopic(1, 1, 2, 3, 4, 5);
+            assertThat(resume(5, Map.of())).anyMatch(effect -> effect.contains("3 offsets"));
+        }
+        commit(6);
+        commit(7);
+
+        // Then
+        assertRows(4, 5, 6, 7);
+        assertThat(t.version().state().progress().missedOffsets()).isEqualTo(3);
+    }
+
+    @Test
+    void aLatestTableGetsTheKeysThatARestoreBringsBackBelowItsFirstRow() {
+        t.settings.put("chronik.iceberg.mode", "latest");
+        produce(1, 2, 3);
+        t.topics.deleteBefore("t", 0, 2);
+        t.round();
+
+        restore("first", "second", 1, 2, 3);
+        t.round();
+
+        assertRows(1, 2, 3);
+        assertThat(t.version().state().progress().missedOffsets()).isZero();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3, 4})
+    void theBackupOfAnEarlierTopicWithTheSameNameIsReadFromItsStart(int records) {
+        commit(1, 2, 3);
+        restoreTopic(1, Arrays.copyOf(new Number[] {11, 12, 13, 14}, records));
+
+        assertThat(resume(records, Map.of())).singleElement().asString().contains("continues at 0", "another topic");
+        t.round();
+
+        assertThat(t.rows("n")).hasSize(3 + records);
+    }
+
+    @Test
+    void aBackupOfTheTablesOwnTopicIsContinuedAtItsEnd() {
+        commit(1, 2, 3);
+        restoreTopic(System.currentTimeMillis() + 1, 1, 2);
+
+        assertThat(resume(2, Map.of())).singleElement().asString().contains("continues at 2");
+        commit(4);
+
+        assertRows(1, 2, 3, 4);
     }
 }

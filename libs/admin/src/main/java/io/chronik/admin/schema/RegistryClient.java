@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /// The REST API of a schema registry, Chronik's or another. It has no state of its own. Every method throws a
@@ -56,15 +57,25 @@ public final class RegistryClient {
 
     /// The latest version of each subject that starts with the prefix. The empty prefix covers all contexts.
     public List<SchemaVersion> latestVersions(String subjectPrefix, boolean includeDeleted) {
+        return listVersions(subjectPrefix, includeDeleted, true, SchemaVersion::subject);
+    }
+
+    /// The versions of all subjects in all contexts, including the soft-deleted ones.
+    public List<SchemaVersion> allVersions() {
+        return listVersions("", true, false, SchemaVersion::label);
+    }
+
+    private List<SchemaVersion> listVersions(
+            String subjectPrefix, boolean includeDeleted, boolean isLatestOnly, Function<SchemaVersion, Object> key) {
         RegistryRequest request = withDeleted(get("schemas"), includeDeleted)
                 .withParameter("subjectPrefix", subjectPrefix.isEmpty() ? ALL_CONTEXTS : subjectPrefix)
-                .withParameter("latestOnly", "true");
+                .withParameter("latestOnly", Boolean.toString(isLatestOnly));
         return calls.paged(
                 request,
                 body -> JsonObject.parseAll(body, Integer.MAX_VALUE).stream()
                         .map(SchemaVersion::of)
                         .toList(),
-                SchemaVersion::subject);
+                key);
     }
 
     public List<Integer> versions(String subject, boolean includeDeleted) {

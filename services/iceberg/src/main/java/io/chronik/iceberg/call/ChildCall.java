@@ -34,6 +34,8 @@ public sealed interface ChildCall {
 
     record Surveyed(Decoding decoding) implements Reply {}
 
+    record LastFound(boolean isThere) implements Reply {}
+
     record AtVersion(TableVersion version) implements Reply {}
 
     /// @param sizesBytes of the files, by their keys

@@ -3,6 +3,7 @@ package io.chronik.iceberg.call;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.state.TableSettings;
@@ -26,6 +27,9 @@ public sealed interface Job {
     /// @param ranges at most one for each partition
     record ListFiles(TableKeys keys, SourceTopic topic, TableVersion version, List<OffsetRange> ranges, long maxBytes)
             implements Job {}
+
+    /// Finds whether the log has the last record of a position, within `range`.
+    record FindLast(TableKeys keys, SourceTopic topic, OffsetRange range, Position position) implements Job {}
 
     /// Finds which records a data file on the node's disk has.
     record InspectFile(TableKeys keys, String path) implements Job {}

@@ -1,5 +1,7 @@
 package io.chronik.iceberg.child;
 
+import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
@@ -10,6 +12,7 @@ import io.chronik.iceberg.files.FileWriter;
 import io.chronik.iceberg.files.Inspection;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.Decoding;
+import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.iceberg.table.FileListing;
 import io.chronik.iceberg.table.TableJob;
@@ -35,6 +38,11 @@ public record JobRunner(Path directory, TopicSource source, QueryLimits limits, 
                         workspace ->
                                 new ChildCall.Surveyed(new ColumnSurvey(workspace, write, decoding, isSample).run()));
             case Job.ListFiles list -> in(list.keys(), workspace -> new FileListing(list, workspace).run());
+            case Job.FindLast(TableKeys keys, SourceTopic topic, OffsetRange range, Position position) ->
+                in(
+                        keys,
+                        workspace ->
+                                new ChildCall.LastFound(new Inspection(workspace).hasLast(topic, range, position)));
             case Job.InspectFile(TableKeys keys, String path) ->
                 in(keys, workspace -> new Inspection(workspace).ofFile(Path.of(path)));
             case Job.OnTable table ->

@@ -82,8 +82,11 @@ public final class Evolution {
     public synchronized void addKeyForm(KeyForm form, Optional<String> digest) {
         StoredKeys stored = StoredKeys.of(columns);
         hasOtherSchema |= digest.filter(now -> stored.differ(form, now)).isPresent();
-        if (digest.isEmpty() && (stored.hasBinaryKeys() || new StoredKeys(digests).hasBinaryKeys())) return;
+        boolean hasRoom =
+                digest.isPresent() || form.id().isEmpty() || !(stored.isFull() || new StoredKeys(digests).isFull());
         Map.Entry<String, String> entry = StoredKeys.entry(form, digest);
+        if (!hasRoom && !stored.notations().containsKey(entry.getKey()) && !digests.containsKey(entry.getKey()))
+            entry = StoredKeys.groupEntry(form);
         digests.put(entry.getKey(), entry.getValue());
     }
 

@@ -42,6 +42,13 @@ public record FormerNames(Map<String, Set<String>> byName) {
                                 .anyMatch(parts[i]::equalsIgnoreCase));
     }
 
+    /// Whether a field at any level has this name, or has had it.
+    public boolean isIn(Columns columns, String name) {
+        return columns.stored().stream()
+                .flatMap(Field::all)
+                .anyMatch(field -> field.name().equals(name) || of(field.name()).contains(name));
+    }
+
     /// Gives fields their former names back.
     ///
     /// @param isLost whether the registry no longer renames the first path to the second

@@ -10,12 +10,12 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-/// What a table needs besides its columns to give records back. Entries are only added.
+/// What a table needs besides its columns to give records back. Formats are only added.
 ///
 /// @param formats the values that the column `_format` has had
 /// @param notations by [#keyOf], how JSON records without a raw value have written a field's times, or that
-///     its numbers are [settled][#isSettled]. Also the [#digestOf] each schema, the subjects of each format, and
-///     the [StoredKeys]. Earlier releases read a notation only for a time.
+///     its numbers are [settled][#isSettled]. Also the [#digestOf] each schema, the subjects of each format, the
+///     [FollowedRenames] and the [StoredKeys]. Earlier releases read a notation only for a time.
 public record Origins(Set<String> formats, Map<String, String> notations) {
     static final Origins NONE = new Origins(Set.of(), Map.of());
     private static final String SETTLED = "settled";

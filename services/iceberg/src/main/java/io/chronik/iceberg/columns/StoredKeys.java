@@ -19,21 +19,49 @@ public record StoredKeys(Map<String, String> notations) {
     private static final String DECODED = "decoded key ";
     private static final String BYTES = "raw key ";
 
-    /// Keys that seem to have more unknown ids are binary numbers.
+    private static final String GROUP = "raw group ";
+    /// Keys that seem to have more unknown ids are binary numbers. Further ids are recorded by [#groupOf].
     private static final int MAX_RAW_FORMS = 32;
 
     public static StoredKeys of(Columns columns) {
         return new StoredKeys(columns.origins().map(Origins::notations).orElse(Map.of()));
     }
 
-    /// Whether there is no need to record more keys as bytes.
-    boolean hasBinaryKeys() {
+    boolean isFull() {
         return forms(BYTES).size() >= MAX_RAW_FORMS;
     }
 
     /// @param digest of the schema by which such keys are decoded
     static Map.Entry<String, String> entry(KeyForm form, Optional<String> digest) {
         return Map.entry((digest.isPresent() ? DECODED : BYTES) + textOf(form), digest.orElse(""));
+    }
+
+    /// Stands for the ids of the same bit length, or for all GUIDs.
+    public static String groupOf(KeyForm form) {
+        return textOf(new KeyForm(
+                form.id().map(id -> switch (id) {
+                    case SchemaId.Id(int number) -> new SchemaId.Id(Integer.highestOneBit(number));
+                    case SchemaId.Guid _ -> new SchemaId.Guid(new UUID(0, 0));
+                }),
+                form.isInHeader()));
+    }
+
+    /// For a raw form that finds no room.
+    static Map.Entry<String, String> groupEntry(KeyForm form) {
+        return Map.entry(GROUP + groupOf(form), "");
+    }
+
+    /// Those with raw keys that are not recorded singly. Each has a digest of its ids that had a schema then, which is
+    /// empty until [#withGroup].
+    public Map<String, String> groups() {
+        return forms(GROUP).stream()
+                .collect(Collectors.toMap(group -> group, group -> notations.getOrDefault(GROUP + group, "")));
+    }
+
+    public static Columns withGroup(Columns columns, String group, String digest) {
+        Map<String, String> next = new TreeMap<>(of(columns).notations);
+        next.put(GROUP + group, digest);
+        return columns.with(columns.origins().map(origins -> new Origins(origins.formats(), next)));
     }
 
     /// Whether the table has keys of this form with another text.

@@ -42,8 +42,10 @@ record AppendWriter(
     record Result(List<PartitionFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
 
     Result run() {
-        Progress stored =
-                node.allowsFormat2() ? state.progressIn(node.originOf(topic.id()), logs.values()) : state.progress();
+        Progress stored = node.allowsFormat2()
+                ? state.progressIn(
+                        node.originOf(topic.id()), logs.values(), node.clock().nowMs())
+                : state.progress();
         Progress noted = stored.lineage().isPresent() ? stored.noting(logs.values()) : stored;
         if (!noted.equals(stored)) return emptyResult(noted, known());
         Progress start = stored.following(

@@ -1,9 +1,12 @@
 package io.chronik.iceberg.commit;
 
+import io.chronik.admin.scan.OffsetRange;
 import io.chronik.admin.scan.SourceTopic;
+import io.chronik.iceberg.call.ChildCall;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.Head;
+import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
 import io.chronik.iceberg.state.ResumePlan;
 import io.chronik.iceberg.state.TableKeys;
@@ -88,6 +91,13 @@ public final class Committer {
         roundsSinceSweep = ROUNDS_PER_SWEEP;
         version = table.apply(settings, new Job.Sweep());
         roundsSinceSweep = 0;
+    }
+
+    /// Whether the log has the last record that the table has read at this position. It changes nothing.
+    public boolean hasLast(String table, SourceTopic topic, LeaderLog log, Position position) {
+        var keys = new TableKeys(node.catalog().store().url(), table, "");
+        var range = new OffsetRange(log.partition(), log.startOffset(), log.stableOffset());
+        return ((ChildCall.LastFound) node.run(new Job.FindLast(keys, topic, range, position))).isThere();
     }
 
     /// Returns the plan's effects.

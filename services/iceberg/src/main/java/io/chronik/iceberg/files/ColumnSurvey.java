@@ -4,6 +4,7 @@ import io.chronik.admin.schema.LaterVersions;
 import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Evolution;
+import io.chronik.iceberg.columns.FollowedRenames;
 import io.chronik.iceberg.columns.Renaming;
 import io.chronik.iceberg.columns.StoredKeys;
 import io.chronik.iceberg.columns.TypeChanges;
@@ -51,7 +52,8 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
                 .flatMap(format -> changes.of(format).stream())
                 .map(SchemaChanges.Change::schema)
                 .toList();
-        Columns columns = fit(renamed, current, declared, changesValues && declared.size() == formats.size());
+        Columns fitted = fit(renamed, current, declared, changesValues && declared.size() == formats.size());
+        Columns columns = withRenames(new KeyMeanings(current).checkGroups(fitted), start, former, current);
 
         Map<String, LaterVersions.Basis> bySubject = new TreeMap<>();
         Stream.concat(known.bases().stream(), current.bases().stream())
@@ -64,6 +66,24 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
             return start.with(Optional.of(Conversion.to(Optional.of(target))));
         }
         return refills ? start.with(columns, bases).refilling(write.needsKeys()) : start.with(columns, bases);
+    }
+
+    /// A name is lost if the versions by which the rows were read no longer lead to it, and a column still has it.
+    ///
+    /// @param start after the lost renames that could be undone
+    private static Columns withRenames(Columns columns, Decoding start, TopicSchemas former, TopicSchemas current) {
+        Columns next = columns;
+        for (ValueFormat format : ValueFormat.recordedIn(columns)) {
+            Optional<Set<String>> present = format.laterNamesIn(current);
+            if (present.isEmpty()) continue;
+            Set<String> before = format.laterNamesIn(former).orElse(Set.of());
+            next = new FollowedRenames(next)
+                    .with(
+                            format.text(),
+                            present.get(),
+                            name -> !before.contains(name) && start.renames().isIn(start.columns(), name));
+        }
+        return next;
     }
 
     private Decoding withoutLostRenames(SchemaChanges changes, List<ValueFormat> formats) {

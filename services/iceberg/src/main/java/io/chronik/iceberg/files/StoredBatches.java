@@ -72,9 +72,24 @@ final class StoredBatches implements Batches {
                         idHeader(RecordPart.VALUE), ColumnJson.select(table), origin, idHeader(RecordPart.KEY), rows);
     }
 
-    private static String idHeader(RecordPart part) {
+    static String idHeader(RecordPart part) {
         return "CASE WHEN starts_with(%1$s, '\\x') THEN TRY_CAST(%1$s AS BLOB) ELSE encode(%1$s) END"
                 .formatted("_headers['" + part.header() + "']");
+    }
+
+    /// The text that SQL has for a stored key now.
+    static byte @Nullable [] keyText(byte[] key, byte @Nullable [] idHeader, TopicSchemas schemas) {
+        Header[] headers = Stream.ofNullable(idHeader)
+                .map(id -> new RecordHeader(RecordPart.KEY.header(), id))
+                .toArray(Header[]::new);
+        RecordCursor record = cursorOver(List.of(new SimpleRecord(0, key, null, headers)));
+        return record.next() ? RecordTexts.key(record, schemas) : null;
+    }
+
+    private static RecordCursor cursorOver(List<SimpleRecord> records) {
+        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new));
+        return new RecordCursor(
+                "the table", new OffsetRange(0, 0, records.size()), new PartitionSource.Chunk(batch, List.of(), 0));
     }
 
     @Override
@@ -110,17 +125,8 @@ final class StoredBatches implements Batches {
             throw Database.failure(e);
         }
         if (rows.isEmpty()) return null;
-        MemoryRecords batch = MemoryRecords.withRecords(Compression.NONE, records.toArray(SimpleRecord[]::new));
         return new Stored(
-                new RecordCursor(
-                        "the table",
-                        new OffsetRange(0, 0, rows.size()),
-                        new PartitionSource.Chunk(batch, List.of(), 0)),
-                rows,
-                new ColumnJson(table),
-                new ColumnJson(renamed),
-                changes,
-                decodesKeys);
+                cursorOver(records), rows, new ColumnJson(table), new ColumnJson(renamed), changes, decodesKeys);
     }
 
     private record Stored(

@@ -1,5 +1,6 @@
 package io.chronik.iceberg.files;
 
+import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Origins;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.SchemaType;
@@ -10,6 +11,7 @@ import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Stream;
 
@@ -36,6 +38,15 @@ record ValueFormat(String text) {
         return new ValueFormat(text.toString());
     }
 
+    /// The binary formats of a table's rows, if it has recorded them.
+    static List<ValueFormat> recordedIn(Columns columns) {
+        return columns.origins().stream()
+                .flatMap(origins -> origins.formats().stream())
+                .map(ValueFormat::new)
+                .filter(ValueFormat::isBinary)
+                .toList();
+    }
+
     /// Whether the producer has chosen the notations.
     boolean isJson() {
         return text.startsWith("json");
@@ -55,11 +66,22 @@ record ValueFormat(String text) {
         Optional<SchemaId> id = Origins.schemaIdIn(text);
         if (id.isEmpty()) return Optional.empty();
         try {
-            return Optional.of(schemas.reader(
-                    id.get(),
-                    Stream.of(text.split(":", -1)).skip(2).map(Integer::valueOf).toList()));
+            return Optional.of(schemas.reader(id.get(), messagePath()));
         } catch (InvalidPayloadException deleted) {
             return Optional.empty();
         }
+    }
+
+    /// For a binary format. Empty if the registry no longer has the schema.
+    Optional<Set<String>> laterNamesIn(TopicSchemas schemas) {
+        try {
+            return Optional.of(schemas.laterNames(Origins.schemaIdIn(text).orElseThrow(), messagePath()));
+        } catch (InvalidPayloadException deleted) {
+            return Optional.empty();
+        }
+    }
+
+    private List<Integer> messagePath() {
+        return Stream.of(text.split(":", -1)).skip(2).map(Integer::valueOf).toList();
     }
 }

@@ -44,7 +44,7 @@ final class JobRoom implements AutoCloseable {
     private static boolean writesRows(Job job) {
         return switch (job) {
             case Job.WriteFile _ -> true;
-            case Job.Survey _, Job.ListFiles _, Job.InspectFile _ -> false;
+            case Job.Survey _, Job.ListFiles _, Job.FindLast _, Job.InspectFile _ -> false;
             case Job.OnTable table ->
                 switch (table.action()) {
                     case Job.Append _, Job.Convert _, Job.Maintain _, Job.Purge _ -> true;

@@ -2,6 +2,7 @@ package io.chronik.iceberg.node;
 
 import static java.util.Objects.requireNonNullElse;
 
+import io.chronik.admin.scan.SourceTopic;
 import io.chronik.api.ServiceCluster;
 import io.chronik.base.Lazy;
 import io.chronik.iceberg.catalog.StoreCatalog;
@@ -158,14 +159,19 @@ public final class NodeTables implements AutoCloseable {
                 .filter(own -> own.table().equals(request.table()) && own.mode().equals(source.mode()))
                 .orElseThrow(() -> new Failure(
                         "the topic " + source.topic() + " must first enable this table, in the mode " + source.mode()));
+        SourceTopic topic = Assignment.of(cluster.metadata().image(), topicId)
+                .orElseThrow(() -> new Failure("the topic " + source.topic() + " has been deleted"))
+                .topic();
+        Committer committer = committerOf(source);
         Function<TableState, ResumePlan> planner = state -> ResumePlan.of(
                 state,
                 node.originOf(topicId),
                 leaders.allLogs(topicId).orElseThrow(() -> new Failure("the leader of a partition does not respond")),
                 request.offsets(),
+                (log, position) -> committer.hasLast(request.table(), topic, log, position),
                 node.clock().nowMs());
         if (request.isDryRun()) return planner.apply(stored).effects();
-        List<String> effects = committerOf(source).resume(settings, source, planner);
+        List<String> effects = committer.resume(settings, source, planner);
         taskOf(source).ifPresent(TableTask::onResumed);
         return effects;
     }

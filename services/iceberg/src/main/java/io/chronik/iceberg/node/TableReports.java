@@ -1,5 +1,6 @@
 package io.chronik.iceberg.node;
 
+import io.chronik.iceberg.columns.FollowedRenames;
 import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.message.IcebergTables;
 import io.chronik.iceberg.message.TableStatus;
@@ -137,6 +138,7 @@ final class TableReports {
         if (settings.keepsRaw().equals(Optional.of(false))
                 && decoding.columns().origins().isEmpty())
             notes.add("Every row keeps its raw value, because the table was created before metadata version 9.");
+        notes.addAll(new FollowedRenames(decoding.columns()).problems());
         notes.addAll(Partitioning.of(settings.partitionBy(), decoding.columns(), decoding.renames())
                 .problems());
         return notes;

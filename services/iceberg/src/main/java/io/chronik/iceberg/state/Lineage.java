@@ -13,7 +13,8 @@ import org.apache.kafka.common.Uuid;
 /// The log that a table's positions refer to, and those that it has read before. Any of them can be restored.
 ///
 /// @param restoredMs the restore that the log began with
-/// @param earlier by partition, under the id of a cluster, or the key of an earlier topic of the same name
+/// @param earlier by partition, under the id of a cluster, or the key of an earlier topic of the same name. One
+///     more entry has [#beganMs] in its key, and the [#firstOffsets] as its ends, because format 2 has no other place.
 /// @param readMs when the table last read from this log
 public record Lineage(
         Uuid topicId,
@@ -23,7 +24,7 @@ public record Lineage(
         Optional<Long> readMs) {
 
     private static final String TOPIC_PREFIX = "topic ";
-    private static final int MAX_TOPICS = 8;
+    private static final String BEGAN_PREFIX = "began ";
 
     /// @param readEnd the table has its records below this offset
     /// @param sharedEnd below this offset, the present log has the same records
@@ -37,12 +38,12 @@ public record Lineage(
 
     /// The lineage in another topic. It remembers how far the table has read this one, which may be undeleted.
     Lineage leftFor(LogOrigin origin, Map<Integer, Position> positions, long nowMs) {
-        TreeMap<String, Map<Integer, EarlierLog>> topics = new TreeMap<>(earlier);
+        Map<String, Map<Integer, EarlierLog>> topics = new TreeMap<>(earlier);
         topics.keySet().removeIf(key -> !key.startsWith(TOPIC_PREFIX));
         Map<Integer, EarlierLog> read = new TreeMap<>();
         positions.forEach((partition, position) -> read.put(partition, new EarlierLog(position.endOffset(), 0)));
         topics.put(TOPIC_PREFIX + nowMs + " " + topicId, read);
-        while (topics.size() > MAX_TOPICS) topics.pollFirstEntry();
+
         return of(origin, topics);
     }
 
@@ -56,6 +57,37 @@ public record Lineage(
                         .getOrDefault(log.partition(), EarlierLog.NONE)
                         .readEnd())
                 .reduce(0, Math::max);
+    }
+
+    /// A time at which the topic already existed. Empty until the table has followed it in this release.
+    Optional<Long> beganMs() {
+        return earlier.keySet().stream()
+                .filter(key -> key.startsWith(BEGAN_PREFIX))
+                .map(key -> Long.valueOf(key.substring(BEGAN_PREFIX.length())))
+                .findFirst();
+    }
+
+    /// By partition, the offset below which the table has neither read nor counted records, unless that is 0.
+    Map<Integer, Long> firstOffsets() {
+        Map<Integer, Long> offsets = new TreeMap<>();
+        beganMs()
+                .map(timeMs -> earlier.get(BEGAN_PREFIX + timeMs))
+                .orElse(Map.of())
+                .forEach((partition, log) -> {
+                    if (log.readEnd() > 0) offsets.put(partition, log.readEnd());
+                });
+        return offsets;
+    }
+
+    /// Keeps the time if it has one.
+    Lineage beginningAt(Map<Integer, Long> offsets, long nowMs) {
+        Map<Integer, EarlierLog> firsts = new TreeMap<>();
+        offsets.forEach((partition, offset) -> {
+            if (offset > 0) firsts.put(partition, new EarlierLog(offset, 0));
+        });
+        Map<String, Map<Integer, EarlierLog>> next = new TreeMap<>(earlier);
+        next.put(BEGAN_PREFIX + beganMs().orElse(nowMs), firsts);
+        return new Lineage(topicId, clusterId, restoredMs, next, readMs);
     }
 
     Lineage readAt(Optional<Long> timeMs) {

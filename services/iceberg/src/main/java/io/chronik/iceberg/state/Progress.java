@@ -149,9 +149,36 @@ public record Progress(
                 next,
                 missedOffsets + missed,
                 missed > 0 ? nowMs : missedMs,
-                lineage,
+                lineage.map(known -> known.beganMs().isPresent()
+                        ? known
+                        : known.beginningAt(hasBegun() ? Map.of() : startOffsets(logs), nowMs)),
                 rewoundMs,
                 lineage.isPresent() || exactStarts.isPresent() ? Optional.of(starts) : Optional.empty());
+    }
+
+    static Map<Integer, Long> startOffsets(Collection<LeaderLog> logs) {
+        return logs.stream().collect(Collectors.toMap(LeaderLog::partition, LeaderLog::startOffset));
+    }
+
+    /// See [Lineage#firstOffsets].
+    Map<Integer, Long> firstOffsets() {
+        return lineage.map(Lineage::firstOffsets).orElse(Map.of());
+    }
+
+    /// Counts the offsets that a restore has brought back below the table's first, unless it is going to read them.
+    Progress countingOlderIn(LeaderLog log, long nowMs) {
+        Map<Integer, Long> firsts = new TreeMap<>(firstOffsets());
+        long first = firsts.getOrDefault(log.partition(), 0L);
+        if (first <= log.startOffset()) return this;
+        firsts.put(log.partition(), log.startOffset());
+        long missed = Math.max(0, Math.min(first, of(log).endOffset()) - log.startOffset());
+        return new Progress(
+                positions,
+                missedOffsets + missed,
+                missed > 0 ? nowMs : missedMs,
+                lineage.map(known -> known.beginningAt(firsts, nowMs)),
+                rewoundMs,
+                exactStarts);
     }
 
     public void requireContinuedBy(Collection<LeaderLog> logs) {

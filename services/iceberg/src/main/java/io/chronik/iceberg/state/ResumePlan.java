@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 
-/// Where a stopped table continues. In doubt, it repeats records rather than skip any. Pure.
+/// Where a stopped table continues. In doubt, it repeats records rather than skip any.
 ///
 /// @param effects sentences for the operator; empty if the log continues the table as it is
 public record ResumePlan(Progress progress, List<String> effects) {
@@ -18,16 +19,29 @@ public record ResumePlan(Progress progress, List<String> effects) {
 
     /// @param logs of all partitions
     /// @param chosen the operator's offsets, by partition
+    /// @param hasLast whether a log has the last record of a position
     public static ResumePlan of(
-            TableState state, LogOrigin origin, Collection<LeaderLog> logs, Map<Integer, Long> chosen, long nowMs) {
+            TableState state,
+            LogOrigin origin,
+            Collection<LeaderLog> logs,
+            Map<Integer, Long> chosen,
+            BiPredicate<LeaderLog, Position> hasLast,
+            long nowMs) {
         boolean isNewTopic = !state.isOfTopic(origin.topicId(), logs);
         Lineage lineage = state.progress()
                 .lineage()
                 .orElseGet(() ->
                         Lineage.of(new LogOrigin(state.topicId(), origin.clusterId(), Optional.empty()), Map.of()));
+        Optional<LogOrigin.Restore> ofSameName =
+                origin.restore().filter(restore -> isNewTopic && restore.isOfSameName());
+        Optional<LogOrigin.Restore> own =
+                ofSameName.filter(restore -> isOfOwnTopic(restore, state.progress(), logs, hasLast));
         Progress before = isNewTopic
-                ? state.progress().with(lineage.leftFor(origin, state.progress().positions(), nowMs))
-                : state.progressIn(origin, logs);
+                ? state.progress()
+                        .with(lineage.leftFor(origin, state.progress().positions(), nowMs)
+                                .beginningAt(
+                                        own.isPresent() ? lineage.firstOffsets() : Progress.startOffsets(logs), nowMs))
+                : state.progressIn(origin, logs, nowMs);
         Map<Integer, Position> moved = new TreeMap<>();
         if (isNewTopic) before.positions().keySet().forEach(partition -> moved.put(partition, Position.ADDED));
         Map<Integer, Long> unused = new TreeMap<>(chosen);
@@ -44,7 +58,13 @@ public record ResumePlan(Progress progress, List<String> effects) {
                     restart = new Restart(
                             log.startOffset(), "the start of the log, so that each of its keys gets its latest record");
                 else if (!isNewTopic) restart = afterTruncation(position, log);
-                else restart = readEnd > 0 ? inUndeletedTopic(readEnd, log) : inNewTopic(position, log, origin);
+                else if (readEnd > 0) restart = inUndeletedTopic(readEnd, log);
+                else if (own.isPresent()) restart = inRestoredTopic(position, log, own.get());
+                else if (ofSameName.isPresent())
+                    restart = new Restart(
+                            log.startOffset(),
+                            "the start of the log, because the backup may be of another topic with this name. Records that the table already has are written again, unless you set --offset");
+                else restart = new Restart(log.startOffset(), "the start of the new topic");
                 effects.add("Partition " + log.partition() + " was read up to offset " + position.endOffset()
                         + ", and continues at " + restart.offset() + ", " + restart.reason() + ".");
                 position = readsAgain ? Position.startOf(log) : position.movedTo(restart.offset());
@@ -58,7 +78,39 @@ public record ResumePlan(Progress progress, List<String> effects) {
         if (!unused.isEmpty())
             throw new Failure("the partitions " + unused.keySet()
                     + " have not stopped the table, so their offsets cannot be set");
-        return new ResumePlan(before.movedTo(moved, nowMs).following(logs, false, nowMs), effects);
+        Progress after = before.movedTo(moved, nowMs);
+        for (LeaderLog log : logs) {
+            if (moved.containsKey(log.partition())) after = after.countingOlderIn(log, nowMs);
+        }
+        long older = after.missedOffsets() - state.progress().missedOffsets();
+        if (older > 0)
+            effects.add(
+                    "The log has " + older + " offsets again that were deleted before the table began. They are"
+                            + " counted as missed. To add them, set --offset to the start of the log, which repeats the others.");
+        return new ResumePlan(after.following(logs, false, nowMs), effects);
+    }
+
+    /// A restore does not record the id of its source. The last records that the table has read decide. If the backup
+    /// ends before them, it must at least not be older than the table's topic.
+    private static boolean isOfOwnTopic(
+            LogOrigin.Restore restore,
+            Progress progress,
+            Collection<LeaderLog> logs,
+            BiPredicate<LeaderLog, Position> hasLast) {
+        boolean isConfirmed = false;
+        for (LeaderLog log : logs) {
+            Position position = progress.of(log);
+            if (position.lastIn(log)
+                    .filter(last -> last.offset() < restore.endOffset(log.partition()))
+                    .isEmpty()) continue;
+            if (hasLast.test(log, position)) isConfirmed = true;
+            else if (log.cleanEndOffset() < 0) return false;
+        }
+        return isConfirmed
+                || progress.lineage()
+                        .flatMap(Lineage::beganMs)
+                        .filter(beganMs -> beganMs <= restore.pointMs())
+                        .isPresent();
     }
 
     private static Restart at(long offset, LeaderLog log) {
@@ -80,14 +132,10 @@ public record ResumePlan(Progress progress, List<String> effects) {
                                 + ". Records that the table already has are written again, unless you set --offset");
     }
 
-    private static Restart inNewTopic(Position position, LeaderLog log, LogOrigin origin) {
-        return origin.restore()
-                .filter(LogOrigin.Restore::isOfSameName)
-                .map(
-                        restore -> new Restart(
-                                Math.min(position.endOffset(), restore.endOffset(log.partition())),
-                                "assuming that the topic was restored from a backup of the table's topic. Earlier records that the table lacks are not added"))
-                .orElseGet(() -> new Restart(log.startOffset(), "the start of the new topic"));
+    private static Restart inRestoredTopic(Position position, LeaderLog log, LogOrigin.Restore restore) {
+        return new Restart(
+                Math.min(position.endOffset(), restore.endOffset(log.partition())),
+                "assuming that the topic was restored from a backup of the table's topic. Earlier records that the table lacks are not added");
     }
 
     private static Restart afterTruncation(Position position, LeaderLog log) {

@@ -6,7 +6,6 @@ import io.chronik.iceberg.columns.Columns;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
 import java.util.Map;
-import java.util.TreeMap;
 import org.apache.kafka.common.Uuid;
 
 /// What a table records about itself, in a property that changes together with its snapshot.
@@ -73,17 +72,25 @@ public record TableState(int format, Source source, long commit, long records, P
                 : decoding;
     }
 
-    /// Follows a restore, if there was one. A table of latest rows then reads a partition that has lost records again
-    /// from its start, because those may have replaced or deleted the rows of others. The result needs format 2.
-    public Progress progressIn(LogOrigin origin, Collection<LeaderLog> logs) {
+    /// Follows a restore, if there was one. A table of latest rows then reads a partition again from its start if
+    /// that has lost records, which may have replaced or deleted the rows of others, or has got older ones back.
+    /// The result needs format 2.
+    public Progress progressIn(LogOrigin origin, Collection<LeaderLog> logs, long nowMs) {
         Progress next = progress.in(origin, logs);
-        if (!source.isLatest()) return next;
-        Map<Integer, Position> restarted = new TreeMap<>();
-        progress.positions().forEach((partition, before) -> {
-            if (next.positions().getOrDefault(partition, before).endOffset() < before.endOffset())
-                restarted.put(partition, Position.startOf(Lineage.logOf(partition, logs)));
-        });
-        return restarted.isEmpty() ? next : next.with(restarted);
+        boolean isRestored =
+                progress.lineage().filter(known -> known.precedes(origin)).isPresent();
+        Map<Integer, Long> firsts = isRestored ? progress.firstOffsets() : Map.of();
+        for (var before : progress.positions().entrySet()) {
+            Position position = next.positions().getOrDefault(before.getKey(), before.getValue());
+            boolean hasLost = position.endOffset() < before.getValue().endOffset();
+            long first = position.isStopped() ? 0 : firsts.getOrDefault(before.getKey(), 0L);
+            if (first == 0 && !(hasLost && source.isLatest())) continue;
+            LeaderLog log = Lineage.logOf(before.getKey(), logs);
+            if (source.isLatest() && (hasLost || log.startOffset() < first))
+                next = next.with(Map.of(log.partition(), Position.startOf(log)));
+            next = next.countingOlderIn(log, nowMs);
+        }
+        return next;
     }
 
     /// Of the topic that its positions refer to.

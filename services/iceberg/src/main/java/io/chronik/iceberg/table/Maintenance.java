@@ -1,7 +1,5 @@
 package io.chronik.iceberg.table;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.chronik.base.Cap;
 import io.chronik.iceberg.call.Job;
 import io.chronik.iceberg.files.FileWriter;
@@ -10,10 +8,12 @@ import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.TableSettings;
 import io.chronik.protocol.Failure;
+import io.chronik.sql.table.scan.TopicSchemas;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import org.apache.iceberg.DataFile;
 
 /// Replaces a table's files: to merge them, or to delete rows.
@@ -62,19 +62,23 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
         // The copies of a conversion have the rows too, so it starts again.
         Decoding decoding = draft.state().decoding();
         draft.set(decoding.with(decoding.conversion().map(begun -> Conversion.to(begun.target()))));
-        String condition = purge.beforeMs().map(Maintenance::before).orElse("true")
-                + purge.key()
-                        .map(key ->
-                                " AND encode(_key) = unhex('" + HexFormat.of().formatHex(key.getBytes(UTF_8)) + "')")
-                        .orElse("");
+        String isOld = purge.beforeMs().map(Maintenance::before).orElse("true");
+        TopicSchemas schemas = workspace.schemas(draft.state().source().topic(), Optional.empty());
+        FileWriter writer = new FileWriter(workspace);
+        Set<String> keyForms = new TreeSet<>();
         List<LiveFile> old = new ArrayList<>();
         List<LiveFile> mixed = new ArrayList<>();
         for (LiveFile file : draft.liveFiles(
                 each -> purge.beforeMs().filter(each::isKnownToStartAt).isEmpty())) {
-            if (purge.key().isEmpty()
-                    && purge.beforeMs().map(file::isWhollyBefore).orElse(true)) old.add(file);
-            else if (new FileWriter(workspace).has(file.stored(), condition)) mixed.add(file);
+            if (purge.key().isPresent()) {
+                Set<String> found =
+                        writer.findKey(file.stored(), isOld, purge.key().get(), schemas);
+                if (!found.isEmpty()) mixed.add(file);
+                keyForms.addAll(found);
+            } else if (purge.beforeMs().map(file::isWhollyBefore).orElse(true)) old.add(file);
+            else if (writer.has(file.stored(), isOld)) mixed.add(file);
         }
+        String condition = purge.key().isEmpty() ? isOld : isOld + " AND (" + String.join(" OR ", keyForms) + ")";
         old.addAll(mixed);
         if (!old.isEmpty()) draft.replace(old, copy(mixed, unless(condition)), false);
         if (draft.current().currentSnapshot() != null)

@@ -11,6 +11,7 @@ import io.chronik.admin.schema.RegistryClient;
 import io.chronik.admin.schema.RegistryError;
 import io.chronik.admin.schema.SchemaLookup;
 import io.chronik.admin.schema.SchemaLookups;
+import io.chronik.admin.schema.SchemaVersion;
 import io.chronik.base.BoundedCache;
 import io.chronik.base.Cap;
 import io.chronik.protocol.AdminResults;
@@ -27,11 +28,13 @@ import io.chronik.sql.table.columns.ValueSchema;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -179,6 +182,23 @@ public final class TopicSchemas {
                         typed,
                         new ValueSchema(Optional.of(id), messagePath, typed.dataType()),
                         later.flatMap(LaterVersions.Found::basis).map(LaterVersions.Basis::subject)));
+    }
+
+    /// The names that later versions give to fields of these values.
+    public Set<String> laterNames(SchemaId id, List<Integer> messagePath) throws InvalidPayloadException {
+        TypedReader alone = schema(RecordPart.VALUE, id).typedReader(messagePath, List.of());
+        return Set.copyOf(
+                reader(id, messagePath).typed.changeSince(alone).renames().values());
+    }
+
+    /// The ids and GUIDs of all schemas in the registry, whichever topic they are for.
+    public Set<SchemaId> allIds() {
+        Set<SchemaId> ids = new HashSet<>();
+        for (SchemaVersion version : ask(registry::allVersions).orElse(List.of())) {
+            ids.add(new SchemaId.Id(version.id()));
+            version.guid().ifPresent(guid -> ids.add(new SchemaId.Guid(UUID.fromString(guid))));
+        }
+        return ids;
     }
 
     /// The formats of a subject's versions, by their ids.
