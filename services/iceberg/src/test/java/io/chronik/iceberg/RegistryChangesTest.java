@@ -72,6 +72,18 @@ class RegistryChangesTest {
     }
 
     @Test
+    void latestRowsGetTheTextOfTheirKeysWithoutANewRecord() throws InvalidPayloadException {
+        t.settings.put("chronik.iceberg.mode", "latest");
+        appendKey(7, "al", false);
+        t.round();
+
+        registry.register("t-key", 7, TEXT);
+        t.round();
+
+        assertThat(t.rows("_key")).containsExactly("al");
+    }
+
+    @Test
     void rowsFollowARenameInTheBaseSubjectWhileTheTopicsOwnGoesOn() throws InvalidPayloadException {
         // Given
         registry.topicSettings.put("chronik.schema.subject.base", "t0");

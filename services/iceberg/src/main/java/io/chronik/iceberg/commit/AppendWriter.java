@@ -11,6 +11,8 @@ import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Partitioning;
+import io.chronik.iceberg.columns.StoredKeys;
+import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
 import io.chronik.iceberg.state.Position;
 import io.chronik.iceberg.state.Progress;
@@ -51,7 +53,8 @@ record AppendWriter(
         Progress start = stored.following(
                 logs.values(), state.source().isLatest(), node.clock().nowMs());
         List<Write.Part> parts = unread(start);
-        if (parts.isEmpty() || known().holdsCommits()) return emptyResult(start, known());
+        if (known().holdsCommits()) return emptyResult(start, known());
+        if (parts.isEmpty()) return emptyResult(start, withLateKeys());
 
         Decoding assumed = known().columns().stored().isEmpty() ? survey(parts, true) : known();
         if (assumed.holdsCommits()) return emptyResult(start, assumed);
@@ -84,6 +87,25 @@ record AppendWriter(
         return state.reads(node.originOf(topic.id()))
                 ? upgraded
                 : upgraded.afterRestore(state.source().isLatest());
+    }
+
+    /// Begins the conversion of keys whose schema has arrived, although there is no record to commit.
+    private Decoding withLateKeys() {
+        Decoding known = known();
+        StoredKeys stored = StoredKeys.of(known.columns());
+        if (stored.raw().stream().allMatch(form -> form.id().isEmpty())) return known;
+        try {
+            Decoding needed = survey(List.of(), true);
+            return needed.conversion()
+                            .flatMap(Conversion::target)
+                            .filter(target -> stored.areDecodedIn(StoredKeys.of(target.columns())))
+                            .isPresent()
+                    ? needed
+                    : known;
+        } catch (Failure _) {
+            // An idle table needs no registry.
+            return known;
+        }
     }
 
     /// Whether the leaders have read the records by the same schema versions as the table's other rows.
