@@ -3,6 +3,7 @@ package io.chronik.groups.coordinator;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.recovery.Loss;
 import io.chronik.server.recovery.OffsetRewinds;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -263,18 +264,22 @@ final class OffsetMoves {
     }
 
     /// The commit time is renewed, or `offsets.retention.minutes` could remove the offset of a quiet partition as soon
-    /// as its group is no longer subscribed to it.
+    /// as its group is no longer subscribed to it. While an election has yet to be reported, the time still tells
+    /// that the commit is from before it.
     private void write(String name, Uuid topicId, int partition, OffsetAndMetadata offset) {
         write(name, topicId, partition, offset.committedOffset, offset);
     }
 
     private void write(String name, Uuid topicId, int partition, long position, OffsetAndMetadata offset) {
+        boolean awaitsReport =
+                image.recovery().losses().of(topicId, partition).stream().anyMatch(Loss::isUnreported);
+        long timeMs = awaitsReport ? offset.commitTimestampMs : nowMs;
         records.add(GroupCoordinatorRecordHelpers.newOffsetCommitRecord(
                 group,
                 name,
                 partition,
                 new OffsetAndMetadata(
-                        position, offset.leaderEpoch, offset.metadata, nowMs, OptionalLong.empty(), topicId)));
+                        position, offset.leaderEpoch, offset.metadata, timeMs, OptionalLong.empty(), topicId)));
     }
 
     private void remove(String name, int partition) {

@@ -60,6 +60,17 @@ class OffsetMovesTest {
     }
 
     @Test
+    void anOffsetThatIsWrittenBackBeforeAnElectionIsReportedKeepsItsTime() {
+        var election = new Loss(Loss.Cause.UNCLEAN_ELECTION, 1, 1_000, ORDERS, 0, 2, 0, Loss.UNREPORTED);
+        ClusterImage forced = RESTORED.apply(new RecoveryCommand.RecordLoss(election));
+
+        var moved = new OffsetMoves("group", Map.of("trash:" + ORDERS + ":2", at(60)), forced, 2_000);
+
+        assertThat(((OffsetCommitValue) moved.records().getFirst().value().message()).commitTimestamp())
+                .isZero();
+    }
+
+    @Test
     void aTransactionThatHasSentALostOffsetIsAwaited() {
         OffsetMoves behind = afterElection(5, OptionalInt.empty(), 999);
 
