@@ -3,6 +3,7 @@ package io.chronik.sql.copies.bucket;
 import io.chronik.sql.copies.plan.CopyFile;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.apache.kafka.common.Uuid;
 
@@ -12,6 +13,7 @@ import org.apache.kafka.common.Uuid;
 /// topic id, in hexadecimal, tells the objects of a deleted topic from those of its successor.
 public record BucketLayout(String topic, Uuid topicId) {
     private static final Pattern NAME = Pattern.compile("[0-9a-f]{32}-\\d{19}-\\d{19}-v\\d+-[^/]*\\.parquet");
+    private static final Pattern PARTITION = Pattern.compile("kafka_partition=(\\d{1,9})/");
 
     public String prefix() {
         return "parquet/" + topic + "/";
@@ -28,6 +30,12 @@ public record BucketLayout(String topic, Uuid topicId) {
     /// Whether this or another release has written the object, for any topic of this name. Others are left alone.
     static boolean isCopy(String key) {
         return NAME.matcher(nameOf(key)).matches();
+    }
+
+    /// Whether the object is a copy of a partition that a topic with so many does not have.
+    boolean isBeyond(String key, int partitionCount) {
+        Matcher partition = PARTITION.matcher(key.substring(prefix().length()));
+        return isCopy(key) && partition.lookingAt() && Integer.parseInt(partition.group(1)) >= partitionCount;
     }
 
     boolean isOfTopic(String key) {

@@ -36,6 +36,8 @@ public final class TopicObjects {
     private final ClaimedStore claimed;
     private final BucketLayout layout;
     private final Map<Integer, Listed> listings = new ConcurrentHashMap<>();
+    private List<String> strays = List.of();
+    private int sweptEpoch = -1;
 
     private record Listed(List<CopyFile> objects, int leaderEpoch, long atMs, long maxAgeMs) {}
 
@@ -95,6 +97,17 @@ public final class TopicObjects {
             known.add(file);
             known.sort(Comparator.comparingLong(CopyFile::start));
         });
+    }
+
+    /// Deletes the copies of partitions that a restore has lost. The leader of partition 0 lists them once, and
+    /// deletes them in its next call, whose count is then newer than the listing.
+    public void deleteBeyond(int partitionCount, int leaderEpoch) {
+        boolean isListed = sweptEpoch == leaderEpoch;
+        List<String> beyond = (isListed ? strays : keys(layout.prefix()))
+                .stream().filter(key -> layout.isBeyond(key, partitionCount)).toList();
+        if (isListed) deleteKeys(beyond);
+        strays = isListed ? List.of() : beyond;
+        sweptEpoch = leaderEpoch;
     }
 
     /// Deletes the objects of all partitions.

@@ -219,6 +219,7 @@ final class TopicCopier {
 
     private boolean uploadNext(TopicObjects bucket, LeaderLog log) throws IOException {
         List<CopyFile> stored = bucket.list(log, context.nowMs());
+        if (log.partition() == 0) bucket.deleteBeyond(topic.partitionCount(), log.leaderEpoch());
         List<CopyFile> decoded = decodedAgain.getOrDefault(log.partition(), List.of());
         List<CopyFile> outdated = stored.stream()
                 .filter(object -> decoded.stream().anyMatch(file -> file.overlaps(object.start(), object.end())))

@@ -254,6 +254,25 @@ class TopicCopierTest {
     }
 
     @Test
+    void theCopiesOfAPartitionThatTheTopicNoLongerHasAreDeleted() throws IOException {
+        // Given
+        startAll();
+        append(3);
+        catchUp();
+        String copy = store.objects().firstKey().replace("partition=0", "partition=1");
+        String notes = "parquet/orders/kafka_partition=1/notes.txt";
+        store.objects().put(copy, new byte[0]);
+        store.objects().put(notes, new byte[0]);
+
+        // When
+        startAll();
+        catchUp();
+
+        // Then
+        assertThat(store.objects().keySet()).doesNotContain(copy).contains(notes);
+    }
+
+    @Test
     void aStoreThatFailsIsReportedAndDoesNotStopTheLocalCopies() throws IOException {
         startAll();
         log.append();
