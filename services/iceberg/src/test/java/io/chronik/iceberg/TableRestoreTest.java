@@ -209,6 +209,45 @@ class TableRestoreTest {
         assertRows(1, 2, 10, 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aLatestTableGetsBackTheRowsThatLostRecordsOfAnotherPartitionHadReplaced(int restoredPartitions) {
+        // Given
+        t.settings.put("chronik.iceberg.mode", "latest");
+        commit(1, 2);
+        t.topics.append("t", 1, 2_000, "k1", null);
+        t.topics.append("t", 1, 2_000, "k2", "{\"n\":666}");
+        t.round();
+
+        // When
+        var partitions = t.topics.create("t", restoredPartitions);
+        t.topic = new SourceTopic("t", t.topic.id(), partitions.partitionCount(), false, true);
+        produce(1, 2);
+        t.clusterId = "second";
+        List<Long> ends = List.of(2L, 0L).subList(0, restoredPartitions);
+        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, ends, List.of()));
+        commit(3);
+
+        // Then
+        assertRows(1, 2, 3);
+    }
+
+    @Test
+    void aRestoreThatGivesATopicItsFormerIdBackContinuesItsTable() {
+        commit(1);
+        SourceTopic first = t.topic;
+        t.formerIds = List.of(first.id());
+        t.topic = t.topics.create("t", 2);
+        commit(1, 2);
+
+        t.topic = first;
+        t.formerIds = List.of();
+        restore("first", "second", 1);
+        commit(3);
+
+        assertRows(1, 2, 3);
+    }
+
     @Test
     void aTopicThatIsUndeletedUnderAnotherNameAndThenItsOwnContinuesItsTable() {
         commit(1, 2);

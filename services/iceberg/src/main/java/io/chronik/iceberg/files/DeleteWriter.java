@@ -3,6 +3,7 @@ package io.chronik.iceberg.files;
 import io.chronik.admin.scan.RecordKeys;
 import io.chronik.iceberg.call.NewFile;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.state.Progress;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.util.ArrayList;
@@ -10,6 +11,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes the position deletes that leave the latest row of each key. A tombstone is a row that is deleted at once.
@@ -17,7 +20,7 @@ import java.util.stream.Stream;
 public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns columns) {
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions. Offsets
     /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has
-    /// survived.
+    /// survived. A stored row that the table has yet to read again may be of a lost record, and beats no other.
     private static final String FIND_LOSERS =
             """
             CREATE TABLE rivals AS
@@ -28,9 +31,12 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
                 WITH lasts AS (
                     FROM rivals WHERE is_tombstone OR NOT is_deleted
                     QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY file >= $ADDED, is_deleted, _offset DESC) = 1),
+                firsts AS (SELECT _kafka_partition, min(_offset) AS first_new FROM new_keys GROUP BY ALL),
                 winners AS (
-                    FROM lasts QUALIFY NOT is_tombstone AND rank() OVER (
-                        PARTITION BY $KEY ORDER BY $PRECEDENCE) = 1)
+                    FROM lasts LEFT JOIN firsts USING (_kafka_partition) QUALIFY NOT is_tombstone AND rank() OVER (
+                        PARTITION BY $KEY ORDER BY
+                            file >= $ADDED AND _offset >= coalesce(first_new, list_value($ENDS)[_kafka_partition + 1], 0),
+                            $PRECEDENCE) = 1)
                 SELECT file, pos FROM rivals ANTI JOIN winners USING (file, pos) WHERE NOT is_deleted;
             DROP TABLE rivals""".replace("$PRECEDENCE", RecordKeys.precedenceInSql("_kafka_partition"));
 
@@ -39,7 +45,11 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
                 SELECT DISTINCT * FROM losers UNION ALL FROM deleted SEMI JOIN losers USING (file) ORDER BY file""";
 
     /// For each file that loses rows, by its URL, a file with all its deleted positions.
-    public Map<String, NewFile> write(List<StoredFile> existing, List<StoredFile> added) {
+    ///
+    /// @param progress how far the table has read with `added`
+    public Map<String, NewFile> write(List<StoredFile> existing, List<StoredFile> added, Progress progress) {
+        String findLosers =
+                FIND_LOSERS.replace("$ADDED", Integer.toString(added.size())).replace("$ENDS", endsInSql(progress));
         List<StoredFile> files =
                 Stream.concat(added.stream(), existing.stream()).toList();
         KeyCache cache = new KeyCache(workspace, cacheDirectory);
@@ -56,8 +66,7 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
             // A key's text changes when its schema arrives or goes, and its bytes change with the schema's id.
             for (String key : List.of("_key", "_raw_key")) {
                 if (database.query("FROM new_keys WHERE " + key + " IS NOT NULL LIMIT 1", ResultSet::next))
-                    database.execute(
-                            FIND_LOSERS.replace("$KEY", key).replace("$ADDED", Integer.toString(added.size())));
+                    database.execute(findLosers.replace("$KEY", key));
             }
             database.execute(COLLECT_POSITIONS);
             for (int index : losingFiles(database)) {
@@ -69,6 +78,13 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
         Map<String, NewFile> uploaded = new TreeMap<>();
         written.forEach((url, file) -> uploaded.put(url, workspace.upload(file).orElseThrow()));
         return uploaded;
+    }
+
+    private static String endsInSql(Progress progress) {
+        int last = progress.positions().keySet().stream().reduce(0, Math::max);
+        return IntStream.rangeClosed(0, last)
+                .mapToObj(partition -> Long.toString(progress.endOffsetOf(partition)))
+                .collect(Collectors.joining(", "));
     }
 
     private static List<Integer> losingFiles(Database database) {

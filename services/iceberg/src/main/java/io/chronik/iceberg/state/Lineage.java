@@ -15,6 +15,7 @@ import org.apache.kafka.common.Uuid;
 /// @param restoredMs the restore that the log began with
 /// @param earlier by partition, under the id of a cluster, or the key of an earlier topic of the same name. One
 ///     more entry has [#beganMs] in its key, and the [#firstOffsets] as its ends, because format 2 has no other place.
+///     Others have only a key, for [#hasHad].
 /// @param readMs when the table last read from this log
 public record Lineage(
         Uuid topicId,
@@ -25,6 +26,7 @@ public record Lineage(
 
     private static final String TOPIC_PREFIX = "topic ";
     private static final String BEGAN_PREFIX = "began ";
+    private static final String FORMER_PREFIX = "former ";
 
     /// @param readEnd the table has its records below this offset
     /// @param sharedEnd below this offset, the present log has the same records
@@ -57,6 +59,11 @@ public record Lineage(
                         .getOrDefault(log.partition(), EarlierLog.NONE)
                         .readEnd())
                 .reduce(0, Math::max);
+    }
+
+    /// Whether the topic had this id before it was undeleted under another name.
+    boolean hasHad(Uuid id) {
+        return earlier.containsKey(FORMER_PREFIX + id);
     }
 
     /// A time at which the topic already existed. Empty until the table has followed it in this release.
@@ -101,7 +108,11 @@ public record Lineage(
 
     /// Moves the positions to the first records of the restored log that the table lacks.
     Progress follow(Progress progress, LogOrigin origin, Collection<LeaderLog> leaders) {
-        if (!precedes(origin)) return progress.with(of(origin, earlier).readAt(readMs));
+        if (!precedes(origin)) {
+            Map<String, Map<Integer, EarlierLog>> known = new TreeMap<>(earlier);
+            if (!topicId.equals(origin.topicId())) known.putIfAbsent(FORMER_PREFIX + topicId, Map.of());
+            return progress.with(of(origin, known).readAt(readMs));
+        }
         LogOrigin.Restore restore = origin.restore().orElseThrow();
         String sourceId = restore.sourceClusterId();
         Map<Integer, Position> moved = new TreeMap<>();

@@ -35,6 +35,10 @@ public record Progress(
         return positions.getOrDefault(log.partition(), hasBegun() ? Position.ADDED : Position.startOf(log));
     }
 
+    public long endOffsetOf(int partition) {
+        return positions.getOrDefault(partition, Position.ADDED).endOffset();
+    }
+
     /// Follows a restore, if there was one, and records the origin. The result needs format 2.
     public Progress in(LogOrigin origin, Collection<LeaderLog> logs) {
         if (lineage.isPresent()) return lineage.get().follow(this, origin, logs);
@@ -71,9 +75,8 @@ public record Progress(
     }
 
     Progress movedTo(Map<Integer, Position> moved, long timeMs) {
-        boolean rewinds = moved.entrySet().stream()
-                .anyMatch(each -> each.getValue().endOffset()
-                        < positions.getOrDefault(each.getKey(), Position.ADDED).endOffset());
+        boolean rewinds =
+                moved.entrySet().stream().anyMatch(each -> each.getValue().endOffset() < endOffsetOf(each.getKey()));
         Optional<Long> lastRewoundMs = rewinds ? Optional.of(timeMs) : rewoundMs;
         // Offsets below the former ends can be used again, and those below the new ends can have been skipped.
         return new Progress(

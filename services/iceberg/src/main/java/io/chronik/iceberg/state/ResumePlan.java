@@ -46,10 +46,14 @@ public record ResumePlan(Progress progress, List<String> effects) {
         if (isNewTopic) before.positions().keySet().forEach(partition -> moved.put(partition, Position.ADDED));
         Map<Integer, Long> unused = new TreeMap<>(chosen);
         List<String> effects = new ArrayList<>();
+        // A key can be in several partitions.
+        boolean readsAllAgain = state.source().isLatest()
+                && logs.stream().anyMatch(log -> before.of(log).isAheadOf(log) && !chosen.containsKey(log.partition()));
         for (LeaderLog log : logs) {
             Position position = before.of(log);
-            if (isNewTopic || position.isAheadOf(log)) {
-                Long offset = unused.remove(log.partition());
+            boolean hasStopped = isNewTopic || position.isAheadOf(log);
+            if (hasStopped || readsAllAgain) {
+                Long offset = hasStopped ? unused.remove(log.partition()) : null;
                 long readEnd = lineage.readEndIn(log);
                 boolean readsAgain = offset == null && state.source().isLatest();
                 Restart restart;

@@ -4,7 +4,9 @@ import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogPosition;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.sql.copies.plan.LeaderLog;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.Uuid;
 
@@ -72,23 +74,31 @@ public record TableState(int format, Source source, long commit, long records, P
                 : decoding;
     }
 
-    /// Follows a restore, if there was one. A table of latest rows then reads a partition again from its start if
-    /// that has lost records, which may have replaced or deleted the rows of others, or has got older ones back.
-    /// The result needs format 2.
+    /// Follows a restore, if there was one. If a partition has lost records, which may have replaced or deleted
+    /// the rows of others, or has got older ones back, a table of latest rows reads all partitions again: a key
+    /// can be in several. The result needs format 2.
     public Progress progressIn(LogOrigin origin, Collection<LeaderLog> logs, long nowMs) {
         Progress next = progress.in(origin, logs);
         boolean isRestored =
                 progress.lineage().filter(known -> known.precedes(origin)).isPresent();
         Map<Integer, Long> firsts = isRestored ? progress.firstOffsets() : Map.of();
-        for (var before : progress.positions().entrySet()) {
-            Position position = next.positions().getOrDefault(before.getKey(), before.getValue());
-            boolean hasLost = position.endOffset() < before.getValue().endOffset();
-            long first = position.isStopped() ? 0 : firsts.getOrDefault(before.getKey(), 0L);
-            if (first == 0 && !(hasLost && source.isLatest())) continue;
-            LeaderLog log = Lineage.logOf(before.getKey(), logs);
-            if (source.isLatest() && (hasLost || log.startOffset() < first))
-                next = next.with(Map.of(log.partition(), Position.startOf(log)));
-            next = next.countingOlderIn(log, nowMs);
+        int restoredCount =
+                origin.restore().map(restore -> restore.endOffsets().size()).orElse(Integer.MAX_VALUE);
+        List<Integer> running = new ArrayList<>();
+        boolean readsAgain = false;
+        for (int partition : progress.positions().keySet()) {
+            Position position = next.positions().getOrDefault(partition, Position.ADDED);
+            if (position.isStopped()) continue;
+            readsAgain |= position.endOffset() < progress.endOffsetOf(partition);
+            if (partition >= restoredCount) continue;
+            running.add(partition);
+            long first = firsts.getOrDefault(partition, 0L);
+            readsAgain |= first > 0 && Lineage.logOf(partition, logs).startOffset() < first;
+        }
+        for (int partition : running) {
+            if (readsAgain && source.isLatest())
+                next = next.with(Map.of(partition, Position.startOf(Lineage.logOf(partition, logs))));
+            if (firsts.containsKey(partition)) next = next.countingOlderIn(Lineage.logOf(partition, logs), nowMs);
         }
         return next;
     }
@@ -98,9 +108,12 @@ public record TableState(int format, Source source, long commit, long records, P
         return progress.lineage().map(Lineage::topicId).orElse(source.topicId());
     }
 
-    /// Whether its positions refer to this topic, which may have been undeleted under other names and ids since.
+    /// Whether its positions refer to this topic, which may have been undeleted under other names and ids since,
+    /// or have got a former id back in a restore.
     public boolean isOfTopic(Uuid presentId, Collection<LeaderLog> logs) {
-        return topicId().equals(presentId) || logs.stream().anyMatch(this::isOfTopicOf);
+        return topicId().equals(presentId)
+                || progress.lineage().filter(known -> known.hasHad(presentId)).isPresent()
+                || logs.stream().anyMatch(this::isOfTopicOf);
     }
 
     private boolean isOfTopicOf(LeaderLog log) {

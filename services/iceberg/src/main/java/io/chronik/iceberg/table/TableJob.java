@@ -198,7 +198,8 @@ public final class TableJob {
                         existing.stream().map(LiveFile::stored).toList(),
                         added.stream()
                                 .map(file -> new LiveFile(file, List.of()).stored())
-                                .toList());
+                                .toList(),
+                        append.progress());
         RowDelta update = draft.table().newRowDelta();
         Snapshot base = draft.current().currentSnapshot();
         if (base != null) update.validateFromSnapshot(base.snapshotId());
