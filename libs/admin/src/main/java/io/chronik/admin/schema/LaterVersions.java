@@ -20,9 +20,8 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /// Finds the versions by which the records of a topic's schema are resolved: those that follow it in its
-/// [subject][BoundSubjects#usage], and then those that only its [successors][BoundSubjects#successors] have. It asks
-/// the
-/// registry once for each subject and version, so an object is one view of the registry.
+/// [subject][BoundSubjects#usage], and then those that only its [successors][BoundSubjects#successors] have.
+/// It asks the registry once for each subject and version, so an object is one view of the registry.
 /// Every method throws a [io.chronik.protocol.Failure]. Not thread-safe.
 public final class LaterVersions {
     /// The typed form of a schema's records changes only with this, or by [LaterVersions#dependsOnDeleted].

@@ -16,9 +16,8 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
-/// Moves back the groups and queues that were ahead of a log, and lists them. A restore and a recovery use it before
-/// any
-/// coordinator runs. After an unclean election, a running coordinator needs only [#validOffset].
+/// Moves back the groups and queues that were ahead of a log, and lists them. A restore and a recovery use it
+/// before any coordinator runs. After an unclean election, a running coordinator needs only [#validOffset].
 public final class OffsetRewinds {
     public record RewoundOffset(String group, String topic, int partition, long fromOffset, long toOffset) {}
 
