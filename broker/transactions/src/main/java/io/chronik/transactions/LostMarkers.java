@@ -6,9 +6,9 @@ import io.chronik.api.client.Impersonation;
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.partitions.LeadershipListener;
-import io.chronik.replication.DoubtedTransactions;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
+import io.chronik.replication.append.DoubtedTransactions;
 import io.chronik.server.feature.ClusterContext;
 import java.time.Duration;
 import java.util.HashMap;
@@ -57,8 +57,8 @@ final class LostMarkers implements LeadershipListener {
 
     private static List<TransactionStart> suspects(ReadOnlyReplica partition) {
         PartitionView view = partition.view();
-        if (!view.leading()) return List.of();
-        return DoubtedTransactions.in(view.assignment(), view.log()).stream()
+        if (!view.leading() || view.assignment().isMirror()) return List.of();
+        return DoubtedTransactions.in(view.assignment().uncleanEpoch(), view.log()).stream()
                 .map(ActiveProducer::transactionStart)
                 .map(start -> new TransactionStart(
                         partition.id().topic(), partition.id().partition(), start))

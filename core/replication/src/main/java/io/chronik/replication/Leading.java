@@ -15,6 +15,7 @@ import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.append.AppendReply;
 import io.chronik.replication.append.CoordinatorAppendResult;
+import io.chronik.replication.append.DoubtedTransactions;
 import io.chronik.replication.fetch.FetchPoint;
 import io.chronik.replication.fetch.FollowerPosition;
 import io.chronik.replication.isr.IsrProposal;
@@ -82,7 +83,7 @@ final class Leading implements ReplicaRole {
         this.uncleanStart = assignment.uncleanEpoch() == assignment.leaderEpoch()
                 ? Optional.of(new UncleanStart(replica.wallClock.nowMs(), replica.highWatermark(), electedEnd))
                 : Optional.empty();
-        this.doubted = new DoubtedTransactions(assignment, replica.log.view());
+        this.doubted = new DoubtedTransactions(assignment.uncleanEpoch(), replica.log.view());
         this.progress = new ReplicaProgress(
                 replica.self, assignment.isr(), required(), replica.highWatermark(), replica.lane.nowMs());
         progress.assign(assignment.replicas(), assignment.isr(), assignment.partitionEpoch());

@@ -1,4 +1,4 @@
-package io.chronik.replication;
+package io.chronik.replication.append;
 
 import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.read.LogView;
@@ -12,29 +12,30 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// records, or their markers. A producer that keeps its epoch would then add its next transaction to such a one, and
 /// commit what it had aborted. So they take no further batch.
 public final class DoubtedTransactions {
-    private final Assignment assignment;
+    private final int uncleanEpoch;
     private Set<Long> producerIds;
 
-    DoubtedTransactions(Assignment assignment, LogView log) {
-        this.assignment = assignment;
-        this.producerIds = idsOf(in(assignment, log));
+    /// @param uncleanEpoch -1 if there has been no such election
+    public DoubtedTransactions(int uncleanEpoch, LogView log) {
+        this.uncleanEpoch = uncleanEpoch;
+        this.producerIds = idsOf(in(uncleanEpoch, log));
     }
 
     /// Their producers.
-    public static List<ActiveProducer> in(Assignment assignment, LogView log) {
-        if (assignment.uncleanEpoch() < 0 || assignment.isMirror()) return List.of();
+    public static List<ActiveProducer> in(int uncleanEpoch, LogView log) {
+        if (uncleanEpoch < 0) return List.of();
         return log.producers().stream()
                 .filter(producer -> producer.transactionStart() >= 0
-                        && log.epochAt(producer.transactionStart()).orElse(-1) < assignment.uncleanEpoch())
+                        && log.epochAt(producer.transactionStart()).orElse(-1) < uncleanEpoch)
                 .toList();
     }
 
     /// A batch of a later producer epoch waits for the marker instead.
-    boolean areContinuedBy(MemoryRecords records, LogView log) {
+    public boolean areContinuedBy(MemoryRecords records, LogView log) {
         if (producerIds.isEmpty()) return false;
         RecordBatch batch = records.firstBatch();
         if (batch == null || !batch.isTransactional() || !producerIds.contains(batch.producerId())) return false;
-        List<ActiveProducer> open = in(assignment, log);
+        List<ActiveProducer> open = in(uncleanEpoch, log);
         producerIds = idsOf(open);
         return open.stream()
                 .anyMatch(producer -> producer.producerId() == batch.producerId()
