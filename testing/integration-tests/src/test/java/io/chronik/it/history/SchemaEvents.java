@@ -1,6 +1,7 @@
 package io.chronik.it.history;
 
 import java.util.Map;
+import org.apache.kafka.common.config.ConfigResource;
 
 /// Stages the events that change how a topic's records are bound to their schemas.
 final class SchemaEvents {
@@ -37,6 +38,8 @@ final class SchemaEvents {
         return () -> {
             String setting = "chronik.schema.validation.context";
             String context = row.schemas().copyToContext();
+            row.site().configure(ConfigResource.Type.TOPIC, row.deadLetters(), Map.of(setting, context));
+            row.site().awaitConfig(row.deadLetters(), setting, context);
             row.configure(Map.of(setting, context));
             row.site().awaitConfig(row.topic(), setting, context);
             row.schemas().renameField();
