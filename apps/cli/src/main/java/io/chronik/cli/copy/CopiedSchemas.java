@@ -101,6 +101,7 @@ final class CopiedSchemas {
             return from.usage(part, id, name).isPresent()
                     && to.usage(part, id, name).isEmpty();
         } catch (Failure e) {
+            if (RegistryError.isOutage(e)) throw e;
             // A schema that is invalid, or a subject that the user may not read
             return false;
         }
