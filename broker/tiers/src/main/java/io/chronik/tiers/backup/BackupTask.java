@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /// The backup's work during one term of a controller: it asks the nodes for their progress, and commits a point. One
 /// thread calls [#run], and any thread the rest.
-final class BackupTask {
+public final class BackupTask {
     private static final Logger LOG = LoggerFactory.getLogger(BackupTask.class);
 
     /// Leaders copy a record when it is half an interval old, so this leaves a quarter for the upload.
@@ -41,7 +41,7 @@ final class BackupTask {
     private static final long MAX_HURRY_MS = 30_000;
 
     /// What the task needs from the cluster. The methods block.
-    interface Cluster {
+    public interface Cluster {
         String id();
 
         /// The responses of the nodes that are alive.
@@ -82,7 +82,7 @@ final class BackupTask {
     private @Nullable Hurry announced;
     private long lastRoundMs;
 
-    BackupTask(Cluster cluster, ObjectStore store, BackupSettings settings, StoredRoots roots, WallClock clock) {
+    public BackupTask(Cluster cluster, ObjectStore store, BackupSettings settings, StoredRoots roots, WallClock clock) {
         this.cluster = cluster;
         this.store = store;
         this.settings = settings;
@@ -94,7 +94,7 @@ final class BackupTask {
     }
 
     /// One round. Returns the pause before the next.
-    long run() {
+    public long run() {
         long periodMs = settings.intervalMs() / ROUNDS_PER_INTERVAL;
         Hurry hurry = wanted.get();
         try {
@@ -218,7 +218,7 @@ final class BackupTask {
     }
 
     /// The next rounds wait for everything that is committed now. Returns the status at that time.
-    BackupStatus hurry(boolean replace) {
+    public BackupStatus hurry(boolean replace) {
         if (failure instanceof ForeignBackup foreign && !replace) {
             throw new InvalidRequestException("Cannot back up: " + foreign.getMessage());
         }

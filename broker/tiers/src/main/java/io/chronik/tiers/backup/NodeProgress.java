@@ -9,7 +9,7 @@ import org.apache.kafka.common.Uuid;
 /// @param index of that node's metadata, which has the remote logs that `partitions` describe
 /// @param nowMs that node's clock
 /// @param key the fingerprint of its backup key, or empty
-record NodeProgress(
+public record NodeProgress(
         int nodeId,
         boolean enabled,
         String key,
@@ -18,7 +18,7 @@ record NodeProgress(
         List<Copy> partitions,
         List<ObjectIssue> objectIssues) {
     /// A remote log that ends at `endOffset` has everything that was committed at `completeMs`.
-    record Copy(Uuid topicId, int partition, long endOffset, long completeMs) {}
+    public record Copy(Uuid topicId, int partition, long endOffset, long completeMs) {}
 
     /// A clock that is ahead of the controller's must not hide a lag.
     NodeProgress receivedAt(long controllerMs) {

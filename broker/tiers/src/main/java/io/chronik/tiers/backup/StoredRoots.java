@@ -8,11 +8,13 @@ import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.collect.BackupRoots;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.function.Function;
 
 /// Gives the collector the remote logs of every point in the store. It needs neither the key nor the backup task.
 public final class StoredRoots implements BackupRoots {
     private final BackupPoints points;
+    private final Executor threads;
 
     /// It stays after the write, because a request that has failed can still take effect.
     private volatile ClusterImage lastWritten = ClusterImage.EMPTY;
@@ -20,11 +22,17 @@ public final class StoredRoots implements BackupRoots {
     private volatile List<RemoteLog> ofCuts = List.of();
 
     public StoredRoots(ObjectStore store) {
-        points = new BackupPoints(store);
+        this(store, Thread::startVirtualThread);
+    }
+
+    /// @param threads run tasks that block on the store
+    public StoredRoots(ObjectStore store, Executor threads) {
+        this.points = new BackupPoints(store);
+        this.threads = threads;
     }
 
     /// `logs` may become part of a point, although the metadata has moved on.
-    void onCutsChanged(List<RemoteLog> logs) {
+    public void onCutsChanged(List<RemoteLog> logs) {
         ofCuts = logs;
     }
 
@@ -34,7 +42,7 @@ public final class StoredRoots implements BackupRoots {
 
     @Override
     public CompletableFuture<Void> forEachPoint(Function<List<RemoteLog>, CompletableFuture<Void>> visitor) {
-        return CompletableFuture.runAsync(() -> visit(visitor), Thread::startVirtualThread);
+        return CompletableFuture.runAsync(() -> visit(visitor), threads);
     }
 
     private void visit(Function<List<RemoteLog>, CompletableFuture<Void>> visitor) {

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Fills the log of a loading leader from its backup. It begins at the log's end, so it resumes after a crash.
-record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
+public record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, BooleanSupplier isWanted) {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLoad.class);
     private static final Cap REPAIRS_PER_BATCH = Cap.of("tiers.repairs-per-batch", 20, 1);
     private static final long POLL_NS = 5_000_000;
@@ -32,7 +32,7 @@ record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, 
     /// Returns when the whole copy is in the log.
     ///
     /// @throws CancellationException if the leader epoch is over
-    void download(CopyReader reader) {
+    public void download(CopyReader reader) {
         long fromOffset = Math.max(log().endOffset(), copy.startOffset());
         if (fromOffset < copy.endOffset()) {
             reader.read(reader.segments(copy, fromOffset), fromOffset, (batches, endOffset) -> {
@@ -44,7 +44,7 @@ record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, 
     }
 
     /// Appends what an internal topic needs before its coordinator loads it.
-    void repair(ClusterImage image, long nowMs) throws IOException {
+    public void repair(ClusterImage image, long nowMs) throws IOException {
         RestoreRepair.Result repair = RestoreRepair.of(
                 partition.id().topic(), log(), image, image.tiers().restores()::endOffset, nowMs);
         List<SimpleRecord> records = repair.records();
@@ -66,7 +66,7 @@ record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog copy, 
     }
 
     /// Returns when the log would survive a crash. No other replica has it yet.
-    void complete() {
+    public void complete() {
         while (log().durableEndOffset() < log().endOffset()) {
             if (!isWanted.getAsBoolean()) throw new CancellationException();
             appendOnLane(ByteBuffer.allocate(0), log().endOffset());
