@@ -93,6 +93,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short LOST_HISTORY = WHOLE_COPIES;
     public static final short UNKNOWN_GROUPS = WHOLE_COPIES;
     public static final short SUBJECT_BASES = WHOLE_COPIES;
+    public static final short EMPTY_MIRRORS = WHOLE_COPIES;
 
     public static final MetadataVersions OF_THIS_RELEASE =
             new MetadataVersions(new Supported(FIRST, WHOLE_COPIES), MetadataVersions::requiredBy);
@@ -135,6 +136,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     SecurityCommand.SetQuotas _ -> SECURITY;
             case LinkCommand.SetMirrorGaps _ -> MIRROR_GAPS;
             case LinkCommand.TrackLinkOffsets _ -> LINK_OFFSETS;
+            case LinkCommand.SetMirror set when !set.mirror().emptyPartitions().isEmpty() -> EMPTY_MIRRORS;
             case LinkCommand.SetMirror set -> set.mirror().state().hasComparison() ? MIRROR_COMPARISON : LINKS;
             case LinkCommand.SetLink _,
                     LinkCommand.RemoveLink _,

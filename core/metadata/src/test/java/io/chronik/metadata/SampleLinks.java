@@ -59,6 +59,7 @@ public final class SampleLinks {
                         "billing",
                         "orders",
                         new TreeMap<>(Map.of(0, new CopiedOffset(9, 5, false), 1, CopiedOffset.FORGOTTEN))),
+                new LinkCommand.SetMirror(mirror.withEmpty(List.of(0, 1))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Paused())),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Failed("The source was truncated."))),
                 new LinkCommand.SetMirror(mirror.with(new MirrorState.Promoting(true, false))),

@@ -63,7 +63,7 @@ final class LinkFetcher implements MirrorTask.Listener {
         this.reporter = reporter;
         this.peers = peers;
         this.budget = budget;
-        this.tasks = new LinkTasks(link, cluster.nodeId(), cluster.replicas(), events, this);
+        this.tasks = new LinkTasks(link, cluster, events, this);
         this.gaps = new GapComparisons(link, cluster, reporter, events);
         this.problems = new ProblemLog(link);
         this.thread = Thread.ofPlatform().daemon().name("chronik-link-" + link).unstarted(this::run);

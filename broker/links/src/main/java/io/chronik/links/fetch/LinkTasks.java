@@ -10,6 +10,7 @@ import io.chronik.metadata.link.MirrorState;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReplicaMirror;
+import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// The tasks of one link on this node: one for each read-only mirror partition that the node leads. The link's thread
@@ -29,15 +31,17 @@ final class LinkTasks {
     private final String link;
     private final int nodeId;
     private final PartitionRegistry replicas;
+    private final Supplier<ClusterImage> images;
     private final FetcherEvents events;
     private final MirrorTask.Listener listener;
     private final CopiedTotals totals = new CopiedTotals();
     private final Map<TopicIdPartition, MirrorTask> tasks = new ConcurrentHashMap<>();
 
-    LinkTasks(String link, int nodeId, PartitionRegistry replicas, FetcherEvents events, MirrorTask.Listener listener) {
+    LinkTasks(String link, ClusterContext cluster, FetcherEvents events, MirrorTask.Listener listener) {
         this.link = link;
-        this.nodeId = nodeId;
-        this.replicas = replicas;
+        this.nodeId = cluster.nodeId();
+        this.replicas = cluster.replicas();
+        this.images = cluster.metadata()::image;
         this.events = events;
         this.listener = listener;
     }
@@ -86,16 +90,19 @@ final class LinkTasks {
     private boolean ensure(ReplicaMirror replica, Mirror mirror, List<MirrorTask> removed) {
         PartitionView view = replica.view();
         MirrorTask before = tasks.get(replica.id());
-        if (before != null && before.isFor(replica, view.leaderEpoch())) {
-            before.setActive(isMirroring(mirror));
-            return false;
+        boolean isNew = before == null || !before.isFor(replica, view.leaderEpoch());
+        if (isNew) {
+            if (before != null) removed.add(before);
+            var retention = new MirrorRetention(replica, view.leaderEpoch(), replicas.holds(), images);
+            tasks.put(
+                    replica.id(),
+                    new MirrorTask(
+                            replica, view.leaderEpoch(), mirror.sourceTopicId(), retention, events, totals, listener));
         }
-        if (before != null) removed.add(before);
-        MirrorTask task = new MirrorTask(
-                replica, view.leaderEpoch(), mirror.sourceTopicId(), replicas.holds(), events, totals, listener);
+        MirrorTask task = requireNonNull(tasks.get(replica.id()));
+        if (mirror.emptyPartitions().contains(replica.id().partition())) task.onBegunEmpty();
         task.setActive(isMirroring(mirror));
-        tasks.put(replica.id(), task);
-        return true;
+        return isNew;
     }
 
     private static boolean isMirroring(Mirror mirror) {

@@ -1,11 +1,17 @@
 package io.chronik.links.fetch;
 
 import io.chronik.links.mirror.MirrorInvariants;
+import io.chronik.links.mirror.PartitionMirror;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.LinksImage;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.ReplicaMirror;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import org.apache.kafka.common.TopicIdPartition;
 
 /// Has a mirror follow its source's log start offset, as far as its holds allow. Runs on the partition's lane.
 final class MirrorRetention {
@@ -15,9 +21,11 @@ final class MirrorRetention {
     private final ReplicaMirror partition;
     private final int leaderEpoch;
     private final Holds holds;
+    private final Supplier<ClusterImage> images;
     private long nextCheckMs = Long.MIN_VALUE;
 
-    MirrorRetention(ReplicaMirror partition, int leaderEpoch, Holds holds) {
+    MirrorRetention(ReplicaMirror partition, int leaderEpoch, Holds holds, Supplier<ClusterImage> images) {
+        this.images = images;
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.holds = holds;
@@ -27,9 +35,12 @@ final class MirrorRetention {
     void onSourceStart(long sourceStartOffset) {
         long startOffset = partition.view().log().startOffset();
         if (sourceStartOffset <= startOffset || partition.lane().nowMs() < nextCheckMs) return;
-        CompletableFuture<Long> cleared = holds.clear(
-                partition.readOnly(),
-                new Deletion(Deleter.MIRROR_RETENTION, startOffset, sourceStartOffset, startOffset, -1));
+        long wantedOffset = Math.clamp(firstUnprocessedOffset(), startOffset, sourceStartOffset);
+        CompletableFuture<Long> cleared = wantedOffset == startOffset
+                ? CompletableFuture.completedFuture(startOffset)
+                : holds.clear(
+                        partition.readOnly(),
+                        new Deletion(Deleter.MIRROR_RETENTION, startOffset, wantedOffset, startOffset, -1));
         if (cleared.isDone() && cleared.resultNow() == sourceStartOffset) {
             partition.onSourceStart(sourceStartOffset, leaderEpoch);
             return;
@@ -40,5 +51,22 @@ final class MirrorRetention {
             MirrorInvariants.checkDeletion(offset, sourceStartOffset);
             partition.onSourceStart(offset, leaderEpoch);
         }));
+    }
+
+    /// Kafka Streams deletes the records of a repartition topic as soon as it has processed them. After a failover, it
+    /// needs them again from its copied offset on, which waits for their results.
+    private long firstUnprocessedOffset() {
+        TopicIdPartition id = partition.id();
+        if (!PartitionMirror.isRepartition(id.topic())) return Long.MAX_VALUE;
+        LinksImage links = images.get().links();
+        return links.linkOf(id.topicId()).flatMap(links::link).stream()
+                .filter(link -> link.synced().contains(Link.Synced.GROUPS))
+                .flatMap(link -> links.syncOf(link.name()).offsets().entrySet().stream())
+                .filter(copied -> copied.getKey().partition() == id.partition()
+                        && copied.getKey().topic().equals(id.topic()))
+                .mapToLong(copied ->
+                        Math.min(copied.getValue().offset(), copied.getValue().previous()))
+                .min()
+                .orElse(Long.MAX_VALUE);
     }
 }

@@ -6,7 +6,6 @@ import io.chronik.links.mirror.MirrorFailure;
 import io.chronik.links.mirror.MirrorStep;
 import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.mirror.SourceFetch;
-import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReplicaMirror;
 import java.util.function.Function;
@@ -53,6 +52,7 @@ final class MirrorTask {
     private @Nullable SourceLeader leader;
     private boolean active;
     private boolean failed;
+    private boolean hasBegunEmpty;
     private long ticket;
     private long fetchOffset = -1;
     private long readyAtMs;
@@ -63,14 +63,14 @@ final class MirrorTask {
             ReplicaMirror partition,
             int leaderEpoch,
             Uuid sourceTopicId,
-            Holds holds,
+            MirrorRetention retention,
             FetcherEvents events,
             CopiedTotals totals,
             Listener listener) {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.sourceTopicId = sourceTopicId;
-        this.retention = new MirrorRetention(partition, leaderEpoch, holds);
+        this.retention = retention;
         this.events = events;
         this.listener = listener;
         this.mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId, retention::onSourceStart);
@@ -162,6 +162,11 @@ final class MirrorTask {
         }
     }
 
+    /// See [PartitionMirror#onBegunEmpty].
+    void onBegunEmpty() {
+        hasBegunEmpty = true;
+    }
+
     /// Begins anew at the end of the log, and forgets any failure.
     void restart() {
         if (!active) return;
@@ -169,6 +174,7 @@ final class MirrorTask {
         failed = false;
         lastIdle = null;
         mirror = new PartitionMirror(partition, leaderEpoch, sourceTopicId, retention::onSourceStart);
+        if (hasBegunEmpty) mirror.onBegunEmpty();
         status.onStarted(mirror);
         partition.lane().execute(status::onRunning);
         tell(PartitionMirror::next);

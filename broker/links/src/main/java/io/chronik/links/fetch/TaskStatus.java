@@ -5,6 +5,8 @@ import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.progress.LagClock;
 import io.chronik.links.progress.PartitionProgress;
 import io.chronik.links.progress.PartitionProgress.State;
+import io.chronik.log.producer.ActiveProducer;
+import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReplicaMirror;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -132,7 +134,15 @@ final class TaskStatus {
                 deleteRetentionMs.isPresent()
                         && copied.endOffset() > 0
                         && exposedMs > deleteRetentionMs.getAsLong() / 2,
-                error);
+                error,
+                Optional.of(log(partition.view())));
+    }
+
+    private static PartitionProgress.Log log(PartitionView view) {
+        return new PartitionProgress.Log(
+                view.log().startOffset(),
+                view.lastStableOffset(),
+                view.log().producers().stream().anyMatch(ActiveProducer::isTransactional));
     }
 
     private String error(long nowMs) {

@@ -97,6 +97,11 @@ public final class PartitionMirror {
         this.writer = new MirrorWriter(partition, leaderEpoch);
     }
 
+    /// The source has served this partition before, when it was empty. Call it before the first step.
+    public void onBegunEmpty() {
+        attached = true;
+    }
+
     /// The first step, and the one after a [MirrorStep.Wait].
     public MirrorStep next() {
         if (!partition.mirrorsIn(leaderEpoch)) return new MirrorStep.Ended();
@@ -138,7 +143,11 @@ public final class PartitionMirror {
     }
 
     private boolean isRepartition() {
-        return partition.id().topic().endsWith(REPARTITION_SUFFIX);
+        return isRepartition(partition.id().topic());
+    }
+
+    public static boolean isRepartition(String topic) {
+        return topic.endsWith(REPARTITION_SUFFIX);
     }
 
     /// The log may already hold the first part of a very large gap.

@@ -1,5 +1,6 @@
 package io.chronik.links.progress;
 
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 
 /// How far one mirror partition is, as its leader sees it. End offsets are exclusive, and -1 means unknown.
@@ -15,6 +16,7 @@ import org.apache.kafka.common.Uuid;
 /// @param tombstoneRisk whether the lag is so close to `delete.retention.ms` that the source may remove a tombstone
 ///     before it is copied
 /// @param error why the partition is not being mirrored; empty if it is
+/// @param log absent if the leader is unavailable, or runs an earlier release
 public record PartitionProgress(
         Uuid topicId,
         int partition,
@@ -27,9 +29,14 @@ public record PartitionProgress(
         long lagMs,
         int openTransactions,
         boolean tombstoneRisk,
-        String error) {
+        String error,
+        Optional<Log> log) {
 
     public static final long UNKNOWN = -1;
+
+    /// @param stableOffset the last stable offset
+    /// @param hasTransactions whether the log knows a transactional producer
+    public record Log(long startOffset, long stableOffset, boolean hasTransactions) {}
 
     public enum State {
         /// The leader has not had a response for this partition from the source yet.
@@ -56,7 +63,8 @@ public record PartitionProgress(
                 UNKNOWN,
                 0,
                 false,
-                error);
+                error,
+                Optional.empty());
     }
 
     /// The source's end offset was wanted fresh, and could not be looked up because of `problem`.
@@ -73,7 +81,8 @@ public record PartitionProgress(
                 lagMs,
                 openTransactions,
                 tombstoneRisk,
-                error.isEmpty() ? problem : error);
+                error.isEmpty() ? problem : error,
+                log);
     }
 
     /// The offsets that the source has and this cluster has not committed, or -1 if that is unknown.

@@ -14,12 +14,11 @@ import org.jspecify.annotations.Nullable;
 /// The group offsets that a link has copied. They are kept in the metadata for the next controller, once the
 /// cluster is finalized. The methods block. One thread uses it.
 final class CopiedOffsets {
-    /// Bounds the memory on each node. A new controller moves the other offsets only forwards.
+    /// Bounds the memory on each node. A new controller still moves the other offsets, but does not delete them.
     private static final int MAX_STORED = 50_000;
 
     private @Nullable Map<CopiedOffset.Key, CopiedOffset> known;
 
-    /// The caller changes the result, and calls [#store] before it commits an offset.
     Map<CopiedOffset.Key, CopiedOffset> load(LinkDecisions decisions) {
         if (known == null)
             known = new HashMap<>(decisions.<Map<CopiedOffset.Key, CopiedOffset>>decide(
@@ -27,8 +26,11 @@ final class CopiedOffsets {
         return known;
     }
 
-    void store(LinkDecisions decisions) {
+    /// Call it before an offset is committed.
+    void store(LinkDecisions decisions, Map<CopiedOffset.Key, CopiedOffset> offsets) {
         ClusterImage image = decisions.cluster().metadata().image();
+        known = new HashMap<>(offsets);
+        known.keySet().removeIf(key -> image.topic(key.topic()).isEmpty());
         if (MetadataVersions.finalized(image) < MetadataVersions.LINK_OFFSETS) return;
         List<Command> commands = LinkCommand.TrackLinkOffsets.of(
                 decisions.link().name(), changes(stored(image, decisions), load(decisions)));

@@ -1,11 +1,17 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.links.supervisor.GroupOffsetSync.End;
-import io.chronik.links.supervisor.OffsetCopy.Usage;
+import static java.util.Objects.requireNonNull;
+
+import io.chronik.links.offsets.MirroredRange;
+import io.chronik.links.offsets.OffsetCopy;
+import io.chronik.links.offsets.OffsetCopy.Usage;
+import io.chronik.links.offsets.SourceOffsets;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.link.CopiedOffset.Key;
+import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.protocol.Failure;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,23 +19,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /// Compares the groups of both sides for a promotion, after their offsets were copied a last time.
 record GroupCheck(LocalGroups local) {
     /// Blocks. Returns the differences of a topic. A side that cannot be read is a difference too.
-    Function<String, List<String>> compare(SourceConnection source, Map<TopicPartition, End> ends) {
+    Function<String, List<String>> compare(SourceConnection source, Map<TopicPartition, MirroredRange> ends) {
         try {
             SourceGroups reader = new SourceGroups(source);
             List<String> groups = reader.consumerGroups();
-            var there = reader.positions(groups, ends.keySet());
-            Map<String, Set<String>> differing = differing(GroupOffsetSync.clamped(there, ends));
-            List<String> denied =
-                    groups.stream().filter(group -> !there.containsKey(group)).toList();
+            SourceOffsets there = reader.positions(groups, ends.keySet());
+            Map<String, Set<String>> differing = differing(there, ends);
+            List<String> denied = groups.stream()
+                    .filter(group -> !there.groups().contains(group))
+                    .toList();
             Map<String, Set<String>> sharing = new HashMap<>();
             for (String group : reader.shareGroups()) {
                 for (String topic : reader.topicsOfShareGroup(group, ends.keySet()))
@@ -51,19 +59,50 @@ record GroupCheck(LocalGroups local) {
     }
 
     /// The groups, by topic. One whose consumers have read further here has lost nothing.
-    private Map<String, Set<String>> differing(Map<String, Map<TopicPartition, OffsetAndMetadata>> there) {
+    private Map<String, Set<String>> differing(SourceOffsets there, Map<TopicPartition, MirroredRange> ends) {
         Map<String, Set<String>> differing = new HashMap<>();
-        if (there.isEmpty()) return differing;
+        if (there.groups().isEmpty()) return differing;
         Map<String, Usage> usage = local.usage();
-        var here = local.offsets(there.keySet());
-        there.forEach((group, offsets) -> offsets.forEach((partition, original) -> {
-            OffsetAndMetadata copy = here.getOrDefault(group, Map.of()).get(partition);
-            if (!OffsetCopy.continues(original.offset(), copy, usage.getOrDefault(group, Usage.NEVER)))
-                differing
-                        .computeIfAbsent(partition.topic(), _ -> new TreeSet<>())
-                        .add(group);
-        }));
+        var here = local.offsets(there.groups());
+        Consumer<Key> differs = key ->
+                differing.computeIfAbsent(key.topic(), _ -> new TreeSet<>()).add(key.group());
+        there.unplaced().forEach(differs);
+        there.offsets().forEach((key, original) -> {
+            long endOffset =
+                    requireNonNull(ends.get(LocalGroups.partitionOf(key))).endOffset();
+            Usage used = usage.getOrDefault(key.group(), Usage.NEVER);
+            if (!OffsetCopy.continues(Math.min(original.offset(), endOffset), here.get(key), used)) differs.accept(key);
+        });
         return differing;
+    }
+
+    /// A group whose offset for one of `partitions` is part of a transaction that has not ended at the source.
+    static Optional<String> groupInTransaction(SourceConnection source, Set<TopicPartition> partitions) {
+        SourceGroups reader = new SourceGroups(source);
+        List<String> groups = reader.consumerGroups();
+        var all = reader.offsets(groups, false);
+        var stable = reader.offsets(groups, true);
+        return groups.stream()
+                .filter(group -> all.getOrDefault(group, Map.of()).keySet().stream()
+                        .filter(partitions::contains)
+                        .anyMatch(partition ->
+                                !stable.getOrDefault(group, Map.of()).containsKey(partition)))
+                .findFirst();
+    }
+
+    /// A warning about the groups that have offsets for `partitions`, and still have members at the source.
+    static List<Problem> activeAtSource(SourceConnection source, Set<TopicPartition> partitions) {
+        SourceGroups reader = new SourceGroups(source);
+        SortedSet<String> active = new TreeSet<>();
+        reader.offsets(reader.activeConsumerGroups(), false).forEach((group, offsets) -> {
+            if (offsets.keySet().stream().anyMatch(partitions::contains)) active.add(group);
+        });
+        return active.isEmpty()
+                ? List.of()
+                : List.of(GroupOffsetSync.ofGroups(
+                        active,
+                        "There are still members at the source, which get no records that are produced here. Stop them"
+                                + " before you start the group here, or records may be processed twice."));
     }
 
     private static Optional<String> naming(String text, Collection<String> groups) {

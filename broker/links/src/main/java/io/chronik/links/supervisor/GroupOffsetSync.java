@@ -1,142 +1,209 @@
 package io.chronik.links.supervisor;
 
-import io.chronik.links.supervisor.OffsetCopy.Usage;
+import io.chronik.links.control.MirrorProgressReader;
+import io.chronik.links.mirror.PartitionMirror;
+import io.chronik.links.offsets.MirroredRange;
+import io.chronik.links.offsets.OffsetCuts;
+import io.chronik.links.offsets.OffsetPlan;
+import io.chronik.links.offsets.OffsetPlan.Extra;
+import io.chronik.links.offsets.SourceOffsets;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
+import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.links.MirrorTopics;
 import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.CopiedOffset;
+import io.chronik.metadata.link.CopiedOffset.Key;
+import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
+import io.chronik.metadata.link.Mirror;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.Uuid;
 
-/// Copies the committed offsets of the source's groups for a link's partitions. [OffsetCopy] decides for each.
-/// One thread uses it.
+/// Copies the committed offsets of the source's groups for a link's partitions. [OffsetCuts] and [OffsetPlan] decide.
+/// One thread uses it. The methods block, and throw [SourceProblem] if the source cannot be read, and `Failure` if the
+/// offsets here cannot be read or written.
 final class GroupOffsetSync {
-    /// Where the source's records end in a partition here.
-    record End(long offset, boolean isPromoted) {}
+    /// A link that keeps up reaches a cut within a round or two.
+    private static final long HELD_MS = 5_000;
+    private static final long REPORTED_MS = 30_000;
 
     private final LocalGroups local;
+    private final MirrorProgressReader progress;
+    private final long renewalMs;
     private final CopiedOffsets copied = new CopiedOffsets();
+    private final OffsetCuts cuts = new OffsetCuts();
 
-    GroupOffsetSync(LocalGroups local) {
+    private SourceOffsets newest = SourceOffsets.UNKNOWN;
+    /// The mirrors that `newest` is about.
+    private Set<Uuid> described = Set.of();
+
+    private long renewAtMs = nowMs();
+
+    /// @param retentionMs of the offsets in this cluster
+    GroupOffsetSync(LocalGroups local, MirrorProgressReader progress, long retentionMs) {
         this.local = local;
+        this.progress = progress;
+        this.renewalMs = Math.min(retentionMs / 4, TimeUnit.HOURS.toMillis(1));
     }
 
-    /// Blocks, and returns the problems of single groups.
-    ///
-    /// @throws io.chronik.links.survey.SourceProblem if the source's offsets cannot be read
-    /// @throws io.chronik.protocol.Failure if those of this cluster cannot be read or written
-    List<Problem> copy(SourceConnection source, LinkDecisions decisions, Map<TopicPartition, End> ends) {
-        if (ends.isEmpty()) return List.of();
-        SourceGroups reader = new SourceGroups(source);
-        List<String> groups = reader.consumerGroups();
-        var offsets = reader.positions(groups, ends.keySet());
-        List<Problem> problems = new ArrayList<>();
-        List<String> denied =
-                groups.stream().filter(group -> !offsets.containsKey(group)).toList();
-        if (!denied.isEmpty()) problems.add(ofGroups(denied, SourceGroups.UNREADABLE));
-        ClusterImage image = decisions.cluster().metadata().image();
-        copied.load(decisions)
-                .keySet()
-                .removeIf(known -> !offsets.containsKey(known.group())
-                        || image.topic(known.topic()).isEmpty());
-        SortedSet<String> behind = commit(decisions, clamped(offsets, ends), ends);
-        if (!behind.isEmpty()) {
-            problems.add(ofGroups(
-                    behind,
-                    "The offsets are no longer copied, because the group has been used here, but it is further ahead at"
-                            + " the source. To copy them again, delete the group here."));
-        }
+    /// One round for `mirrors`. Returns the problems of single groups.
+    List<Problem> follow(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
+        if (mirrors.isEmpty()) return List.of();
+        List<Problem> problems = read(source, decisions, mirrors);
+        Map<TopicPartition, MirroredRange> ranges = ranges(decisions);
+        long nowMs = nowMs();
+        Map<Key, OffsetAndMetadata> reached = cuts.advance(ranges, nowMs);
+        Set<Extra> extras = EnumSet.noneOf(Extra.class);
+        if (nowMs >= renewAtMs) extras.add(Extra.RENEW);
+        if (cuts.waitedMs(nowMs) >= HELD_MS) extras.add(Extra.START_HELD_GROUPS);
+        problems.addAll(apply(decisions, mirrors, ranges, reached, extras));
+        if (extras.contains(Extra.RENEW)) renewAtMs = nowMs + renewalMs;
+        if (cuts.waitedMs(nowMs) >= REPORTED_MS)
+            problems.add(
+                    Problem.ofLink(
+                            "Group offsets are held back until the link has copied what the groups may have"
+                                    + " written to " + Names.some(cuts.awaited(ranges, nowMs))
+                                    + ". Check the lag, state and open transactions there. After a failover, groups would repeat records."));
         return problems;
     }
 
-    /// A group whose offset for one of `partitions` is part of a transaction that has not ended at the source.
-    Optional<String> groupInTransaction(SourceConnection source, Set<TopicPartition> partitions) {
-        SourceGroups reader = new SourceGroups(source);
-        List<String> groups = reader.consumerGroups();
-        var all = reader.offsets(groups, false);
-        var stable = reader.offsets(groups, true);
-        return groups.stream()
-                .filter(group -> all.getOrDefault(group, Map.of()).keySet().stream()
-                        .filter(partitions::contains)
-                        .anyMatch(partition ->
-                                !stable.getOrDefault(group, Map.of()).containsKey(partition)))
-                .findFirst();
+    /// Copies the newest offsets of `mirrors`, which have all records of their idle source.
+    List<Problem> finish(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
+        List<Problem> problems = read(source, decisions, mirrors);
+        problems.addAll(apply(decisions, mirrors, ranges(decisions), newest.offsets(), Set.of(Extra.RENEW)));
+        return problems;
     }
 
-    /// A warning about the groups that have offsets for `partitions`, and still have members at the source.
-    List<Problem> activeAtSource(SourceConnection source, Set<TopicPartition> partitions) {
-        SourceGroups reader = new SourceGroups(source);
-        SortedSet<String> active = new TreeSet<>();
-        reader.offsets(reader.activeConsumerGroups(), false).forEach((group, offsets) -> {
-            if (offsets.keySet().stream().anyMatch(partitions::contains)) active.add(group);
+    /// Makes the most of what was last read, for `mirrors` that are promoted with whatever they have.
+    List<Problem> finishWithoutSource(LinkDecisions decisions, List<Mirror> mirrors) {
+        Map<TopicPartition, MirroredRange> ranges = ranges(decisions);
+        apply(decisions, mirrors, ranges, cuts.advance(ranges, nowMs()), EnumSet.allOf(Extra.class));
+        List<Problem> problems = new ArrayList<>();
+        SortedSet<String> awaited = cuts.awaited(ranges, nowMs());
+        if (!awaited.isEmpty())
+            problems.add(
+                    Problem.ofLink("Groups start at earlier offsets than they had at the source, and repeat records,"
+                            + " because they may have written records that are missing from " + Names.some(awaited)
+                            + "."));
+        SortedSet<String> skipping = new TreeSet<>();
+        copied.load(decisions).forEach((key, offset) -> {
+            MirroredRange range = ranges.get(LocalGroups.partitionOf(key));
+            if (range != null && PartitionMirror.isRepartition(key.topic()) && offset.offset() < range.startOffset())
+                skipping.add(key.group());
         });
-        return active.isEmpty()
-                ? List.of()
-                : List.of(ofGroups(
-                        active,
-                        "There are still members at the source, which get no records that are produced here. Stop them"
-                                + " before you start the group here, or records may be processed twice."));
+        if (!skipping.isEmpty())
+            problems.add(ofGroups(
+                    skipping,
+                    "The source deleted records of a repartition topic before their results were copied. Reset the"
+                            + " application to process its input again."));
+        return problems;
     }
 
-    /// The source's leader epochs mean nothing here, so they are dropped.
-    static Map<String, Map<TopicPartition, OffsetAndMetadata>> clamped(
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets, Map<TopicPartition, End> ends) {
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> targets = new HashMap<>();
-        offsets.forEach((group, ofGroup) -> ofGroup.forEach((partition, committed) -> {
-            End end = ends.get(partition);
-            if (end == null || committed == null) return;
-            long offset = Math.min(committed.offset(), end.offset());
-            targets.computeIfAbsent(group, _ -> new HashMap<>())
-                    .put(partition, new OffsetAndMetadata(offset, committed.metadata()));
-        }));
-        return targets;
+    private List<Problem> read(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
+        SourceGroups reader = new SourceGroups(source);
+        Map<Key, CopiedOffset> known = copied.load(decisions);
+        // A group that is no longer listed may be deleted, or hidden from the link's user.
+        SortedSet<String> groups = new TreeSet<>(reader.consumerGroups());
+        known.keySet().forEach(key -> groups.add(key.group()));
+        SourceOffsets offsets = reader.positions(List.copyOf(groups), partitionsOf(decisions, mirrors));
+        Set<Uuid> topicIds = mirrors.stream().map(Mirror::topicId).collect(Collectors.toSet());
+        boolean isAhead = cuts.onOffsets(offsets, nowMs());
+        if (isAhead || known.keySet().stream().anyMatch(offsets::lacks)) {
+            // Only now, because a group may have written to a new topic, and a deleted topic loses its offsets.
+            Map<String, SourceTopic> topics = SourceFollower.readTopics(source, decisions);
+            for (Mirror mirror : mirrors)
+                if (!SourceFollower.isSameTopic(mirror, topics)) topicIds.remove(mirror.topicId());
+            if (isAhead) cuts.add(offsets, new SourceTopics(source).endOffsets(linked(decisions, topics)), nowMs());
+        }
+        newest = offsets;
+        described = topicIds;
+        groups.removeAll(offsets.groups());
+        List<Problem> problems = new ArrayList<>();
+        if (!groups.isEmpty()) problems.add(ofGroups(groups, SourceGroups.UNREADABLE));
+        return problems;
     }
 
-    /// Returns the groups that keep an offset below the source's.
-    private SortedSet<String> commit(
+    /// The topics that are being mirrored, or are about to be.
+    private static List<SourceTopic> linked(LinkDecisions decisions, Map<String, SourceTopic> topics) {
+        ClusterImage image = decisions.cluster().metadata().image();
+        Map<String, SourceTopic> linked = new HashMap<>(topics);
+        linked.keySet()
+                .removeAll(MirrorTopics.promotedNames(image, decisions.link().name()));
+        linked.keySet()
+                .removeIf(name ->
+                        image.topic(name).isPresent() || decisions.link().state() != Link.State.ACTIVE);
+        for (Mirror mirror : decisions.mirrors()) {
+            if (mirror.isReadOnly() && SourceFollower.isSameTopic(mirror, topics))
+                linked.put(mirror.topic(), topics.get(mirror.topic()));
+        }
+        return List.copyOf(linked.values());
+    }
+
+    static Set<TopicPartition> partitionsOf(LinkDecisions decisions, List<Mirror> mirrors) {
+        ClusterImage image = decisions.cluster().metadata().image();
+        return mirrors.stream()
+                .flatMap(mirror -> image.topic(mirror.topicId()).stream())
+                .flatMap(topic -> IntStream.range(0, topic.partitions().size())
+                        .mapToObj(index -> new TopicPartition(topic.name(), index)))
+                .collect(Collectors.toSet());
+    }
+
+    private Map<TopicPartition, MirroredRange> ranges(LinkDecisions decisions) {
+        List<Mirror> all = decisions.mirrors();
+        return MirroredRanges.of(
+                decisions.link(),
+                all,
+                progress.read(all.stream().filter(Mirror::isReadOnly).toList()));
+    }
+
+    private List<Problem> apply(
             LinkDecisions decisions,
-            Map<String, Map<TopicPartition, OffsetAndMetadata>> targets,
-            Map<TopicPartition, End> ends) {
-        SortedSet<String> behind = new TreeSet<>();
-        if (targets.isEmpty()) return behind;
-        Map<String, Usage> usage = local.usage();
-        var present = local.offsets(targets.keySet());
-        Map<String, Map<TopicPartition, OffsetAndMetadata>> commits = new HashMap<>();
-        Map<CopiedOffset.Key, CopiedOffset> agreements = copied.load(decisions);
-        targets.forEach((group, ofGroup) -> ofGroup.forEach((partition, target) -> {
-            var key = new CopiedOffset.Key(group, partition.topic(), partition.partition());
-            OffsetAndMetadata here = present.getOrDefault(group, Map.of()).get(partition);
-            Usage used = usage.getOrDefault(group, Usage.NEVER);
-            var next =
-                    new CopiedOffset(target.offset(), (here == null ? target : here).offset(), used == Usage.EARLIER);
-            boolean isPromoted = Objects.requireNonNull(ends.get(partition)).isPromoted();
-            if (used == Usage.NOW) agreements.remove(key);
-            switch (OffsetCopy.decide(target.offset(), here, agreements.get(key), used, isPromoted)) {
-                case COMMIT -> {
-                    commits.computeIfAbsent(group, _ -> new HashMap<>()).put(partition, target);
-                    agreements.put(key, next);
-                }
-                case IN_SYNC -> agreements.put(key, next);
-                case KEEP -> {
-                    if (!isPromoted && (here == null ? 0 : here.offset()) < target.offset()) behind.add(group);
-                }
-            }
-        }));
-        copied.store(decisions);
-        local.commit(commits);
-        return behind;
+            List<Mirror> mirrors,
+            Map<TopicPartition, MirroredRange> ranges,
+            Map<Key, OffsetAndMetadata> reached,
+            Set<Extra> extras) {
+        Map<Key, CopiedOffset> known = copied.load(decisions);
+        Set<String> groups = new TreeSet<>();
+        newest.offsets().keySet().forEach(key -> groups.add(key.group()));
+        known.keySet().forEach(key -> groups.add(key.group()));
+        if (groups.isEmpty()) return List.of();
+        Set<String> topics = mirrors.stream().map(Mirror::topic).collect(Collectors.toSet());
+        Map<TopicPartition, MirroredRange> wanted = new HashMap<>(ranges);
+        wanted.keySet().removeIf(partition -> !topics.contains(partition.topic()));
+        SourceOffsets source = newest.of(mirrors.stream()
+                .filter(mirror -> described.contains(mirror.topicId()))
+                .map(Mirror::topic)
+                .collect(Collectors.toSet()));
+        var usage = local.usage();
+        var plan = new OffsetPlan(
+                new OffsetPlan.Situation(source, reached, wanted, local.offsets(groups), usage, known, extras));
+        copied.store(decisions, plan.copied);
+        local.apply(plan.commits, plan.deletions);
+        if (plan.behind.isEmpty()) return List.of();
+        return List.of(ofGroups(
+                plan.behind,
+                "The offsets are no longer copied, because the group has been used here, but it is further ahead at"
+                        + " the source. To copy them again, delete the group here."));
+    }
+
+    private static long nowMs() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
     }
 
     static Problem ofGroups(Collection<String> groups, String text) {

@@ -7,6 +7,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
@@ -51,6 +52,11 @@ record LinkDecisions(ClusterContext cluster, Link link) {
             Thread.currentThread().interrupt();
             throw new CancellationException();
         }
+    }
+
+    /// The link's mirrors whose topics exist.
+    List<Mirror> mirrors() {
+        return MirrorTransitions.liveMirrors(cluster.metadata().image(), link.name());
     }
 
     /// For a decision without a result.

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /// What the last attempt at each of a supervisor's jobs ran into. It is kept in the metadata, so that any node can
 /// report it. A text must not change while its cause stays the same, or every attempt would write to the log.
@@ -39,6 +40,13 @@ final class LinkProblems {
         if (problems.size() > MAX_PER_JOB)
             kept.add(Problem.ofLink("There are " + (problems.size() - MAX_PER_JOB) + " more problems of this kind."));
         byJob.put(job, kept);
+    }
+
+    void add(Job job, List<Problem> more) {
+        set(
+                job,
+                Stream.concat(byJob.getOrDefault(job, List.of()).stream(), more.stream())
+                        .toList());
     }
 
     void setTexts(Job job, List<String> problems) {

@@ -55,7 +55,10 @@ final class LinkSupervisor implements AutoCloseable {
         this.cluster = cluster;
         this.intervalMs = cluster.node().config().settings().number("chronik.link.sync.interval.ms");
         this.localGroups = new LocalGroups(cluster.client());
-        GroupOffsetSync groups = new GroupOffsetSync(localGroups);
+        GroupOffsetSync groups = new GroupOffsetSync(
+                localGroups,
+                progress,
+                TimeUnit.MINUTES.toMillis(cluster.node().config().settings().number("offsets.retention.minutes")));
         this.follower = new SourceFollower(progress, problems, groups);
         this.promotions = new PromotionCompleter(
                 progress, problems, groups, follower, new RecordCheck(cluster.client()), new GroupCheck(localGroups));

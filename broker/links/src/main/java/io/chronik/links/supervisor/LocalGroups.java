@@ -1,22 +1,32 @@
 package io.chronik.links.supervisor;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toMap;
+import static java.util.stream.Collectors.toSet;
+
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
-import io.chronik.links.supervisor.OffsetCopy.Usage;
+import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceGroups;
+import io.chronik.metadata.link.CopiedOffset.Key;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
 
@@ -42,26 +52,42 @@ final class LocalGroups implements AutoCloseable {
         return usage;
     }
 
-    Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets(Collection<String> groups) {
-        return AdminResults.await(admin().listConsumerGroupOffsets(SourceGroups.allPartitionsOf(groups))
-                .all());
+    Map<Key, OffsetAndMetadata> offsets(Collection<String> groups) {
+        if (groups.isEmpty()) return Map.of();
+        return SourceGroups.byKey(
+                AdminResults.await(admin().listConsumerGroupOffsets(SourceGroups.allPartitionsOf(groups))
+                        .all()));
     }
 
-    /// Returns when all commits have ended, even if one fails. The coordinator rejects the commit for a group that
-    /// has just got a member, which is no failure.
-    void commit(Map<String, Map<TopicPartition, OffsetAndMetadata>> offsets) {
-        Map<String, Future<Void>> commits = new HashMap<>();
-        offsets.forEach((group, ofGroup) -> commits.put(
-                group, admin().alterConsumerGroupOffsets(group, ofGroup).all()));
+    /// Returns when all changes have ended, even if one fails. The coordinator rejects those for a group that has just
+    /// got a member, which is no failure.
+    void apply(Map<Key, OffsetAndMetadata> commits, Set<Key> deletions) {
+        List<Future<Void>> changes = new ArrayList<>();
+        commits.entrySet().stream()
+                .collect(groupingBy(
+                        commit -> commit.getKey().group(),
+                        toMap(commit -> partitionOf(commit.getKey()), Map.Entry::getValue)))
+                .forEach((group, offsets) -> changes.add(
+                        admin().alterConsumerGroupOffsets(group, offsets).all()));
+        deletions.stream()
+                .collect(groupingBy(Key::group, mapping(LocalGroups::partitionOf, toSet())))
+                .forEach((group, partitions) -> changes.add(
+                        admin().deleteConsumerGroupOffsets(group, partitions).all()));
         Failure first = null;
-        for (Future<Void> commit : commits.values()) {
+        for (Future<Void> change : changes) {
             try {
-                AdminResults.await(commit);
+                AdminResults.await(change);
             } catch (Failure failure) {
-                if (first == null && !(failure.getCause() instanceof UnknownMemberIdException)) first = failure;
+                boolean hasMember = failure.getCause() instanceof UnknownMemberIdException
+                        || failure.getCause() instanceof GroupSubscribedToTopicException;
+                if (first == null && !hasMember) first = failure;
             }
         }
         if (first != null) throw first;
+    }
+
+    static TopicPartition partitionOf(Key key) {
+        return new TopicPartition(key.topic(), key.partition());
     }
 
     /// The properties change when the cluster begins to require TLS.

@@ -72,7 +72,7 @@ record PromotionCompleter(
         List<Problem> obstacles = compareRecords(source, decisions, mirrors);
         if (obstacles.isEmpty()) obstacles = obstacles(source, decisions, mirrors, settled);
         if (!obstacles.isEmpty()) return obstacles;
-        var ofGroups = groupCheck.compare(source, SourceFollower.ends(mirrors, settled));
+        var ofGroups = groupCheck.compare(source, MirroredRanges.of(decisions.link(), mirrors, settled));
         Rows probed = progress.probe(mirrors);
         obstacles = check(mirrors, mirror -> PromotionCheck.ofPartitions(probed.of(mirror)));
         if (obstacles.isEmpty())
@@ -131,12 +131,25 @@ record PromotionCompleter(
                 .anyMatch(row -> row.sourceEndOffset() != PartitionProgress.UNKNOWN);
         Map<Mirror, List<Cutover>> cutovers = new HashMap<>();
         for (Mirror mirror : mirrors) cutovers.put(mirror, cutovers(settled.of(mirror), probed.of(mirror)));
+        problems.clear(Job.PROMOTION);
         if (responds) readSourceOnce(source, decisions, cutovers, settled);
+        if (decisions.link().synced().contains(Link.Synced.GROUPS)) finishGroups(decisions, mirrors);
         complete(
                 decisions,
                 mirrors,
                 mirror -> cutovers.getOrDefault(mirror, List.of()),
                 mirror -> deletedKeys(decisions, mirror).stream().toList());
+    }
+
+    private void finishGroups(LinkDecisions decisions, List<Mirror> mirrors) {
+        try {
+            problems.add(Job.PROMOTION, groups.finishWithoutSource(decisions, mirrors));
+        } catch (Failure _) {
+            problems.add(
+                    Job.PROMOTION,
+                    List.of(Problem.ofLink("A group coordinator of this cluster did not respond, so check the groups'"
+                            + " offsets before you start them.")));
+        }
     }
 
     private List<Problem> obstacles(
@@ -151,12 +164,12 @@ record PromotionCompleter(
         if (!obstacles.isEmpty()) return obstacles;
         follower.followSettings(source, decisions, topics);
         if (!decisions.link().synced().contains(Link.Synced.GROUPS)) return List.of();
-        var ends = SourceFollower.ends(mirrors, settled);
-        Optional<String> group = groups.groupInTransaction(source, ends.keySet());
+        var partitions = GroupOffsetSync.partitionsOf(decisions, mirrors);
+        Optional<String> group = GroupCheck.groupInTransaction(source, partitions);
         if (group.isPresent())
             return List.of(Problem.ofLink("the group " + group.get() + " has offsets in an open transaction"));
-        problems.set(Job.GROUPS, groups.copy(source, decisions, ends));
-        problems.set(Job.PROMOTION, groups.activeAtSource(source, ends.keySet()));
+        problems.set(Job.GROUPS, groups.finish(source, decisions, mirrors));
+        problems.set(Job.PROMOTION, GroupCheck.activeAtSource(source, partitions));
         return List.of();
     }
 
@@ -177,7 +190,7 @@ record PromotionCompleter(
             cutovers.replaceAll((mirror, known) ->
                     SourceFollower.isSameTopic(mirror, topics) ? known : cutovers(settled.of(mirror), List.of()));
             if (decisions.link().synced().contains(Link.Synced.GROUPS))
-                problems.set(Job.GROUPS, groups.copy(source, decisions, SourceFollower.ends(same, settled)));
+                problems.set(Job.GROUPS, groups.follow(source, decisions, same));
             for (Mirror mirror : same) {
                 SourceTopic topic = Objects.requireNonNull(topics.get(mirror.topic()));
                 cutovers.computeIfPresent(mirror, (_, known) -> withMissingPartitions(known, source, topic));

@@ -2,8 +2,6 @@ package io.chronik.links.supervisor;
 
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.links.control.MirrorProgressReader;
-import io.chronik.links.progress.PartitionProgress;
-import io.chronik.links.supervisor.GroupOffsetSync.End;
 import io.chronik.links.supervisor.LinkProblems.Job;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
@@ -12,23 +10,19 @@ import io.chronik.links.survey.SourceSecurity;
 import io.chronik.links.survey.SourceTopics;
 import io.chronik.metadata.controller.links.AclSync;
 import io.chronik.metadata.controller.links.DueHeaderSync;
-import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.controller.links.QuotaSync;
 import io.chronik.metadata.controller.links.SourceTopic;
-import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.protocol.Failure;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.apache.kafka.common.TopicPartition;
 
 /// Makes this cluster follow one link's source in everything but records, one round at a time. The methods block.
 /// One thread uses it.
@@ -36,13 +30,13 @@ final class SourceFollower {
 
     private static final String UNKNOWN_DELAYS = "The delay settings are unknown, because the link's user lacks the"
             + " permission DescribeConfigs on the group. Retention may delete its delayed jobs after a promotion.";
-    private final MirrorProgressReader progress;
+    private final EmptyPartitions emptyPartitions;
     private final LinkProblems problems;
     private final GroupOffsetSync groups;
     private final TopicSync topicSync;
 
     SourceFollower(MirrorProgressReader progress, LinkProblems problems, GroupOffsetSync groups) {
-        this.progress = progress;
+        this.emptyPartitions = new EmptyPartitions(progress);
         this.problems = problems;
         this.groups = groups;
         this.topicSync = new TopicSync(problems);
@@ -53,7 +47,7 @@ final class SourceFollower {
     /// @throws SourceProblem if the source cannot be read, or is another cluster
     static Map<String, SourceTopic> readTopics(SourceConnection source, LinkDecisions decisions) {
         source.checkCluster(decisions.link().source().clusterId());
-        Set<String> mirrored = mirrors(decisions).stream().map(Mirror::topic).collect(Collectors.toSet());
+        Set<String> mirrored = decisions.mirrors().stream().map(Mirror::topic).collect(Collectors.toSet());
         return new SourceTopics(source)
                 .read(LinkSpecs.selection(decisions.link()).or(mirrored::contains));
     }
@@ -70,17 +64,19 @@ final class SourceFollower {
         } else {
             problems.clear(Job.TOPICS, Job.CONFIGS, Job.ACLS, Job.QUOTAS);
         }
-        List<Mirror> mirrors = mirrors(decisions).stream()
+        List<Mirror> mirrors = decisions.mirrors().stream()
                 .filter(mirror -> isSameTopic(mirror, topics))
                 .toList();
         List<Mirror> followed = mirrors.stream()
                 .filter(mirror -> mirror.state() instanceof MirrorState.Mirroring || !mirror.isReadOnly())
                 .toList();
-        sync(decisions, Link.Synced.GROUPS, Job.GROUPS, "Group offsets", () -> {
-            var rows =
-                    progress.read(followed.stream().filter(Mirror::isReadOnly).toList());
-            return groups.copy(source, decisions, ends(followed, rows));
-        });
+        if (isActive) emptyPartitions.note(decisions, mirrors);
+        sync(
+                decisions,
+                Link.Synced.GROUPS,
+                Job.GROUPS,
+                "Group offsets",
+                () -> groups.follow(source, decisions, followed));
         if (full && isActive) followSecurity(source, decisions);
         if (full) followDueHeaders(source, decisions);
         if (full)
@@ -96,7 +92,7 @@ final class SourceFollower {
 
     /// Notes on the mirrors where their jobs have due times, because a forced promotion cannot ask the source.
     private void followDueHeaders(SourceConnection source, LinkDecisions decisions) {
-        if (mirrors(decisions).stream().noneMatch(Mirror::isReadOnly)) return;
+        if (decisions.mirrors().stream().noneMatch(Mirror::isReadOnly)) return;
         try {
             SourceGroups.DueHeaders headers = new SourceGroups(source).dueHeaders();
             long nowMs = System.currentTimeMillis();
@@ -116,23 +112,6 @@ final class SourceFollower {
     static boolean isSameTopic(Mirror mirror, Map<String, SourceTopic> topics) {
         SourceTopic source = topics.get(mirror.topic());
         return source != null && source.hasId(mirror.sourceTopicId());
-    }
-
-    /// Leaves out the partitions whose end is unknown.
-    static Map<TopicPartition, End> ends(List<Mirror> mirrors, MirrorProgressReader.Rows rows) {
-        Map<TopicPartition, End> ends = new HashMap<>();
-        for (Mirror mirror : mirrors) {
-            List<Long> offsets = mirror.state() instanceof MirrorState.Promoted promoted
-                    ? promoted.partitions().stream().map(Cutover::endOffset).toList()
-                    : rows.of(mirror).stream()
-                            .map(PartitionProgress::mirroredEndOffset)
-                            .toList();
-            for (int i = 0; i < offsets.size(); i++) {
-                if (offsets.get(i) >= 0)
-                    ends.put(new TopicPartition(mirror.topic(), i), new End(offsets.get(i), !mirror.isReadOnly()));
-            }
-        }
-        return ends;
     }
 
     private void followSecurity(SourceConnection source, LinkDecisions decisions) {
@@ -176,10 +155,5 @@ final class SourceFollower {
 
     private static List<Problem> ofLink(List<String> texts) {
         return texts.stream().map(Problem::ofLink).toList();
-    }
-
-    private static List<Mirror> mirrors(LinkDecisions decisions) {
-        return MirrorTransitions.liveMirrors(
-                decisions.cluster().metadata().image(), decisions.link().name());
     }
 }

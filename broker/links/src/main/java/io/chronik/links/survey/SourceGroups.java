@@ -2,7 +2,9 @@ package io.chronik.links.survey;
 
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
+import io.chronik.links.offsets.SourceOffsets;
 import io.chronik.links.source.SourceFailure;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.share.DelaySettings;
 import java.util.Collection;
 import java.util.HashMap;
@@ -124,14 +126,27 @@ public record SourceGroups(SourceConnection source) {
     }
 
     /// Where the consumers of `groups` would go on in `partitions`. A group that the user may not describe is left out.
-    public Map<String, Map<TopicPartition, OffsetAndMetadata>> positions(
-            List<String> groups, Set<TopicPartition> partitions) {
+    public SourceOffsets positions(List<String> groups, Set<TopicPartition> partitions) {
         var offsets = offsets(groups, false);
         try {
-            return source.epochs().validated(offsets, partitions);
+            var placed = byKey(source.epochs().validated(offsets, partitions));
+            Set<CopiedOffset.Key> unplaced = new HashSet<>(byKey(offsets).keySet());
+            unplaced.removeAll(placed.keySet());
+            Set<String> topics = partitions.stream().map(TopicPartition::topic).collect(Collectors.toSet());
+            return new SourceOffsets(placed, unplaced, offsets.keySet(), topics);
         } catch (SourceFailure failure) {
             throw source.problem(failure);
         }
+    }
+
+    public static Map<CopiedOffset.Key, OffsetAndMetadata> byKey(
+            Map<String, Map<TopicPartition, OffsetAndMetadata>> byGroup) {
+        Map<CopiedOffset.Key, OffsetAndMetadata> byKey = new HashMap<>();
+        byGroup.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+            if (offset != null)
+                byKey.put(new CopiedOffset.Key(group, partition.topic(), partition.partition()), offset);
+        }));
+        return byKey;
     }
 
     public static Map<String, ListConsumerGroupOffsetsSpec> allPartitionsOf(Collection<String> groups) {

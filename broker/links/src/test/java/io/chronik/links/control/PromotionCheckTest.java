@@ -8,6 +8,7 @@ import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import java.util.List;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +59,7 @@ class PromotionCheckTest {
                 .hasValueSatisfying(text -> assertThat(text).contains("chronik link resume old"));
 
         for (State state : State.values()) {
-            var row = new PartitionProgress(ID, 0, 1, state, 10, 10, 10, 0, 0, 0, false, "");
+            var row = new PartitionProgress(ID, 0, 1, state, 10, 10, 10, 0, 0, 0, false, "", Optional.empty());
             assertThat(PromotionCheck.ofCopying(List.of(row)).isEmpty())
                     .as("%s", state)
                     .isEqualTo(state == State.MIRRORING);
@@ -71,6 +72,6 @@ class PromotionCheckTest {
 
     private static PartitionProgress row(long committed, long logEnd, long sourceEnd, int transactions) {
         return new PartitionProgress(
-                ID, 0, 1, State.STOPPED, committed, logEnd, sourceEnd, 0, 0, transactions, false, "");
+                ID, 0, 1, State.STOPPED, committed, logEnd, sourceEnd, 0, 0, transactions, false, "", Optional.empty());
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.log.producer.ActiveProducer;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.partitions.RemoteParts;
@@ -33,8 +34,7 @@ final class CutMarks {
         boolean isCopied = log.startOffset() == goal.startOffset()
                 && log.endOffset() == goal.endOffset()
                 && RemoteLogs.matches(log, view.log());
-        boolean isTransactional = view.log().producers().stream()
-                .anyMatch(producer -> producer.coordinatorEpoch() >= 0 || producer.transactionStart() >= 0);
+        boolean isTransactional = view.log().producers().stream().anyMatch(ActiveProducer::isTransactional);
         CutMark mark = new CutMark(
                 cutId,
                 id.topicId(),

@@ -8,4 +8,9 @@ public record ActiveProducer(
         int lastSequence,
         long lastTimestampMs,
         int coordinatorEpoch,
-        long transactionStart) {}
+        long transactionStart) {
+    /// Whether it has a marker or an open transaction in the log.
+    public boolean isTransactional() {
+        return coordinatorEpoch >= 0 || transactionStart >= 0;
+    }
+}

@@ -136,6 +136,7 @@ final class LinkFormat {
         out.string("topic", mirror.topic());
         out.string("link", mirror.link());
         out.uuid("sourceTopicId", mirror.sourceTopicId());
+        if (!mirror.emptyPartitions().isEmpty()) out.numbers("empty", List.copyOf(mirror.emptyPartitions()));
         out.string("state", mirror.state().getClass().getSimpleName());
         switch (mirror.state()) {
             case MirrorState.Mirroring _, MirrorState.Paused _ -> {}
@@ -169,7 +170,8 @@ final class LinkFormat {
                         in.has("differences") ? Optional.of(in.strings("differences")) : Optional.empty());
             default -> throw new MalformedCommand("unknown mirror state " + name);
         };
-        return new Mirror(in.uuid("topicId"), in.string("topic"), in.string("link"), in.uuid("sourceTopicId"), state);
+        return new Mirror(in.uuid("topicId"), in.string("topic"), in.string("link"), in.uuid("sourceTopicId"), state)
+                .withEmpty(in.has("empty") ? in.numbers("empty") : List.of());
     }
 
     private static void writeCutover(FieldWriter out, Cutover cutover) {

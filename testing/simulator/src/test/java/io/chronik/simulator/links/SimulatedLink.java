@@ -158,7 +158,8 @@ public final class SimulatedLink implements Activity {
                 0,
                 copied.openTransactions().size(),
                 false,
-                ""));
+                "",
+                Optional.empty()));
     }
 
     private void onCommitted(ClusterImage image) {

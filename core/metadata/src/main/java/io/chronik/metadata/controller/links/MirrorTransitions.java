@@ -37,6 +37,12 @@ public final class MirrorTransitions {
         return move(image, topicId, state -> state instanceof Mirroring, new Failed(cause));
     }
 
+    public static List<Command> noteEmpty(ClusterImage image, Uuid topicId, List<Integer> partitions) {
+        return image.links().readOnlyMirror(topicId).stream()
+                .<Command>map(mirror -> new LinkCommand.SetMirror(mirror.withEmpty(partitions)))
+                .toList();
+    }
+
     /// Makes a comparison with the source due at `endOffset`, unless one is due later.
     public static List<Command> noteGaps(ClusterImage image, Uuid topicId, int partition, long endOffset) {
         return image.links().readOnlyMirror(topicId).isPresent()

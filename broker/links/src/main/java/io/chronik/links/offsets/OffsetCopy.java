@@ -1,11 +1,11 @@
-package io.chronik.links.supervisor;
+package io.chronik.links.offsets;
 
 import io.chronik.metadata.link.CopiedOffset;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a group's offset for one partition is copied from the source. Pure.
-enum OffsetCopy {
+public enum OffsetCopy {
     COMMIT,
     /// Both sides agree, so the offset here may be replaced when the source's changes.
     IN_SYNC,
@@ -13,7 +13,7 @@ enum OffsetCopy {
     KEEP;
 
     /// How a group has been used in this cluster.
-    enum Usage {
+    public enum Usage {
         NEVER,
         /// It has had members, and has none now. It gets only offsets that it lacks, as it does after a fail-back.
         EARLIER,
@@ -21,7 +21,7 @@ enum OffsetCopy {
     }
 
     /// Whether a group goes on here where it stopped at the source, or has already done so.
-    static boolean continues(long target, @Nullable OffsetAndMetadata local, Usage usage) {
+    public static boolean continues(long target, @Nullable OffsetAndMetadata local, Usage usage) {
         if (local == null) return false;
         boolean hasConsumed = usage != Usage.NEVER || local.leaderEpoch().isPresent();
         return hasConsumed ? local.offset() >= target : local.offset() == target;
@@ -41,10 +41,20 @@ enum OffsetCopy {
         if (local == null) return isPromoted ? KEEP : COMMIT;
         // Consumers commit with a leader epoch, and a link never does.
         if (local.leaderEpoch().isPresent()) return KEEP;
-        boolean isUntouched = last != null && last.matches(local.offset(), usage == Usage.EARLIER);
+        boolean isUntouched = isCopy(local, last, usage);
         if (usage == Usage.EARLIER && !isUntouched) return KEEP;
         if (local.offset() == target) return IN_SYNC;
         if (last != null) return isUntouched ? COMMIT : KEEP;
-        return !isPromoted && target > local.offset() ? COMMIT : KEEP;
+        // It may be a copy that the link has forgotten. Keeping one that is ahead would skip records.
+        return isPromoted ? KEEP : COMMIT;
+    }
+
+    /// Whether the offset here is the one that the link has copied.
+    static boolean isCopy(@Nullable OffsetAndMetadata local, @Nullable CopiedOffset last, Usage usage) {
+        return local != null
+                && last != null
+                && usage != Usage.NOW
+                && local.leaderEpoch().isEmpty()
+                && last.matches(local.offset(), usage == Usage.EARLIER);
     }
 }

@@ -1,8 +1,8 @@
-package io.chronik.links.supervisor;
+package io.chronik.links.offsets;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.chronik.links.supervisor.OffsetCopy.Usage;
+import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.metadata.link.CopiedOffset;
 import java.util.Optional;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -21,7 +21,7 @@ class OffsetCopyTest {
             a newer commit here,                       6,      8,     5,      NEVER,   false,    KEEP
             a reset here,                              9,      1,     5,      NEVER,   false,    KEEP
             forwards without a record,                 9,      5,      ,      NEVER,   false,    COMMIT
-            never backwards without a record,          2,      5,      ,      NEVER,   false,    KEEP
+            backwards without a record,                2,      5,      ,      NEVER,   false,    COMMIT
             agreement is noticed without a record,     5,      5,      ,      NEVER,   false,    IN_SYNC
             a consumer drains the source late,         9,      5,     5,      NEVER,   true,     COMMIT
             a group was deleted after the promotion,   9,       ,     5,      NEVER,   true,     KEEP

@@ -1,0 +1,27 @@
+package io.chronik.links.offsets;
+
+/// What a partition here has of its source's records. End offsets are exclusive.
+///
+/// @param startOffset -1 if it is unknown
+/// @param stableOffset the last stable offset, or -1 if it is unknown
+/// @param endOffset -1 if it is unknown
+public record MirroredRange(Kind kind, long startOffset, long stableOffset, long endOffset) {
+    public enum Kind {
+        /// Groups wait for it: it is being copied, or it has transactions.
+        AWAITED,
+        /// It has no transactions, and is paused or has failed.
+        STOPPED,
+        PROMOTED,
+        /// Promoted with whatever it had, so the source's groups may have written records that it will never get.
+        FORCED
+    }
+
+    public boolean isPromoted() {
+        return kind == Kind.PROMOTED || kind == Kind.FORCED;
+    }
+
+    /// Whether groups need not wait for the source's records below `offset`.
+    boolean covers(long offset) {
+        return kind != Kind.AWAITED || offset == 0 || stableOffset >= offset;
+    }
+}

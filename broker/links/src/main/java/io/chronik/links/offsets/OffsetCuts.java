@@ -1,0 +1,98 @@
+package io.chronik.links.offsets;
+
+import io.chronik.metadata.link.CopiedOffset.Key;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
+
+/// Holds the source's group offsets back until the mirrors have all that the groups had written by then.
+///
+/// A *cut* is the offsets at one time, and the source's high watermarks from just afterwards. It is *reached* when the
+/// mirrors' last stable offsets are there, so that they also have the markers of those records. The source does not
+/// say which group writes where, so each waits for all. One thread uses it; times are monotonic.
+public final class OffsetCuts {
+    /// Dropping a cut only makes the offsets advance in larger steps.
+    private static final int MAX_PENDING = 8;
+    /// The link creates a missing partition within a round, unless it reports why it cannot.
+    private static final long CREATION_MS = 10_000;
+
+    /// A cut cannot be reached if the source has since lost records, or created a topic again.
+    private static final long REPEAT_MS = 10_000;
+
+    private record Cut(long timeMs, Map<Key, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {}
+
+    /// Oldest first.
+    private final List<Cut> pending = new ArrayList<>();
+
+    private Map<Key, OffsetAndMetadata> reached = new HashMap<>();
+
+    /// A reset or a deletion skips nothing, so it applies to all cuts at once. Returns whether another cut is needed.
+    public boolean onOffsets(SourceOffsets source, long nowMs) {
+        rewind(reached, source);
+        pending.forEach(cut -> rewind(cut.offsets, source));
+        if (!pending.isEmpty() && nowMs - pending.getLast().timeMs >= REPEAT_MS) return true;
+        Map<Key, OffsetAndMetadata> newest = pending.isEmpty() ? reached : pending.getLast().offsets;
+        return !newest.entrySet().containsAll(source.offsets().entrySet());
+    }
+
+    private static void rewind(Map<Key, OffsetAndMetadata> offsets, SourceOffsets source) {
+        offsets.keySet().removeIf(source::lacks);
+        offsets.replaceAll((key, earlier) -> {
+            OffsetAndMetadata now = source.offsets().getOrDefault(key, earlier);
+            return now.offset() < earlier.offset() ? now : earlier;
+        });
+    }
+
+    /// @param ends of all partitions that the link selects, read after `source`
+    public void add(SourceOffsets source, Map<TopicPartition, Long> ends, long nowMs) {
+        if (pending.size() == MAX_PENDING) pending.remove(leastNeeded());
+        pending.add(new Cut(nowMs, new HashMap<>(source.offsets()), ends));
+    }
+
+    /// The one whose neighbours are closest in time. Never the oldest, which a slow link reaches first.
+    private int leastNeeded() {
+        int least = 1;
+        for (int i = 2; i < pending.size() - 1; i++) if (gapAround(i) < gapAround(least)) least = i;
+        return least;
+    }
+
+    private long gapAround(int index) {
+        return pending.get(index + 1).timeMs - pending.get(index - 1).timeMs;
+    }
+
+    /// The offsets of the newest cut that the mirrors have reached.
+    public Map<Key, OffsetAndMetadata> advance(Map<TopicPartition, MirroredRange> mirrors, long nowMs) {
+        for (int i = pending.size() - 1; i >= 0; i--) {
+            if (!awaitedBy(pending.get(i), mirrors, nowMs).isEmpty()) continue;
+            reached = pending.get(i).offsets;
+            pending.subList(0, i + 1).clear();
+            break;
+        }
+        return reached;
+    }
+
+    /// How long the oldest cut has been waiting, or 0.
+    public long waitedMs(long nowMs) {
+        return pending.isEmpty() ? 0 : nowMs - pending.getFirst().timeMs;
+    }
+
+    /// The topics that it is waiting for.
+    public SortedSet<String> awaited(Map<TopicPartition, MirroredRange> mirrors, long nowMs) {
+        return pending.isEmpty() ? new TreeSet<>() : awaitedBy(pending.getFirst(), mirrors, nowMs);
+    }
+
+    private static SortedSet<String> awaitedBy(Cut cut, Map<TopicPartition, MirroredRange> mirrors, long nowMs) {
+        SortedSet<String> topics = new TreeSet<>();
+        cut.ends.forEach((partition, end) -> {
+            MirroredRange mirror = mirrors.get(partition);
+            boolean waits = mirror == null ? end > 0 && nowMs - cut.timeMs < CREATION_MS : !mirror.covers(end);
+            if (waits) topics.add(partition.topic());
+        });
+        return topics;
+    }
+}
