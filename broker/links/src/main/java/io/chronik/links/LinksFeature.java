@@ -14,6 +14,8 @@ import io.chronik.links.secret.LinkCredentials;
 import io.chronik.links.secret.OperatorKey;
 import io.chronik.links.service.LeaderBarrier;
 import io.chronik.links.service.NodeLinks;
+import io.chronik.links.survey.AccessService;
+import io.chronik.links.survey.StateComparison;
 import io.chronik.links.verify.SourceReadService;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.server.extension.ControllerDecision;
@@ -57,7 +59,12 @@ public final class LinksFeature implements Feature {
         Lazy<NodeLinks> lazy = cluster.node().lifecycle().onStop(new Lazy<>(() -> new NodeLinks(cluster)));
         links = lazy;
         Extensions.serve(cluster, Tags.LINKS, () -> lazy.get().service());
-        Extensions.serve(cluster, Tags.LINK_SOURCE_READ, () -> new SourceReadService(cluster));
+        Extensions.serve(cluster, Tags.LINK_ACCESS, () -> new AccessService(cluster));
+        Extensions.serve(
+                cluster,
+                Tags.LINK_SOURCE_READ,
+                () -> new SourceReadService(
+                        cluster, link -> StateComparison.of(cluster, link, StateComparison.THOROUGH_MS)));
         Extensions.servePeers(
                 cluster.apis(), Tags.PEER_LINK_KEY, request -> new LinkCredentials(cluster).handle(request));
         ControllerDecision.serve(cluster, Tags.DECIDE_LINK, () -> LinkChanges.DECISION);

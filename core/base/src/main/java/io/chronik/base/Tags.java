@@ -32,6 +32,7 @@ public final class Tags {
     public static final int DISK_STATUS = 30_310;
     public static final int COSTS = 30_314;
     public static final int LOSSES = 30_330;
+    public static final int LINK_ACCESS = 30_340;
 
     // Requests between nodes, in DescribeCluster on the internal listener.
     public static final int PEER_REGISTRY = 30_042;

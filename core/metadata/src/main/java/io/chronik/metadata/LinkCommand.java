@@ -1,9 +1,13 @@
 package io.chronik.metadata;
 
+import io.chronik.base.Cap;
+import io.chronik.metadata.link.AccessEntry;
+import io.chronik.metadata.link.AccessOrigin;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.SharedAccess;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -73,6 +77,30 @@ public sealed interface LinkCommand extends Command {
     /// A mirror partition copies gaps below `endOffset`, which may have held tombstones, and must then be compared with
     /// its source. 0 means that no comparison is due.
     record SetMirrorGaps(Uuid topicId, int partition, long endOffset) implements LinkCommand {}
+
+    /// Changes entries of the [SharedAccess] with the cluster `clusterId`.
+    record TrackAccess(String clusterId, AccessOrigin origin, List<AccessEntry> entries) implements LinkCommand {
+        private static final Cap MAX_ENTRIES = Cap.of("metadata.access-per-command", 1_000, 1);
+
+        public TrackAccess {
+            entries = List.copyOf(entries);
+        }
+
+        /// The commands for all of `entries`, in an order that depends only on their content.
+        public static List<Command> of(String clusterId, Map<AccessEntry, AccessOrigin> entries) {
+            Map<AccessOrigin, List<AccessEntry>> byOrigin =
+                    new TreeMap<>(Comparator.comparing(AccessOrigin::kind).thenComparing(AccessOrigin::clusterId));
+            entries.forEach((entry, origin) ->
+                    byOrigin.computeIfAbsent(origin, _ -> new ArrayList<>()).add(entry));
+            List<Command> commands = new ArrayList<>();
+            byOrigin.forEach((origin, all) -> MAX_ENTRIES
+                    .split(all.stream().sorted().toList())
+                    .forEach(part -> commands.add(new TrackAccess(clusterId, origin, part))));
+            return commands;
+        }
+    }
+
+    record SetAccessTerm(String clusterId, SharedAccess.Term term) implements LinkCommand {}
 
     /// Records all quota values that a link has set for `entity`.
     record TrackLinkQuotas(String link, ClientQuotaEntity entity, SortedMap<String, Double> values)

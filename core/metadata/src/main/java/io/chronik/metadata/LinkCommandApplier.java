@@ -25,6 +25,9 @@ final class LinkCommandApplier {
                 sync(image, remove.link(), sync -> sync.withAcls(sync.acls().minusAll(remove.acls())));
             case LinkCommand.TrackLinkOffsets set ->
                 sync(image, set.link(), sync -> sync.withOffsets(set.group(), set.topic(), set.offsets()));
+            case LinkCommand.TrackAccess set ->
+                image.withAccess(set.clusterId(), shared -> shared.with(set.entries(), set.origin()));
+            case LinkCommand.SetAccessTerm set -> image.withAccess(set.clusterId(), shared -> shared.with(set.term()));
             case LinkCommand.TrackLinkQuotas set ->
                 sync(image, set.link(), sync -> sync.withQuotas(set.entity(), set.values()));
         };

@@ -18,6 +18,10 @@ final class LinkSnapshot {
                         .forEach((partition, end) ->
                                 out.accept(new LinkCommand.SetMirrorGaps(topicId, partition, end))));
         new TreeMap<>(image.syncs()).forEach((link, sync) -> write(link, sync, out));
+        new TreeMap<>(image.access()).forEach((clusterId, shared) -> {
+            out.accept(new LinkCommand.SetAccessTerm(clusterId, shared.term()));
+            LinkCommand.TrackAccess.of(clusterId, shared.entries()).forEach(out);
+        });
     }
 
     private static void write(String link, LinkSync sync, Consumer<Command> out) {

@@ -94,6 +94,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short UNKNOWN_GROUPS = WHOLE_COPIES;
     public static final short SUBJECT_BASES = WHOLE_COPIES;
     public static final short EMPTY_MIRRORS = WHOLE_COPIES;
+    public static final short SHARED_ACCESS = WHOLE_COPIES;
 
     public static final MetadataVersions OF_THIS_RELEASE =
             new MetadataVersions(new Supported(FIRST, WHOLE_COPIES), MetadataVersions::requiredBy);
@@ -135,6 +136,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     SecurityCommand.RemoveToken _,
                     SecurityCommand.SetQuotas _ -> SECURITY;
             case LinkCommand.SetMirrorGaps _ -> MIRROR_GAPS;
+            case LinkCommand.TrackAccess _, LinkCommand.SetAccessTerm _ -> SHARED_ACCESS;
             case LinkCommand.TrackLinkOffsets _ -> LINK_OFFSETS;
             case LinkCommand.SetMirror set when !set.mirror().emptyPartitions().isEmpty() -> EMPTY_MIRRORS;
             case LinkCommand.SetMirror set -> set.mirror().state().hasComparison() ? MIRROR_COMPARISON : LINKS;
@@ -220,7 +222,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     case LONG_ABSENCES ->
                         "data directories that return, certificates that nodes renew, new Iceberg formats, user groups"
                                 + " and logins";
-                    case WHOLE_COPIES -> "a new format of producer snapshots, and the record of lost history";
+                    case WHOLE_COPIES ->
+                        "a new format of producer snapshots, the record of lost history, and links that copy user groups and revocations";
                     default -> null;
                 });
     }

@@ -1,5 +1,7 @@
 package io.chronik.metadata;
 
+import io.chronik.metadata.link.AccessEntry;
+import io.chronik.metadata.link.AccessOrigin;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
@@ -7,6 +9,7 @@ import io.chronik.metadata.link.LinkSource;
 import io.chronik.metadata.link.LinkSync;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.metadata.link.SharedAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +53,17 @@ public final class SampleLinks {
                 new LinkCommand.SetLinkProblems("old", List.of(new LinkSync.Problem("audit", "It exists here."))),
                 new LinkCommand.TrackLinkAcls("old", List.of(readerAcl("alice"), readerAcl("bob"))),
                 new LinkCommand.UntrackLinkAcls("old", List.of(readerAcl("bob"))),
+                new LinkCommand.TrackAccess(
+                        "source-cluster",
+                        AccessOrigin.copiedFrom("first-cluster"),
+                        List.of(
+                                new AccessEntry.Acl(readerAcl("carol")),
+                                new AccessEntry.Member("temps", "eve"),
+                                new AccessEntry.Block("mallory"),
+                                new AccessEntry.Quota(
+                                        new ClientQuotaEntity(Map.of("user", "bob")), "producer_byte_rate", 2048))),
+                new LinkCommand.SetAccessTerm(
+                        "source-cluster", new SharedAccess.Term(new Uuid(7, 7), true, new Uuid(9, 9))),
                 new LinkCommand.TrackLinkQuotas(
                         "old",
                         new ClientQuotaEntity(Map.of("user", "alice")),

@@ -2,6 +2,7 @@ package io.chronik.cli.link;
 
 import io.chronik.admin.link.LinkClient;
 import io.chronik.admin.link.LinkStatus;
+import io.chronik.admin.link.StateDifference;
 import io.chronik.admin.link.TopicPatterns;
 import io.chronik.admin.link.verify.ClusterReader;
 import io.chronik.admin.link.verify.DirectReader;
@@ -19,10 +20,12 @@ import io.chronik.protocol.NodeClient;
 import io.chronik.protocol.extension.ExtensionClient;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.InvalidRequestException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -33,8 +36,9 @@ import picocli.CommandLine.Parameters;
         name = "verify",
         description = {
             "Compare the mirrors with their source.",
-            "Compares offsets, each record's key, value, headers and timestamp, which records are aborted, settings and"
-                    + " group offsets. It reads all records on both sides, the source through a node and without the"
+            "Compares offsets, each record's key, value, headers and timestamp, which records are aborted, settings, group"
+                    + " offsets, ACLs and quotas, and names the users, schemas and other state that a link does not"
+                    + " copy. It reads all records on both sides, the source through a node and without the"
                     + " link's throttle. The exit code is 1 if there is a difference that lag, retention and"
                     + " compaction do not explain."
         },
@@ -67,7 +71,14 @@ final class LinkVerify extends LinkClientCommand {
         output.show(result, out -> print(result, out));
         if (result.ok()) return 0;
         output.warn("link " + name + " differs from its source, first in "
-                + result.differences().getFirst().text());
+                + result.differences().stream()
+                        .map(Verification.Difference::text)
+                        .findFirst()
+                        .orElseGet(() -> "its "
+                                + StateDifference.lacking(result.state().stream()
+                                                .filter(each -> each.level() == StateDifference.Level.DIFFERS)
+                                                .toList())
+                                        .getFirst()));
         return 1;
     }
 
@@ -80,7 +91,20 @@ final class LinkVerify extends LinkClientCommand {
             ClusterReader source = new RelayedReader(name, read -> relay.send(SourceRead.extension(), read));
             long startNs = System.nanoTime();
             return new LinkVerifier(source, mirror, LinkVerify::isCopied, () -> awaitSync(startNs))
-                    .verify(status, selected::selects);
+                    .verify(status, selected::selects, () -> compareState(relay));
+        }
+    }
+
+    private List<StateDifference> compareState(ExtensionClient relay) {
+        try {
+            return ((SourceRead.StateResult) relay.send(SourceRead.extension(), new SourceRead.CompareState(name)))
+                    .differences();
+        } catch (Failure e) {
+            if (!(e.getCause() instanceof InvalidRequestException)) throw e;
+            return List.of(new StateDifference(
+                    StateDifference.Level.MISSING,
+                    "ACLs, users and schemas",
+                    "Not compared: the node runs an earlier release."));
         }
     }
 
@@ -113,14 +137,18 @@ final class LinkVerify extends LinkClientCommand {
         out.println();
         printTolerated(result, out);
         result.notes().forEach(note -> LinkText.line(out, note));
+        result.state().forEach(difference -> LinkText.line(out, difference.describe()));
         result.differences().stream()
                 .limit(MAX_PRINTED_DIFFERENCES)
                 .forEach(difference -> LinkText.line(out, "Difference in " + difference.text()));
         int more = result.differences().size() - MAX_PRINTED_DIFFERENCES;
         if (more > 0) out.println("... and " + more + " more; -o json lists them all.");
-        if (result.ok())
-            out.println("No differences in " + LinkText.count(result.topics().size(), "topic") + " and "
-                    + LinkText.count(result.groups(), "group") + ".");
+        if (!result.ok()) return;
+        String compared =
+                LinkText.count(result.topics().size(), "topic") + " and " + LinkText.count(result.groups(), "group");
+        List<String> lacking = StateDifference.lacking(result.state());
+        out.println("No differences in " + compared + "."
+                + (lacking.isEmpty() ? "" : " Before a promotion, see above for: " + String.join(", ", lacking) + "."));
     }
 
     private static void printTolerated(Verification result, PrintWriter out) {

@@ -1,6 +1,7 @@
 package io.chronik.cli.link;
 
 import io.chronik.admin.link.Promotion;
+import io.chronik.admin.link.StateDifference;
 import io.chronik.commands.output.Table;
 import java.io.PrintWriter;
 import java.util.ArrayList;
@@ -13,18 +14,28 @@ final class PromotionText {
 
     static void print(Promotion promotion, PrintWriter out) {
         Table table = new Table("TOPIC", "STATUS", "DETAILS");
+        boolean isAllHere = promotion
+                .state()
+                .map(StateDifference::lacking)
+                .filter(List::isEmpty)
+                .isPresent();
+        String whole = isAllHere ? "nothing was lost" : "has all records and group offsets";
         for (Promotion.Topic topic : promotion.promoted())
-            table.row(topic.topic(), "promoted", losses(topic).orElse("nothing was lost"));
+            table.row(topic.topic(), "promoted", losses(topic).orElse(whole));
         promotion.notPromoted().forEach(topic -> table.row(topic.topic(), "not promoted", topic.cause()));
         table.print(out);
-        if (promotion.promoted().stream()
+        if (!promotion.promoted().stream()
                 .flatMap(topic -> topic.partitions().stream())
-                .allMatch(PromotionText::isWhole)) return;
-        out.println();
-        lossesByPartition(promotion).print(out);
+                .allMatch(PromotionText::isWhole)) {
+            out.println();
+            lossesByPartition(promotion).print(out);
+        }
+        List<StateDifference> state = promotion.state().orElse(List.of());
+        if (!state.isEmpty()) out.println();
+        state.forEach(difference -> LinkText.line(out, difference.describe()));
     }
 
-    /// Empty only if it is certain that nothing was lost.
+    /// Empty only if it is certain that no record or group offset was lost.
     static Optional<String> losses(Promotion.Topic topic) {
         long lost = 0;
         long aborted = 0;

@@ -1,5 +1,6 @@
 package io.chronik.cli.link;
 
+import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.SecuredNode;
@@ -9,6 +10,7 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -19,19 +21,45 @@ class LinkedAccessTest {
     private final int httpPort = TestPorts.reserve();
 
     @Test
-    void aLinkSaysWhichDeniesLoseTheirMembersAndTakesTheEditsOfItsRead(@TempDir Path directory) throws Exception {
+    void aLinkCopiesTheMembersOfADeniedGroupAndTakesTheEditsOfItsRead(@TempDir Path directory) throws Exception {
         try (var source = new SecuredNode(directory.resolve("source"));
                 var node = new SecuredNode(directory.resolve("node"), "chronik.http.listener=127.0.0.1:" + httpPort)) {
+            source.run("acl add * read topic:pay").ok();
             source.run("acl add --deny Group:temps read topic:pay").ok();
+            source.run("security group add temps eve").ok();
             node.addUser("ann");
             node.run("acl add ann all cluster topic:* group:*").ok();
-            assertThat(node.run("link create old --topics a,b --source", source.cluster.address(1))
-                            .ok())
-                    .contains("Group:temps", "members of a group are not copied");
+
+            node.run("link create old --topics a,b --source", source.cluster.address(1))
+                    .ok();
+            eventually(() -> node.run("security can bob read topic:pay").ok());
+            assertThat(node.run("security can eve read topic:pay").failed()).contains("Group:temps");
 
             send("PATCH", send("GET", "").replace("\"acls\",", "").replace("\"b\"", "\"c\""));
 
             assertThat(send("GET", "")).contains("[\"a\",\"c\"]", "\"groups\"").doesNotContain("\"acls\"");
+        }
+    }
+
+    @Test
+    void verifyAndPromoteNameWhatALinkDoesNotCopy(@TempDir Path directory) throws IOException {
+        try (var source = new SecuredNode(directory.resolve("source"));
+                var node = new SecuredNode(directory.resolve("node"))) {
+            // Given
+            source.run("topic create pay").ok();
+            source.addUser("ann");
+            source.run("schema register pay-value", Files.writeString(directory.resolve("a.avsc"), "\"string\""))
+                    .ok();
+            source.run("acl add --deny * write topic:pay").ok();
+            node.run("link create old --source", source.cluster.address(1)).ok();
+
+            // When, then
+            assertThat(node.run("link verify old").ok()).contains("user set for ann", "pay-value");
+            assertThat(node.run("link promote old --wait 1m").ok())
+                    .contains("has all records and group offsets", "user set for ann", "pay-value")
+                    .doesNotContain("nothing was lost");
+            node.addUser("ann");
+            assertThat(node.run("link verify old").ok()).doesNotContain("user set");
         }
     }
 

@@ -8,7 +8,7 @@ import { tags, useState, view } from "../view.js";
 
 const { button } = tags;
 
-export function Losses({ partitions, identical, differences = [] }) {
+export function Losses({ partitions, identical, differences = [] }, isAllHere = false) {
   const sum = (of) => partitions.reduce((total, each) => total + (of(each) ?? 0), 0);
   const lost = sum((each) => each.lostRecords ?? each.lastKnownLag);
   const aborted = sum((each) => each.abortedTransactions);
@@ -20,20 +20,25 @@ export function Losses({ partitions, identical, differences = [] }) {
     ...differences.map((text) => oneLine(text)),
   ].filter(Boolean);
   if (losses.length === 0 && !identical) return "the end offsets are equal; compare the rest with chronik link verify";
-  return losses.length > 0 ? Toned("warn", losses.join("; ")) : "nothing was lost";
+  if (losses.length > 0) return Toned("warn", losses.join("; "));
+  return isAllHere ? "nothing was lost" : "has all records and group offsets";
 }
 
-const Outcome = ({ promoted, notPromoted, warnings }) => [
+const isNote = ({ level }) => level.toUpperCase() === "NOTE";
+const Warning = (text) => Notice("warn", text);
+
+const Outcome = ({ promoted, notPromoted, warnings, state }) => [
   notPromoted.length > 0
     ? Notice("bad", `${some(notPromoted.length, "topic")} cannot be promoted yet.`)
     : Notice("good", `Promoted ${some(promoted.length, "topic")}. Producers can now use this cluster.`),
   warnings.map((warning) => Notice("warn", oneLine(warning))),
+  state?.map(({ level, kind, text }) => (isNote({ level }) ? Soft : Warning)(oneLine(`${kind}: ${text}`))),
   Table(
     "Outcome",
     [...notPromoted, ...promoted],
     [
       ["Topic", ({ topic }) => topic, "wrap"],
-      ["Outcome", (each) => each.cause ?? Losses(each), "wrap"],
+      ["Outcome", (each) => each.cause ?? Losses(each, state?.every(isNote)), "wrap"],
     ],
   ),
 ];

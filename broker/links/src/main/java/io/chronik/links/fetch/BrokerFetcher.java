@@ -124,7 +124,7 @@ final class BrokerFetcher {
 
     private void onResponse(List<Requested> requested, long sentMs, SourceResponse response) {
         switch (response) {
-            case SourceResponse.Failed(String cause) -> {
+            case SourceResponse.Failed(String cause, boolean _) -> {
                 session.handleError(new IllegalStateException(cause));
                 retryAll(requested, cause);
             }

@@ -88,7 +88,7 @@ final class OffsetLookups {
 
     private static void onResponse(List<Lookup> sent, long sentMs, SourceResponse response) {
         switch (response) {
-            case SourceResponse.Failed(String cause) ->
+            case SourceResponse.Failed(String cause, boolean _) ->
                 sent.forEach(lookup -> lookup.done().accept(new Result(-1, sentMs, cause)));
             case SourceResponse.Received(var body, short _, Runnable release) -> {
                 release.run();

@@ -74,7 +74,7 @@ final class SourceLeaders {
 
     private void onResponse(HostPort broker, List<String> topics, SourceResponse response) {
         switch (response) {
-            case SourceResponse.Failed(String cause) -> {
+            case SourceResponse.Failed(String cause, boolean _) -> {
                 tryAnother(broker);
                 listener.onUnreachable(cause);
             }

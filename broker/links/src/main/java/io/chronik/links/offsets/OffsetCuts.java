@@ -1,6 +1,6 @@
 package io.chronik.links.offsets;
 
-import io.chronik.metadata.link.CopiedOffset.Key;
+import io.chronik.metadata.link.CopiedOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -24,23 +24,23 @@ public final class OffsetCuts {
     /// A cut cannot be reached if the source has since lost records, or created a topic again.
     private static final long REPEAT_MS = 10_000;
 
-    private record Cut(long timeMs, Map<Key, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {}
+    private record Cut(long timeMs, Map<CopiedOffset.Key, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {}
 
     /// Oldest first.
     private final List<Cut> pending = new ArrayList<>();
 
-    private Map<Key, OffsetAndMetadata> reached = new HashMap<>();
+    private Map<CopiedOffset.Key, OffsetAndMetadata> reached = new HashMap<>();
 
     /// A reset or a deletion skips nothing, so it applies to all cuts at once. Returns whether another cut is needed.
     public boolean onOffsets(SourceOffsets source, long nowMs) {
         rewind(reached, source);
         pending.forEach(cut -> rewind(cut.offsets, source));
         if (!pending.isEmpty() && nowMs - pending.getLast().timeMs >= REPEAT_MS) return true;
-        Map<Key, OffsetAndMetadata> newest = pending.isEmpty() ? reached : pending.getLast().offsets;
+        Map<CopiedOffset.Key, OffsetAndMetadata> newest = pending.isEmpty() ? reached : pending.getLast().offsets;
         return !newest.entrySet().containsAll(source.offsets().entrySet());
     }
 
-    private static void rewind(Map<Key, OffsetAndMetadata> offsets, SourceOffsets source) {
+    private static void rewind(Map<CopiedOffset.Key, OffsetAndMetadata> offsets, SourceOffsets source) {
         offsets.keySet().removeIf(source::lacks);
         offsets.replaceAll((key, earlier) -> {
             OffsetAndMetadata now = source.offsets().getOrDefault(key, earlier);
@@ -66,7 +66,7 @@ public final class OffsetCuts {
     }
 
     /// The offsets of the newest cut that the mirrors have reached.
-    public Map<Key, OffsetAndMetadata> advance(Map<TopicPartition, MirroredRange> mirrors, long nowMs) {
+    public Map<CopiedOffset.Key, OffsetAndMetadata> advance(Map<TopicPartition, MirroredRange> mirrors, long nowMs) {
         for (int i = pending.size() - 1; i >= 0; i--) {
             if (!awaitedBy(pending.get(i), mirrors, nowMs).isEmpty()) continue;
             reached = pending.get(i).offsets;

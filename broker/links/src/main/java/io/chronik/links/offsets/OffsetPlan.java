@@ -2,7 +2,6 @@ package io.chronik.links.offsets;
 
 import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.metadata.link.CopiedOffset;
-import io.chronik.metadata.link.CopiedOffset.Key;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -21,11 +20,11 @@ public final class OffsetPlan {
     /// @param copied what the link remembers having copied
     public record Situation(
             SourceOffsets source,
-            Map<Key, OffsetAndMetadata> reached,
+            Map<CopiedOffset.Key, OffsetAndMetadata> reached,
             Map<TopicPartition, MirroredRange> mirrors,
-            Map<Key, OffsetAndMetadata> local,
+            Map<CopiedOffset.Key, OffsetAndMetadata> local,
             Map<String, Usage> usage,
-            Map<Key, CopiedOffset> copied,
+            Map<CopiedOffset.Key, CopiedOffset> copied,
             Set<Extra> extras) {}
 
     public enum Extra {
@@ -35,9 +34,9 @@ public final class OffsetPlan {
         START_HELD_GROUPS
     }
 
-    public final Map<Key, OffsetAndMetadata> commits = new HashMap<>();
-    public final Set<Key> deletions = new HashSet<>();
-    public final Map<Key, CopiedOffset> copied;
+    public final Map<CopiedOffset.Key, OffsetAndMetadata> commits = new HashMap<>();
+    public final Set<CopiedOffset.Key> deletions = new HashSet<>();
+    public final Map<CopiedOffset.Key, CopiedOffset> copied;
     /// The groups that keep an offset of their own below the source's.
     public final SortedSet<String> behind = new TreeSet<>();
 
@@ -46,15 +45,15 @@ public final class OffsetPlan {
     public OffsetPlan(Situation now) {
         this.now = now;
         this.copied = new HashMap<>(now.copied);
-        Set<Key> keys = new HashSet<>(now.source.offsets().keySet());
+        Set<CopiedOffset.Key> keys = new HashSet<>(now.source.offsets().keySet());
         keys.addAll(now.copied.keySet());
-        for (Key key : keys) {
+        for (CopiedOffset.Key key : keys) {
             MirroredRange mirror = now.mirrors.get(new TopicPartition(key.topic(), key.partition()));
             if (mirror != null && mirror.endOffset() >= 0) plan(key, mirror);
         }
     }
 
-    private void plan(Key key, MirroredRange mirror) {
+    private void plan(CopiedOffset.Key key, MirroredRange mirror) {
         Usage usage = now.usage.getOrDefault(key.group(), Usage.NEVER);
         OffsetAndMetadata here = now.local.get(key);
         OffsetAndMetadata there = now.source.offsets().get(key);
@@ -77,7 +76,7 @@ public final class OffsetPlan {
 
     /// The highest offset up to `there` that skips nothing.
     private @Nullable OffsetAndMetadata target(
-            Key key, OffsetAndMetadata there, @Nullable OffsetAndMetadata here, MirroredRange mirror) {
+            CopiedOffset.Key key, OffsetAndMetadata there, @Nullable OffsetAndMetadata here, MirroredRange mirror) {
         OffsetAndMetadata safe = mirror.kind() == MirroredRange.Kind.FORCED ? null : now.reached.get(key);
         if (safe == null && now.extras.contains(Extra.START_HELD_GROUPS) && mirror.startOffset() >= 0)
             safe = new OffsetAndMetadata(mirror.startOffset());
@@ -85,7 +84,7 @@ public final class OffsetPlan {
         return safe != null && safe.offset() >= there.offset() ? there : safe;
     }
 
-    private void set(Key key, OffsetAndMetadata target, @Nullable OffsetAndMetadata here, Usage usage) {
+    private void set(CopiedOffset.Key key, OffsetAndMetadata target, @Nullable OffsetAndMetadata here, Usage usage) {
         long previous = (here == null ? target : here).offset();
         copied.put(key, new CopiedOffset(target.offset(), previous, usage == Usage.EARLIER));
         if (!target.equals(here) || now.extras.contains(Extra.RENEW)) commits.put(key, target);

@@ -1,6 +1,6 @@
 package io.chronik.links.offsets;
 
-import io.chronik.metadata.link.CopiedOffset.Key;
+import io.chronik.metadata.link.CopiedOffset;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -12,18 +12,21 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 /// @param groups those that the source has described, even if it does not have them
 /// @param topics those that were asked for
 public record SourceOffsets(
-        Map<Key, OffsetAndMetadata> offsets, Set<Key> unplaced, Set<String> groups, Set<String> topics) {
+        Map<CopiedOffset.Key, OffsetAndMetadata> offsets,
+        Set<CopiedOffset.Key> unplaced,
+        Set<String> groups,
+        Set<String> topics) {
     public static final SourceOffsets UNKNOWN = new SourceOffsets(Map.of(), Set.of(), Set.of(), Set.of());
 
     /// Knows nothing about other topics than these.
     public SourceOffsets of(Set<String> some) {
-        Map<Key, OffsetAndMetadata> kept = new HashMap<>(offsets);
+        Map<CopiedOffset.Key, OffsetAndMetadata> kept = new HashMap<>(offsets);
         kept.keySet().removeIf(key -> !some.contains(key.topic()));
         return new SourceOffsets(kept, unplaced, groups, some);
     }
 
     /// Whether the source has certainly no such offset.
-    public boolean lacks(Key key) {
+    public boolean lacks(CopiedOffset.Key key) {
         return groups.contains(key.group())
                 && topics.contains(key.topic())
                 && !offsets.containsKey(key)

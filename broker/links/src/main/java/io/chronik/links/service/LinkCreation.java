@@ -12,7 +12,6 @@ import io.chronik.links.source.SourceConfig;
 import io.chronik.links.survey.LinkPlanner;
 import io.chronik.links.survey.SourceConnection;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.links.LinkDefinitions;
 import io.chronik.metadata.link.Link;
 import io.chronik.server.feature.ClusterContext;
@@ -55,29 +54,12 @@ record LinkCreation(ClusterContext cluster) {
     private LinkPlan plan(Link link, SourceConfig config) {
         try (SourceConnection source = new SourceConnection(config, link.name())) {
             source.cancelWhen(Countdown.ofMs(PLAN_MS)::isOver);
-            return new LinkPlanner(
-                            link,
-                            source,
-                            cluster.metadata().image(),
-                            settings(),
-                            cluster.security().isAuthorizationEnabled())
-                    .plan();
+            return new LinkPlanner(link, source, cluster).plan();
         } catch (CancellationException _) {
             throw new InvalidConfigurationException("The source " + config.bootstrapServers() + " could not be read"
                     + " within " + PLAN_MS / 1000 + " s. Check that all of its brokers run, and can be reached at their"
                     + " advertised listeners.");
         }
-    }
-
-    /// As on the controller. A mirror has the partitions and replicas of its source, so their defaults do not matter.
-    private ControllerSettings settings() {
-        return new ControllerSettings(
-                        1,
-                        ControllerSettings.ALL_UP_TO_THREE,
-                        true,
-                        cluster.node().config().settings().set())
-                .with(cluster.memory().limits().unreported())
-                .awaiting(cluster.metadata().members().awaited());
     }
 
     private boolean hasTopics(LinkPlan plan) {

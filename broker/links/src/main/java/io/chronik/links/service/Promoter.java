@@ -3,30 +3,41 @@ package io.chronik.links.service;
 import io.chronik.admin.link.LinkRequest.PromoteLink;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.SkippedTopic;
+import io.chronik.admin.link.StateDifference;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.control.PromotionCheck;
 import io.chronik.links.secret.LinkCredentials;
+import io.chronik.links.survey.StateComparison;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.LinkDefinitions;
+import io.chronik.metadata.controller.links.Names;
+import io.chronik.metadata.link.AccessEntry;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.metadata.link.SharedAccess;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.acl.AclBinding;
 
 /// Serves one request to promote topics. It checks that they are ready, begins their promotion, and waits for the
 /// link's supervisor to end it. It keeps no state that a repeated request would need.
 record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLink request) {
     /// Far more than it takes, but below the client's timeout.
     private static final long COMPLETION_MS = 20_000;
+
+    private static final long COMPARISON_MS = 10_000;
 
     /// Blocks.
     Promotion promote() {
@@ -51,7 +62,43 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                 .toList();
         if (isWholeLink && notPromoted.isEmpty()) notPromoted = promoteLink(link);
         LeaderBarrier.await(cluster, now);
-        return new Promotion(link.name(), promoted(now), notPromoted, warnings(ended, mirrors));
+        List<Promotion.Topic> promoted = promoted(now);
+        return new Promotion(
+                link.name(),
+                promoted,
+                notPromoted,
+                warnings(ended, mirrors),
+                notPromoted.isEmpty() ? Optional.of(compareState(link, promoted)) : Optional.empty());
+    }
+
+    /// The topics accept producers by now, so this delays only the response.
+    private List<StateDifference> compareState(Link link, List<Promotion.Topic> promoted) {
+        boolean isSourceLost = !promoted.isEmpty()
+                && promoted.stream()
+                        .flatMap(topic -> topic.partitions().stream())
+                        .allMatch(partition -> partition.sourceEndOffset().isEmpty());
+        return isSourceLost
+                ? StateComparison.unknown("the source did not respond")
+                : StateComparison.of(cluster, link, COMPARISON_MS);
+    }
+
+    /// A DENY ACL may have been meant only to stop the source's clients.
+    private static Optional<String> copiedDenials(ClusterImage image, List<Mirror> mirrors) {
+        List<AccessEntry> denials = mirrors.stream()
+                .map(Mirror::link)
+                .distinct()
+                .flatMap(name -> image.links().link(name).stream())
+                .flatMap(
+                        link -> SharedAccess.of(image.links(), link.source().clusterId()).entries().entrySet().stream())
+                .filter(shared -> shared.getValue().isCopy())
+                .map(Map.Entry::getKey)
+                .filter(entry -> entry.isDeny() && AccessSync.covers(entry, mirrors))
+                .filter(entry -> entry instanceof AccessEntry.Acl(AclBinding acl)
+                        && image.security().acls().contains(acl))
+                .toList();
+        if (denials.isEmpty()) return Optional.empty();
+        return Optional.of("These copied ACLs apply here too: " + Names.ofEntries(denials)
+                + ". If one was only to fence the source, remove it with chronik security acl remove --deny.");
     }
 
     private ClusterImage awaitEnd(List<Mirror> mirrors) {
@@ -99,6 +146,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                 .filter(problem -> !problem.text().startsWith(PromotionCheck.CANCELLED))
                 .map(Problem::describe)
                 .forEach(warnings::add);
+        copiedDenials(image, before).ifPresent(warnings::add);
         return warnings;
     }
 

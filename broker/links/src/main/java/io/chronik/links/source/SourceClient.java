@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -188,15 +189,37 @@ public final class SourceClient implements AutoCloseable {
         return call(new HostPort(broker.host(), broker.port()), request, timeoutMs);
     }
 
+    /// Like [#call], but empty if the source is too old for the request. If `whileWaiting` throws, close this client.
+    public Optional<AbstractResponse> callIfSupported(
+            Node broker, AbstractRequest.Builder<?> request, long timeoutMs, Runnable whileWaiting) {
+        SourceResponse response = await(new HostPort(broker.host(), broker.port()), request, timeoutMs, whileWaiting);
+        return response instanceof Failed failed && failed.isUnsupported()
+                ? Optional.empty()
+                : Optional.of(bodyOf(response));
+    }
+
     private AbstractResponse call(HostPort broker, AbstractRequest.Builder<?> request, long timeoutMs) {
+        return bodyOf(await(broker, request, timeoutMs, () -> {}));
+    }
+
+    private SourceResponse await(
+            HostPort broker, AbstractRequest.Builder<?> request, long timeoutMs, Runnable whileWaiting) {
         buffers.stopPooling();
         AtomicReference<@Nullable SourceResponse> outcome = new AtomicReference<>();
         send(broker, Purpose.METADATA, request, timeoutMs, outcome::set);
         while (true) {
             poll(BLOCKING_POLL_MS);
-            if (outcome.get() instanceof Received received) return received.body();
-            if (outcome.get() instanceof Failed(String cause)) throw new SourceFailure(cause);
+            SourceResponse response = outcome.get();
+            if (response != null) return response;
+            whileWaiting.run();
         }
+    }
+
+    private static AbstractResponse bodyOf(SourceResponse response) {
+        return switch (response) {
+            case Received received -> received.body();
+            case Failed failed -> throw new SourceFailure(failed.cause());
+        };
     }
 
     private Connection connection(HostPort broker, Purpose purpose) {
@@ -260,7 +283,7 @@ public final class SourceClient implements AutoCloseable {
             Connection connection = byId.get(response.destination());
             if (connection == null || !connection.sent) continue;
             if (response.versionMismatch() != null) {
-                complete(connection, new Failed(SourceErrors.describe(response.versionMismatch(), source)));
+                complete(connection, new Failed(SourceErrors.describe(response.versionMismatch(), source), true));
             } else if (response.hasResponse()) {
                 ByteBuffer payload = payloads.remove(response.destination());
                 Runnable release = payload == null ? () -> {} : () -> buffers.release(payload);

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -133,6 +134,11 @@ public final class SourceConfig {
         return protocol.name
                 + (credentials == null ? "" : ", " + credentials)
                 + (properties.containsKey(KEY) ? ", with a client certificate" : "");
+    }
+
+    /// The name with which the link logs in, if it uses SASL.
+    public Optional<String> user() {
+        return Optional.ofNullable(credentials).map(SaslCredentials::user);
     }
 
     /// Whether whoever listens at the address learns the link's password or token.

@@ -9,5 +9,11 @@ public sealed interface SourceResponse {
     record Received(AbstractResponse body, short version, Runnable release) implements SourceResponse {}
 
     /// `cause` is one line for the operator.
-    record Failed(String cause) implements SourceResponse {}
+    ///
+    /// @param isUnsupported whether the source is too old for the request
+    record Failed(String cause, boolean isUnsupported) implements SourceResponse {
+        Failed(String cause) {
+            this(cause, false);
+        }
+    }
 }

@@ -10,7 +10,7 @@ import io.chronik.links.survey.SourceConnection;
 import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.metadata.controller.links.Names;
-import io.chronik.metadata.link.CopiedOffset.Key;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.protocol.Failure;
 import java.util.Collection;
@@ -64,7 +64,7 @@ record GroupCheck(LocalGroups local) {
         if (there.groups().isEmpty()) return differing;
         Map<String, Usage> usage = local.usage();
         var here = local.offsets(there.groups());
-        Consumer<Key> differs = key ->
+        Consumer<CopiedOffset.Key> differs = key ->
                 differing.computeIfAbsent(key.topic(), _ -> new TreeSet<>()).add(key.group());
         there.unplaced().forEach(differs);
         there.offsets().forEach((key, original) -> {

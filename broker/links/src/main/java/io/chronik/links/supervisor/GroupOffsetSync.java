@@ -15,7 +15,6 @@ import io.chronik.metadata.controller.links.MirrorTopics;
 import io.chronik.metadata.controller.links.Names;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.CopiedOffset;
-import io.chronik.metadata.link.CopiedOffset.Key;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
@@ -68,7 +67,7 @@ final class GroupOffsetSync {
         List<Problem> problems = read(source, decisions, mirrors);
         Map<TopicPartition, MirroredRange> ranges = ranges(decisions);
         long nowMs = nowMs();
-        Map<Key, OffsetAndMetadata> reached = cuts.advance(ranges, nowMs);
+        Map<CopiedOffset.Key, OffsetAndMetadata> reached = cuts.advance(ranges, nowMs);
         Set<Extra> extras = EnumSet.noneOf(Extra.class);
         if (nowMs >= renewAtMs) extras.add(Extra.RENEW);
         if (cuts.waitedMs(nowMs) >= HELD_MS) extras.add(Extra.START_HELD_GROUPS);
@@ -117,7 +116,7 @@ final class GroupOffsetSync {
 
     private List<Problem> read(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
         SourceGroups reader = new SourceGroups(source);
-        Map<Key, CopiedOffset> known = copied.load(decisions);
+        Map<CopiedOffset.Key, CopiedOffset> known = copied.load(decisions);
         // A group that is no longer listed may be deleted, or hidden from the link's user.
         SortedSet<String> groups = new TreeSet<>(reader.consumerGroups());
         known.keySet().forEach(key -> groups.add(key.group()));
@@ -176,9 +175,9 @@ final class GroupOffsetSync {
             LinkDecisions decisions,
             List<Mirror> mirrors,
             Map<TopicPartition, MirroredRange> ranges,
-            Map<Key, OffsetAndMetadata> reached,
+            Map<CopiedOffset.Key, OffsetAndMetadata> reached,
             Set<Extra> extras) {
-        Map<Key, CopiedOffset> known = copied.load(decisions);
+        Map<CopiedOffset.Key, CopiedOffset> known = copied.load(decisions);
         Set<String> groups = new TreeSet<>();
         newest.offsets().keySet().forEach(key -> groups.add(key.group()));
         known.keySet().forEach(key -> groups.add(key.group()));

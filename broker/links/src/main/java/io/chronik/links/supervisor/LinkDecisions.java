@@ -98,6 +98,15 @@ record LinkDecisions(ClusterContext cluster, Link link) {
                         .with("forced", promoted.forced()));
             case SecurityCommand.AddAcls add -> add.acls().stream().map(acl -> acl("ACL created", acl));
             case SecurityCommand.RemoveAcls remove -> remove.acls().stream().map(acl -> acl("ACL deleted", acl));
+            case SecurityCommand.SetMembers set ->
+                Stream.of(done("user group changed")
+                        .with("group", set.group())
+                        .with("added", set.added())
+                        .with("removed", set.removed()));
+            case SecurityCommand.SetRevocation set ->
+                Stream.of(done("revocation copied")
+                        .with("user", set.user())
+                        .with("blocked", set.revocation().isBlocked()));
             case SecurityCommand.SetQuotas set ->
                 Stream.of(done("quotas changed")
                         .with("entity", set.entity().entries())

@@ -25,8 +25,7 @@ final class LinkProblems {
         CONFIGS,
         GROUPS,
         DUE_HEADERS,
-        ACLS,
-        QUOTAS
+        ACCESS
     }
 
     private final Map<Job, List<Problem>> byJob = new EnumMap<>(Job.class);

@@ -118,7 +118,7 @@ final class LinkSupervisor implements AutoCloseable {
             if (problem.kind() != SourceProblem.Kind.TIMEOUT) disconnect();
             if (link.state() == Link.State.PROMOTED) {
                 pauseMs = intervalMs * MAX_PAUSE_INTERVALS;
-                problems.clear(Job.TOPICS, Job.CONFIGS, Job.GROUPS, Job.ACLS, Job.QUOTAS);
+                problems.clear(Job.TOPICS, Job.CONFIGS, Job.GROUPS, Job.ACCESS);
             } else {
                 problems.setTexts(Job.SOURCE, List.of(problem.text()));
             }

@@ -9,7 +9,7 @@ import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
 import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.links.survey.SourceGroups;
-import io.chronik.metadata.link.CopiedOffset.Key;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.protocol.AdminResults;
 import io.chronik.protocol.Failure;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class LocalGroups implements AutoCloseable {
         return usage;
     }
 
-    Map<Key, OffsetAndMetadata> offsets(Collection<String> groups) {
+    Map<CopiedOffset.Key, OffsetAndMetadata> offsets(Collection<String> groups) {
         if (groups.isEmpty()) return Map.of();
         return SourceGroups.byKey(
                 AdminResults.await(admin().listConsumerGroupOffsets(SourceGroups.allPartitionsOf(groups))
@@ -61,7 +61,7 @@ final class LocalGroups implements AutoCloseable {
 
     /// Returns when all changes have ended, even if one fails. The coordinator rejects those for a group that has just
     /// got a member, which is no failure.
-    void apply(Map<Key, OffsetAndMetadata> commits, Set<Key> deletions) {
+    void apply(Map<CopiedOffset.Key, OffsetAndMetadata> commits, Set<CopiedOffset.Key> deletions) {
         List<Future<Void>> changes = new ArrayList<>();
         commits.entrySet().stream()
                 .collect(groupingBy(
@@ -70,7 +70,7 @@ final class LocalGroups implements AutoCloseable {
                 .forEach((group, offsets) -> changes.add(
                         admin().alterConsumerGroupOffsets(group, offsets).all()));
         deletions.stream()
-                .collect(groupingBy(Key::group, mapping(LocalGroups::partitionOf, toSet())))
+                .collect(groupingBy(CopiedOffset.Key::group, mapping(LocalGroups::partitionOf, toSet())))
                 .forEach((group, partitions) -> changes.add(
                         admin().deleteConsumerGroupOffsets(group, partitions).all()));
         Failure first = null;
@@ -86,7 +86,7 @@ final class LocalGroups implements AutoCloseable {
         if (first != null) throw first;
     }
 
-    static TopicPartition partitionOf(Key key) {
+    static TopicPartition partitionOf(CopiedOffset.Key key) {
         return new TopicPartition(key.topic(), key.partition());
     }
 

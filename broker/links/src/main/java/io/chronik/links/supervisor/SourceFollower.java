@@ -8,9 +8,8 @@ import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceSecurity;
 import io.chronik.links.survey.SourceTopics;
-import io.chronik.metadata.controller.links.AclSync;
+import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.DueHeaderSync;
-import io.chronik.metadata.controller.links.QuotaSync;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -18,10 +17,10 @@ import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.protocol.Failure;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /// Makes this cluster follow one link's source in everything but records, one round at a time. The methods block.
@@ -62,7 +61,7 @@ final class SourceFollower {
             topicSync.follow(source, decisions, topics, full);
             topicSync.failOrphans(decisions, topics);
         } else {
-            problems.clear(Job.TOPICS, Job.CONFIGS, Job.ACLS, Job.QUOTAS);
+            problems.clear(Job.TOPICS, Job.CONFIGS, Job.ACCESS);
         }
         List<Mirror> mirrors = decisions.mirrors().stream()
                 .filter(mirror -> isSameTopic(mirror, topics))
@@ -71,12 +70,7 @@ final class SourceFollower {
                 .filter(mirror -> mirror.state() instanceof MirrorState.Mirroring || !mirror.isReadOnly())
                 .toList();
         if (isActive) emptyPartitions.note(decisions, mirrors);
-        sync(
-                decisions,
-                Link.Synced.GROUPS,
-                Job.GROUPS,
-                "Group offsets",
-                () -> groups.follow(source, decisions, followed));
+        followGroups(source, decisions, followed);
         if (full && isActive) followSecurity(source, decisions);
         if (full) followDueHeaders(source, decisions);
         if (full)
@@ -115,45 +109,33 @@ final class SourceFollower {
     }
 
     private void followSecurity(SourceConnection source, LinkDecisions decisions) {
-        SourceSecurity security = new SourceSecurity(source);
-        String link = decisions.link().name();
-        sync(
-                decisions,
-                Link.Synced.ACLS,
-                Job.ACLS,
-                "ACLs",
-                () -> ofLink(security.acls()
-                        .map(acls -> decisions.decide(
-                                context -> AclSync.follow(context.newest(), link, acls, context.settings())))
-                        .orElse(List.of())));
-        sync(
-                decisions,
-                Link.Synced.QUOTAS,
-                Job.QUOTAS,
-                "Quotas",
-                () -> ofLink(security.quotas()
-                        .map(quotas -> decisions.decide(context -> QuotaSync.follow(
-                                context.newest(),
-                                link,
-                                quotas,
-                                context.settings().memory())))
-                        .orElse(List.of())));
+        Link link = decisions.link();
+        if (Collections.disjoint(link.synced(), List.of(Link.Synced.ACLS, Link.Synced.QUOTAS))) {
+            problems.clear(Job.ACCESS);
+            return;
+        }
+        String clusterId = decisions.cluster().metadata().clusterId();
+        SourceSecurity.Reading reading = new SourceSecurity(source).access(clusterId, link);
+        List<String> found = new ArrayList<>(reading.problems());
+        found.addAll(decisions
+                .decide(context ->
+                        AccessSync.follow(context.newest(), clusterId, link, reading.access(), context.settings()))
+                .problems());
+        problems.setTexts(Job.ACCESS, found);
     }
 
-    private void sync(LinkDecisions decisions, Link.Synced part, Job job, String what, Supplier<List<Problem>> work) {
+    private void followGroups(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
         try {
-            problems.set(job, decisions.link().synced().contains(part) ? work.get() : List.of());
+            boolean isSynced = decisions.link().synced().contains(Link.Synced.GROUPS);
+            problems.set(Job.GROUPS, isSynced ? groups.follow(source, decisions, mirrors) : List.of());
         } catch (SourceProblem problem) {
-            problems.setTexts(job, List.of(what + " are not copied: " + problem.text()));
+            problems.setTexts(Job.GROUPS, List.of("Group offsets are not copied: " + problem.text()));
         } catch (Failure _) {
             problems.setTexts(
-                    job,
-                    List.of(what + " are not copied, because a group coordinator of this cluster is"
-                            + " unavailable or rejects them."));
+                    Job.GROUPS,
+                    List.of(
+                            "Group offsets are not copied, because a group coordinator of this cluster is unavailable or"
+                                    + " rejects them."));
         }
-    }
-
-    private static List<Problem> ofLink(List<String> texts) {
-        return texts.stream().map(Problem::ofLink).toList();
     }
 }

@@ -5,7 +5,6 @@ import static org.apache.kafka.common.config.TopicConfig.MIN_IN_SYNC_REPLICAS_CO
 import io.chronik.admin.link.LinkPlan;
 import io.chronik.admin.link.LinkPlan.Note;
 import io.chronik.admin.link.SkippedTopic;
-import io.chronik.base.Principals;
 import io.chronik.links.control.LinkSpecs;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
@@ -13,13 +12,15 @@ import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.config.ConfigCatalog;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.metadata.controller.ControllerSettings;
-import io.chronik.metadata.controller.links.AclSync;
+import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.MirrorConfigs;
 import io.chronik.metadata.controller.links.MirrorTopics;
 import io.chronik.metadata.controller.links.Names;
-import io.chronik.metadata.controller.links.QuotaSync;
+import io.chronik.metadata.controller.links.SourceAccess;
 import io.chronik.metadata.controller.links.SourceTopic;
+import io.chronik.metadata.link.AccessEntry;
 import io.chronik.metadata.link.Link;
+import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,9 +29,6 @@ import java.util.Set;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBinding;
-import org.apache.kafka.common.acl.AclPermissionType;
 
 /// Finds out what a new link would copy and what it would not. It reads the source, and runs the controller's
 /// decisions on a scratch image. One instance makes one plan.
@@ -41,19 +39,20 @@ public final class LinkPlanner {
     private final SourceConnection source;
     private final ClusterImage image;
     private final ControllerSettings settings;
+    private final String clusterId;
     private final boolean enforcesAcls;
     private final List<LinkPlan.Topic> topics = new ArrayList<>();
     private final List<SkippedTopic> skipped = new ArrayList<>();
     /// The subjects of each note. A note that applies to many topics is shown once.
     private final Map<Note, List<String>> notes = new LinkedHashMap<>();
 
-    public LinkPlanner(
-            Link link, SourceConnection source, ClusterImage image, ControllerSettings settings, boolean enforcesAcls) {
-        this.enforcesAcls = enforcesAcls;
+    public LinkPlanner(Link link, SourceConnection source, ClusterContext cluster) {
+        this.clusterId = cluster.metadata().clusterId();
+        this.enforcesAcls = cluster.security().isAuthorizationEnabled();
         this.link = link;
         this.source = source;
-        this.image = image.apply(new LinkCommand.SetLink(link));
-        this.settings = settings;
+        this.image = cluster.metadata().image().apply(new LinkCommand.SetLink(link));
+        this.settings = settingsOf(cluster);
     }
 
     /// Blocks.
@@ -62,8 +61,10 @@ public final class LinkPlanner {
     public LinkPlan plan() {
         planTopics();
         int groups = count(Link.Synced.GROUPS, "group", "group offsets", this::planGroups);
-        int acls = count(Link.Synced.ACLS, "acl", "ACLs", this::planAcls);
-        int quotas = count(Link.Synced.QUOTAS, "quota", "quotas", this::planQuotas);
+        SourceSecurity.Reading security = new SourceSecurity(source).access(clusterId, link);
+        int acls = count(Link.Synced.ACLS, "acl", "ACLs", () -> planAccess(security, Link.Synced.ACLS, "acl"));
+        int quotas =
+                count(Link.Synced.QUOTAS, "quota", "quotas", () -> planAccess(security, Link.Synced.QUOTAS, "quota"));
         noteWhatStaysBehind();
         List<Note> all = new ArrayList<>();
         notes.forEach((note, subjects) -> all.add(new Note(note.kind(), Names.some(subjects), note.text())));
@@ -145,33 +146,30 @@ public final class LinkPlanner {
         return readable.size();
     }
 
-    private int planAcls() {
-        var acls = new SourceSecurity(source).acls().orElse(List.of());
-        AclSync.follow(image, link.name(), acls, settings).reply().forEach(text -> note("acl", List.of(), text));
-        if (!acls.isEmpty() && !enforcesAcls)
-            note("acl", List.of(), "ACLs have no effect here until authorization is enabled: see chronik security.");
-        List<String> deniedGroups = acls.stream()
-                .map(AclBinding::entry)
-                .filter(entry -> entry.permissionType() == AclPermissionType.DENY)
-                .map(AccessControlEntry::principal)
-                .filter(principal -> principal.startsWith(Principals.GROUP))
-                .distinct()
-                .toList();
-        if (!deniedGroups.isEmpty())
+    /// Returns the number of ACLs, or of the users, clients and addresses that have quotas.
+    private int planAccess(SourceSecurity.Reading security, Link.Synced part, String kind) {
+        String unread = security.unread().get(part);
+        if (unread != null) throw new SourceProblem(SourceProblem.Kind.OTHER, unread);
+        SourceAccess access = security.access();
+        AccessSync.Result result = AccessSync.follow(image, clusterId, link.syncing(Set.of(part)), access, settings)
+                .reply();
+        result.problems().forEach(text -> note(kind, List.of(), text));
+        if (!result.removed().isEmpty())
             note(
-                    "acl",
-                    deniedGroups,
-                    "The members of a group are not copied, so its DENY ACLs do not apply to them here. Add them with"
-                            + " chronik security group add.");
-        return acls.size();
-    }
-
-    private int planQuotas() {
-        var quotas = new SourceSecurity(source).quotas().orElse(Map.of());
-        QuotaSync.follow(image, link.name(), quotas, settings.memory())
-                .reply()
-                .forEach(text -> note("quota", List.of(), text));
-        return quotas.size();
+                    kind,
+                    result.removed().stream().map(AccessEntry::text).toList(),
+                    "The link removes this here, because the source had it from this cluster, and has removed it.");
+        List<AccessEntry> entries = access.entries().keySet().stream()
+                .filter(entry -> entry.part() == part)
+                .toList();
+        if (part == Link.Synced.QUOTAS)
+            return (int) entries.stream()
+                    .map(entry -> ((AccessEntry.Quota) entry).entity())
+                    .distinct()
+                    .count();
+        if (!entries.isEmpty() && !enforcesAcls)
+            note(kind, List.of(), "ACLs have no effect here until authorization is enabled: see chronik security.");
+        return (int) entries.stream().filter(AccessEntry.Acl.class::isInstance).count();
     }
 
     private int count(Link.Synced part, String kind, String what, IntSupplier plan) {
@@ -225,5 +223,16 @@ public final class LinkPlanner {
 
     private void note(String kind, List<String> subjects, String text) {
         notes.computeIfAbsent(new Note(kind, "", text), _ -> new ArrayList<>()).addAll(subjects);
+    }
+
+    /// As on the controller. A mirror has the partitions and replicas of its source, so their defaults do not matter.
+    static ControllerSettings settingsOf(ClusterContext cluster) {
+        return new ControllerSettings(
+                        1,
+                        ControllerSettings.ALL_UP_TO_THREE,
+                        true,
+                        cluster.node().config().settings().set())
+                .with(cluster.memory().limits().unreported())
+                .awaiting(cluster.metadata().members().awaited());
     }
 }

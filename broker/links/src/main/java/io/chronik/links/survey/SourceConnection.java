@@ -6,9 +6,13 @@ import io.chronik.links.source.SourceConfig;
 import io.chronik.links.source.SourceErrors;
 import io.chronik.links.source.SourceFailure;
 import io.chronik.links.survey.SourceProblem.Kind;
+import io.chronik.protocol.extension.Extension;
+import io.chronik.protocol.extension.MalformedMessage;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -18,6 +22,9 @@ import java.util.function.BooleanSupplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.common.KafkaException;
+import org.apache.kafka.common.Node;
+import org.apache.kafka.common.requests.DescribeClusterRequest;
+import org.apache.kafka.common.requests.DescribeClusterResponse;
 import org.jspecify.annotations.Nullable;
 
 /// An admin client of a link's source, whose failures are explained and whose waits can be abandoned. One thread
@@ -30,6 +37,7 @@ public final class SourceConnection implements AutoCloseable {
     private final SourceConfig config;
     private final Admin admin;
     private final String link;
+    private @Nullable SourceClient client;
     private @Nullable SourceEpochs epochs;
     private BooleanSupplier isCancelled = () -> false;
 
@@ -88,8 +96,33 @@ public final class SourceConnection implements AutoCloseable {
 
     /// @throws SourceFailure if the link's keys cannot be used
     SourceEpochs epochs() {
-        if (epochs == null) epochs = new SourceEpochs(new SourceClient(config, clientId(link)));
+        if (epochs == null) epochs = new SourceEpochs(client());
         return epochs;
+    }
+
+    private SourceClient client() {
+        if (client == null) client = new SourceClient(config, clientId(link));
+        return client;
+    }
+
+    /// Sends one of Chronik's own requests. Empty if the source does not know it.
+    ///
+    /// @throws SourceProblem if the request has failed
+    <Q, A> Optional<A> ask(Extension<Q, A> extension, Q request) {
+        try {
+            var carrier = new DescribeClusterRequest.Builder(extension.request(request));
+            return client().callIfSupported(anyBroker(), carrier, TIMEOUT_MS, this::checkCancelled)
+                    .flatMap(response -> extension
+                            .replyIn(((DescribeClusterResponse) response).data())
+                            .checked());
+        } catch (CancellationException cancelled) {
+            if (client != null) client.close();
+            client = null;
+            epochs = null;
+            throw cancelled;
+        } catch (SourceFailure | KafkaException | MalformedMessage failure) {
+            throw problem(failure);
+        }
     }
 
     Admin admin() {
@@ -112,6 +145,25 @@ public final class SourceConnection implements AutoCloseable {
         }
     }
 
+    /// Like [#await], but empty if the source does not have such a thing.
+    <T> Optional<T> ifSupported(Future<T> result) {
+        try {
+            return Optional.of(await(result));
+        } catch (SourceProblem problem) {
+            if (problem.kind() == Kind.ABSENT) return Optional.empty();
+            throw problem;
+        }
+    }
+
+    /// The same one while it is alive, so that what it reports does not go back in time.
+    Node anyBroker() {
+        return await(admin.describeCluster(new DescribeClusterOptions().timeoutMs(TIMEOUT_MS))
+                        .nodes())
+                .stream()
+                .min(Comparator.comparingInt(Node::id))
+                .orElseThrow(() -> new SourceProblem(Kind.OTHER, "the source has no brokers"));
+    }
+
     SourceProblem problem(Throwable failure) {
         return new SourceProblem(Kind.of(failure), SourceErrors.describe(failure, config));
     }
@@ -123,6 +175,6 @@ public final class SourceConnection implements AutoCloseable {
     @Override
     public void close() {
         admin.close(Duration.ZERO);
-        if (epochs != null) epochs.close();
+        if (client != null) client.close();
     }
 }

@@ -21,7 +21,7 @@ import org.apache.kafka.common.requests.MetadataResponse;
 import org.apache.kafka.common.requests.OffsetsForLeaderEpochResponse;
 
 /// Finds where a consumer would go on at the source, by its [EpochEnds]. A copy has no epoch, so the link must do that.
-final class SourceEpochs implements AutoCloseable {
+final class SourceEpochs {
     /// The end of an epoch changes only with the leader's epoch.
     private record Question(Uuid topicId, Epoch epoch, Node leader) {}
 
@@ -104,10 +104,5 @@ final class SourceEpochs implements AutoCloseable {
             Long end = found.get(question.epoch);
             if (end != null) ends.put(question, end);
         }
-    }
-
-    @Override
-    public void close() {
-        client.close();
     }
 }

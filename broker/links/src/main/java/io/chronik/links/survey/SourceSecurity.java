@@ -2,11 +2,22 @@ package io.chronik.links.survey;
 
 import static io.chronik.links.survey.SourceConnection.TIMEOUT_MS;
 
+import io.chronik.metadata.codec.MalformedCommand;
+import io.chronik.metadata.controller.links.SourceAccess;
+import io.chronik.metadata.link.AccessEntry;
+import io.chronik.metadata.link.Link;
+import io.chronik.metadata.security.Revocation;
+import io.chronik.protocol.identity.IdentityRequest;
+import io.chronik.protocol.identity.IdentityResponse;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Future;
+import java.util.Set;
 import org.apache.kafka.clients.admin.DescribeAclsOptions;
 import org.apache.kafka.clients.admin.DescribeClientQuotasOptions;
 import org.apache.kafka.clients.admin.DescribeDelegationTokenOptions;
@@ -20,17 +31,88 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 
 /// Reads who may do what at a link's source, and who its clients are. Each method blocks, and throws [SourceProblem].
 public record SourceSecurity(SourceConnection source) {
+    /// @param unread why a part that was asked for is missing, unless the source does not have it
+    public record Reading(SourceAccess access, Map<Link.Synced, String> unread) {
+        public List<String> problems() {
+            return unread.entrySet().stream()
+                    .map(part -> (part.getKey() == Link.Synced.ACLS ? "ACLs" : "Quotas") + " are not copied: "
+                            + part.getValue())
+                    .toList();
+        }
+    }
+
+    /// @param clusterId of this cluster
+    /// @param link says which parts are wanted
+    public Reading access(String clusterId, Link link) {
+        Map<Link.Synced, String> unread = new EnumMap<>(Link.Synced.class);
+        Set<Link.Synced> parts = EnumSet.noneOf(Link.Synced.class);
+        List<AccessEntry> entries = new ArrayList<>();
+        Map<String, Revocation> revocations = new HashMap<>();
+        Optional<SourceAccess> whole = Optional.empty();
+        if (link.synced().contains(Link.Synced.ACLS)) {
+            try {
+                whole = withOrigins(clusterId);
+                if (whole.isEmpty() && readAcls(entries, revocations)) parts.add(Link.Synced.ACLS);
+            } catch (SourceProblem problem) {
+                unread.put(Link.Synced.ACLS, problem.text());
+            }
+        }
+        boolean hasQuotas = whole.filter(access -> access.parts().contains(Link.Synced.QUOTAS))
+                .isPresent();
+        if (link.synced().contains(Link.Synced.QUOTAS) && !hasQuotas) {
+            try {
+                quotas().ifPresent(quotas -> {
+                    entries.addAll(AccessEntry.ofQuotas(quotas));
+                    parts.add(Link.Synced.QUOTAS);
+                });
+            } catch (SourceProblem problem) {
+                unread.put(Link.Synced.QUOTAS, problem.text());
+            }
+        }
+        entries.removeIf(entry -> !parts.contains(entry.part()));
+        return new Reading(
+                whole.orElseGet(() -> SourceAccess.ofOwn(link.source().clusterId(), parts, entries, revocations)),
+                unread);
+    }
+
+    /// Empty for Kafka, and for earlier releases.
+    private Optional<SourceAccess> withOrigins(String clusterId) {
+        try {
+            return source.ask(AccessService.EXTENSION, new AccessService.DescribeAccess(clusterId))
+                    .map(AccessService.Access::decode);
+        } catch (MalformedCommand unknown) {
+            throw new SourceProblem(
+                    SourceProblem.Kind.OTHER,
+                    "the source runs a later release (" + unknown.getMessage() + "); upgrade this cluster");
+        }
+    }
+
+    private boolean readAcls(List<AccessEntry> entries, Map<String, Revocation> revocations) {
+        Optional<Collection<AclBinding>> acls = acls();
+        if (acls.isEmpty()) return false;
+        acls.get().forEach(acl -> entries.add(new AccessEntry.Acl(acl)));
+        var response = source.ask(IdentityRequest.extension(), new IdentityRequest.DescribeDirectory());
+        if (response.orElse(null) instanceof IdentityResponse.Directory directory) {
+            entries.addAll(AccessEntry.ofGroups(directory.groups()));
+            directory.revokedUsers().forEach((user, timeMs) -> {
+                entries.add(new AccessEntry.Block(user));
+                revocations.put(user, new Revocation(true, timeMs, timeMs, 0));
+            });
+        }
+        return true;
+    }
+
     /// Empty if the source has no authorizer, which says nothing about the ACLs that it had.
-    public Optional<Collection<AclBinding>> acls() {
+    private Optional<Collection<AclBinding>> acls() {
         var options = new DescribeAclsOptions().timeoutMs(TIMEOUT_MS);
-        return ifSupported(
+        return source.ifSupported(
                 source.admin().describeAcls(AclBindingFilter.ANY, options).values());
     }
 
     /// Empty if the source cannot describe quotas.
-    public Optional<Map<ClientQuotaEntity, Map<String, Double>>> quotas() {
+    private Optional<Map<ClientQuotaEntity, Map<String, Double>>> quotas() {
         var options = new DescribeClientQuotasOptions().timeoutMs(TIMEOUT_MS);
-        return ifSupported(source.admin()
+        return source.ifSupported(source.admin()
                 .describeClientQuotas(ClientQuotaFilter.all(), options)
                 .entities());
     }
@@ -38,13 +120,16 @@ public record SourceSecurity(SourceConnection source) {
     public List<String> scramUsers() {
         var options = new DescribeUserScramCredentialsOptions().timeoutMs(TIMEOUT_MS);
         var users = source.admin().describeUserScramCredentials(List.of(), options);
-        return ifSupported(users.users()).orElse(List.of()).stream().sorted().toList();
+        return source.ifSupported(users.users()).orElse(List.of()).stream()
+                .sorted()
+                .toList();
     }
 
     /// The owners of delegation tokens. A source where tokens are disabled rejects the request.
     public List<String> tokenOwners() {
         var options = new DescribeDelegationTokenOptions().timeoutMs(TIMEOUT_MS);
-        return ifSupported(source.admin().describeDelegationToken(options).delegationTokens())
+        return source
+                .ifSupported(source.admin().describeDelegationToken(options).delegationTokens())
                 .orElse(List.of())
                 .stream()
                 .map(token -> token.tokenInfo().ownerAsString())
@@ -55,18 +140,9 @@ public record SourceSecurity(SourceConnection source) {
 
     public List<String> transactionalIds() {
         var options = new ListTransactionsOptions().timeoutMs(TIMEOUT_MS);
-        return ifSupported(source.admin().listTransactions(options).all()).orElse(List.of()).stream()
+        return source.ifSupported(source.admin().listTransactions(options).all()).orElse(List.of()).stream()
                 .map(TransactionListing::transactionalId)
                 .sorted()
                 .toList();
-    }
-
-    private <T> Optional<T> ifSupported(Future<T> result) {
-        try {
-            return Optional.of(source.await(result));
-        } catch (SourceProblem problem) {
-            if (problem.kind() == SourceProblem.Kind.ABSENT) return Optional.empty();
-            throw problem;
-        }
     }
 }

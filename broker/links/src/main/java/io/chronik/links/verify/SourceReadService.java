@@ -1,5 +1,6 @@
 package io.chronik.links.verify;
 
+import io.chronik.admin.link.StateDifference;
 import io.chronik.admin.link.verify.RelayedReader;
 import io.chronik.admin.link.verify.SourceRead;
 import io.chronik.api.authorization.AdminChange;
@@ -23,6 +24,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.acl.AclOperation;
@@ -38,12 +40,14 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
 
     private final Extension<SourceRead, SourceRead.Result> extension = SourceRead.extension();
     private final ClusterContext cluster;
+    private final Function<Link, List<StateDifference>> compareState;
     private @Nullable SourceSession connection;
     private long usedNs;
     private boolean isSweepScheduled;
 
-    public SourceReadService(ClusterContext cluster) {
+    public SourceReadService(ClusterContext cluster, Function<Link, List<StateDifference>> compareState) {
         this.cluster = cluster;
+        this.compareState = compareState;
     }
 
     @Override
@@ -67,6 +71,7 @@ public final class SourceReadService implements ExtensionService<SourceRead, Sou
         LinksImage image = cluster.metadata().image().links();
         Link link = image.link(request.link())
                 .orElseThrow(() -> new ResourceNotFoundException("The link " + request.link() + " does not exist."));
+        if (request instanceof SourceRead.CompareState) return new SourceRead.StateResult(compareState.apply(link));
         Set<String> mirrored =
                 image.mirrorsOf(link.name()).stream().map(Mirror::topic).collect(Collectors.toSet());
         SourceConfig config = configOf(link);

@@ -6,7 +6,6 @@ import io.chronik.links.offsets.MirroredRange.Kind;
 import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.links.offsets.OffsetPlan.Extra;
 import io.chronik.metadata.link.CopiedOffset;
-import io.chronik.metadata.link.CopiedOffset.Key;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,13 +19,13 @@ import org.junit.jupiter.api.Test;
 class CopiedOffsetsTest {
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
     private static final TopicPartition INVOICES = new TopicPartition("invoices", 0);
-    private static final Key JOB = new Key("job", "orders", 0);
+    private static final CopiedOffset.Key JOB = new CopiedOffset.Key("job", "orders", 0);
 
-    private final Map<Key, OffsetAndMetadata> local = new HashMap<>();
+    private final Map<CopiedOffset.Key, OffsetAndMetadata> local = new HashMap<>();
     private final Map<TopicPartition, MirroredRange> mirrors =
             new HashMap<>(Map.of(ORDERS, new MirroredRange(Kind.AWAITED, 3, 1_000, 1_000)));
     private OffsetCuts cuts = new OffsetCuts();
-    private Map<Key, CopiedOffset> copied = Map.of();
+    private Map<CopiedOffset.Key, CopiedOffset> copied = Map.of();
     private Set<String> described = Set.of("job");
     private long nowMs;
 

@@ -1,6 +1,8 @@
 package io.chronik.metadata.codec;
 
 import io.chronik.metadata.LinkCommand;
+import io.chronik.metadata.link.AccessEntry;
+import io.chronik.metadata.link.AccessOrigin;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.Link;
@@ -8,8 +10,10 @@ import io.chronik.metadata.link.LinkSource;
 import io.chronik.metadata.link.LinkSync;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.metadata.link.SharedAccess;
 import io.chronik.metadata.security.SecretBytes;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -47,6 +51,18 @@ final class LinkFormat {
                 out.objects("acls", remove.acls(), SecurityFormat::writeAcl);
             }
             case LinkCommand.TrackLinkOffsets set -> writeOffsets(out, set);
+            case LinkCommand.TrackAccess set -> {
+                out.string("cluster", set.clusterId());
+                out.string("kind", set.origin().kind().name());
+                out.string("origin", set.origin().clusterId());
+                out.objects("entries", set.entries(), LinkFormat::writeEntry);
+            }
+            case LinkCommand.SetAccessTerm set -> {
+                out.string("cluster", set.clusterId());
+                out.uuid("linkId", set.term().linkId());
+                out.flag("promoted", set.term().wasPromoted());
+                out.uuid("adoptedId", set.term().adoptedId());
+            }
             case LinkCommand.TrackLinkQuotas set -> {
                 out.string("link", set.link());
                 SecurityFormat.writeEntity(out, set.entity());
@@ -72,9 +88,49 @@ final class LinkFormat {
             case "UntrackLinkAcls" ->
                 new LinkCommand.UntrackLinkAcls(in.string("link"), in.objects("acls", SecurityFormat::readAcl));
             case "TrackLinkOffsets" -> readOffsets(in);
+            case "TrackAccess" ->
+                new LinkCommand.TrackAccess(
+                        in.string("cluster"),
+                        new AccessOrigin(constant(AccessOrigin.Kind.class, in.string("kind")), in.string("origin")),
+                        in.objects("entries", LinkFormat::readEntry));
+            case "SetAccessTerm" ->
+                new LinkCommand.SetAccessTerm(
+                        in.string("cluster"),
+                        new SharedAccess.Term(in.uuid("linkId"), in.flag("promoted"), in.uuid("adoptedId")));
             case "TrackLinkQuotas" ->
                 new LinkCommand.TrackLinkQuotas(in.string("link"), SecurityFormat.entity(in), in.decimals("values"));
             default -> null;
+        };
+    }
+
+    private static void writeEntry(FieldWriter out, AccessEntry entry) {
+        out.string("is", entry.getClass().getSimpleName());
+        switch (entry) {
+            case AccessEntry.Acl acl -> SecurityFormat.writeAcl(out, acl.binding());
+            case AccessEntry.Member(String group, String user) -> {
+                out.string("group", group);
+                out.string("user", user);
+            }
+            case AccessEntry.Block(String user) -> out.string("user", user);
+            case AccessEntry.Quota quota -> {
+                SecurityFormat.writeEntity(out, quota.entity());
+                out.decimals("value", new TreeMap<>(Map.of(quota.key(), quota.value())));
+            }
+        }
+    }
+
+    private static AccessEntry readEntry(FieldReader in) {
+        String kind = in.string("is");
+        return switch (kind) {
+            case "Acl" -> new AccessEntry.Acl(SecurityFormat.readAcl(in));
+            case "Member" -> new AccessEntry.Member(in.string("group"), in.string("user"));
+            case "Block" -> new AccessEntry.Block(in.string("user"));
+            case "Quota" -> {
+                List<AccessEntry> one = AccessEntry.ofQuotas(Map.of(SecurityFormat.entity(in), in.decimals("value")));
+                if (one.size() != 1) throw new MalformedCommand("a quota must have one value");
+                yield one.getFirst();
+            }
+            default -> throw new MalformedCommand("unknown access entry " + kind);
         };
     }
 

@@ -5,7 +5,7 @@ package io.chronik.metadata.codec;
 public final class MalformedCommand extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
-    MalformedCommand(String message) {
+    public MalformedCommand(String message) {
         super(message);
     }
 

@@ -47,4 +47,8 @@ public record Link(
     public Link with(State changed) {
         return new Link(name, id, source, topics, excludedTopics, throttleBytesPerSecond, synced, changed);
     }
+
+    public Link syncing(Set<Synced> parts) {
+        return new Link(name, id, source, topics, excludedTopics, throttleBytesPerSecond, parts, state);
+    }
 }

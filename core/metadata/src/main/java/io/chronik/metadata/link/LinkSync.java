@@ -1,5 +1,6 @@
 package io.chronik.metadata.link;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.acl.AclBinding;
@@ -10,7 +11,8 @@ import org.pcollections.PMap;
 import org.pcollections.PSet;
 
 /// What following a link's source has resulted in. A link removes or changes only ACLs, quotas and group
-/// offsets that it added itself, so it has to remember them.
+/// offsets that it added itself, so it has to remember them. From metadata version 10 on, ACLs and quotas are in
+/// [SharedAccess] instead.
 ///
 /// @param problems what could not be followed at the last attempt
 /// @param quotas with the values that the link set
@@ -67,5 +69,12 @@ public record LinkSync(
             all = entry.getValue().equals(CopiedOffset.FORGOTTEN) ? all.minus(key) : all.plus(key, entry.getValue());
         }
         return new LinkSync(problems, acls, quotas, all);
+    }
+
+    /// The ACLs and quotas.
+    public List<AccessEntry> entries() {
+        List<AccessEntry> all = new ArrayList<>(AccessEntry.ofQuotas(quotas));
+        acls.forEach(acl -> all.add(new AccessEntry.Acl(acl)));
+        return all;
     }
 }

@@ -3,6 +3,8 @@ package io.chronik.metadata.link;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.apache.kafka.common.Uuid;
 import org.pcollections.HashTreePMap;
 import org.pcollections.PMap;
@@ -13,13 +15,19 @@ import org.pcollections.PMap;
 /// @param mirrors by the id of the topic in this cluster
 /// @param syncs by the link's name; a link without an entry has [LinkSync#EMPTY]
 /// @param gapsEnds by topic id and partition; see [#gapsEnd]
+/// @param access by the id of the other cluster
 public record LinksImage(
         PMap<String, Link> links,
         PMap<Uuid, Mirror> mirrors,
         PMap<String, LinkSync> syncs,
-        PMap<Uuid, PMap<Integer, Long>> gapsEnds) {
-    public static final LinksImage EMPTY =
-            new LinksImage(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
+        PMap<Uuid, PMap<Integer, Long>> gapsEnds,
+        PMap<String, SharedAccess> access) {
+    public static final LinksImage EMPTY = new LinksImage(
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty(),
+            HashTreePMap.empty());
 
     public Optional<Link> link(String name) {
         return Optional.ofNullable(links.get(name));
@@ -45,6 +53,31 @@ public record LinksImage(
                 .filter(mirror -> mirror.link().equals(link))
                 .sorted(Comparator.comparing(Mirror::topic).thenComparing(Mirror::topicId))
                 .toList();
+    }
+
+    /// Sorted by name.
+    public List<Link> linksFrom(String clusterId) {
+        return new TreeMap<>(links)
+                .values().stream()
+                        .filter(link -> link.source().clusterId().equals(clusterId))
+                        .toList();
+    }
+
+    /// Whether a link keeps `part` as it is in that cluster, now or when it is resumed.
+    public boolean follows(String clusterId, Link.Synced part) {
+        return linksFrom(clusterId).stream()
+                .anyMatch(link ->
+                        link.state() != Link.State.PROMOTED && link.synced().contains(part));
+    }
+
+    public LinksImage withAccess(String clusterId, UnaryOperator<SharedAccess> change) {
+        SharedAccess next = change.apply(access.getOrDefault(clusterId, SharedAccess.NONE));
+        return new LinksImage(
+                links,
+                mirrors,
+                syncs,
+                gapsEnds,
+                next.equals(SharedAccess.NONE) ? access.minus(clusterId) : access.plus(clusterId, next));
     }
 
     public LinkSync syncOf(String link) {
@@ -89,39 +122,43 @@ public record LinksImage(
     public LinksImage withGapsOf(Uuid topicId, LinksImage source) {
         PMap<Integer, Long> ends = source.gapsEnds.get(topicId);
         return new LinksImage(
-                links, mirrors, syncs, ends == null ? gapsEnds.minus(topicId) : gapsEnds.plus(topicId, ends));
+                links, mirrors, syncs, ends == null ? gapsEnds.minus(topicId) : gapsEnds.plus(topicId, ends), access);
     }
 
     public LinksImage withGapsEnd(Uuid topicId, int partition, long endOffset) {
         PMap<Integer, Long> before = gapsEnds.getOrDefault(topicId, HashTreePMap.empty());
         PMap<Integer, Long> ends = endOffset == 0 ? before.minus(partition) : before.plus(partition, endOffset);
         return new LinksImage(
-                links, mirrors, syncs, ends.isEmpty() ? gapsEnds.minus(topicId) : gapsEnds.plus(topicId, ends));
+                links, mirrors, syncs, ends.isEmpty() ? gapsEnds.minus(topicId) : gapsEnds.plus(topicId, ends), access);
     }
 
     public LinksImage with(Link link) {
-        return new LinksImage(links.plus(link.name(), link), mirrors, syncs, gapsEnds);
+        return new LinksImage(links.plus(link.name(), link), mirrors, syncs, gapsEnds, access);
     }
 
     public LinksImage with(Mirror mirror) {
-        return new LinksImage(links, mirrors.plus(mirror.topicId(), mirror), syncs, gapsEnds);
+        return new LinksImage(links, mirrors.plus(mirror.topicId(), mirror), syncs, gapsEnds, access);
     }
 
     public LinksImage with(String link, LinkSync sync) {
         return new LinksImage(
-                links, mirrors, sync.equals(LinkSync.EMPTY) ? syncs.minus(link) : syncs.plus(link, sync), gapsEnds);
+                links,
+                mirrors,
+                sync.equals(LinkSync.EMPTY) ? syncs.minus(link) : syncs.plus(link, sync),
+                gapsEnds,
+                access);
     }
 
     public LinksImage withoutLink(String name) {
         List<Uuid> topicIds = mirrorsOf(name).stream().map(Mirror::topicId).toList();
         return new LinksImage(
-                links.minus(name), mirrors.minusAll(topicIds), syncs.minus(name), gapsEnds.minusAll(topicIds));
+                links.minus(name), mirrors.minusAll(topicIds), syncs.minus(name), gapsEnds.minusAll(topicIds), access);
     }
 
     /// A topic is deleted for good. A promoted one keeps its [Mirror].
     public LinksImage withoutTopic(Uuid topicId) {
         return readOnlyMirror(topicId).isEmpty()
                 ? this
-                : new LinksImage(links, mirrors.minus(topicId), syncs, gapsEnds.minus(topicId));
+                : new LinksImage(links, mirrors.minus(topicId), syncs, gapsEnds.minus(topicId), access);
     }
 }

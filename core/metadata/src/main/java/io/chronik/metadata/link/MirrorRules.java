@@ -27,7 +27,12 @@ public final class MirrorRules {
 
     /// Whether a topic config follows the source. The others can be changed here at any time.
     public static boolean isFollowed(String config) {
-        return !LOCAL_CONFIGS.contains(config) && LOCAL_PREFIXES.stream().noneMatch(config::startsWith);
+        return !LOCAL_CONFIGS.contains(config) && !isFeature(config);
+    }
+
+    /// Whether a topic config belongs to tiered storage, or to one of Chronik's own features.
+    public static boolean isFeature(String config) {
+        return LOCAL_PREFIXES.stream().anyMatch(config::startsWith);
     }
 
     /// Why the topic cannot be deleted now, if it cannot.

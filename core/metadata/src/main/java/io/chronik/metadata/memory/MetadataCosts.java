@@ -89,7 +89,10 @@ public final class MetadataCosts {
                 sum(security.acls(), MetadataCosts::acl)
                         + sum(
                                 image.links().syncs().values(),
-                                sync -> TRACKED_ACL_BYTES * sync.acls().size());
+                                sync -> TRACKED_ACL_BYTES * sync.acls().size())
+                        + sum(
+                                image.links().access().values(),
+                                shared -> TRACKED_ACL_BYTES * shared.entries().size());
             case USERS ->
                 sum(security.credentials().entrySet(), user -> credentials(user.getKey(), user.getValue()))
                         + sum(security.quotas().entrySet(), entry -> quotas(entry.getKey(), entry.getValue()))

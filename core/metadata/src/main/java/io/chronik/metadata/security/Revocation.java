@@ -15,7 +15,7 @@ public record Revocation(boolean isBlocked, long revokedMs, long certificatesBef
     }
 
     /// Rejects what either rejects, and keeps this login epoch.
-    Revocation and(Revocation other) {
+    public Revocation and(Revocation other) {
         return new Revocation(
                 isBlocked || other.isBlocked,
                 Math.max(revokedMs, other.revokedMs),

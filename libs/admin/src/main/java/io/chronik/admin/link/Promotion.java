@@ -8,8 +8,18 @@ import java.util.Optional;
 /// @param promoted the requested topics that accept producers now, including those that were promoted earlier
 /// @param notPromoted the topics that stand in the way, or whose promotion is still in progress
 /// @param warnings for instance that the source has grown since
-public record Promotion(String link, List<Topic> promoted, List<SkippedTopic> notPromoted, List<String> warnings)
+/// @param state how all else differs from the source; absent unless the promotion is complete, and from earlier
+/// releases
+public record Promotion(
+        String link,
+        List<Topic> promoted,
+        List<SkippedTopic> notPromoted,
+        List<String> warnings,
+        Optional<List<StateDifference>> state)
         implements LinkResponse {
+    public Promotion(String link, List<Topic> promoted, List<SkippedTopic> notPromoted, List<String> warnings) {
+        this(link, promoted, notPromoted, warnings, Optional.empty());
+    }
 
     public static final String IN_PROGRESS = "its promotion is still in progress; run the command again to wait for it";
 

@@ -126,10 +126,11 @@ class ArchitectureTest {
         mayUse("partitions", belowTheNodeAnd("quorum", "objectstore"));
         for (String module : List.of("server", "security")) mayUse(module, theNodeAnd());
         mayUse("transactions", theNodeAnd("admin.transaction"));
-        for (String module : List.of("groups", "links", "queues", "telemetry", "kubernetes")) {
+        for (String module : List.of("groups", "queues", "telemetry", "kubernetes")) {
             mayUse(module, theNodeAnd("admin"));
         }
         // The registry's client in admin has the messages of schemas.protocol in its signatures.
+        mayUse("links", theNodeAnd("admin", "schemas.protocol"));
         mayUse("tiers", theNodeAnd("admin", "objectstore", "schemas.protocol", "schemas.wire"));
         mayUse("console", theNodeAnd("admin", "schemas"));
         for (String service : List.of("registry", "search", "sql")) {

@@ -5,7 +5,6 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.InternalTopics;
-import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TopicImage;
@@ -21,6 +20,7 @@ import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import io.chronik.metadata.security.SecurityImage;
+import io.chronik.metadata.state.StateKind;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.tiers.backup.point.BackupPoint;
 import java.util.ArrayList;
@@ -34,7 +34,6 @@ import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidRequestException;
 import org.apache.kafka.common.errors.NotControllerException;
-import org.apache.kafka.common.internals.Topic;
 
 /// Restores a backup point into a new cluster, in steps:
 ///
@@ -91,21 +90,25 @@ public final class ClusterPlanner {
         return commands;
     }
 
+    /// What a command of the backup's snapshot adds to `image` in the first step.
     private static Optional<Command> carriedOver(Command command, ClusterImage image) {
-        return switch (command) {
-            case Command.SetFeature feature
-            when !feature.name().equals(MetadataVersions.FEATURE) -> Optional.of(feature);
-            case Command.SetConfig set
-            when set.resource().type() != ConfigResource.Type.TOPIC
-                    && set.resource().type() != ConfigResource.Type.BROKER -> Optional.of(set);
-            case SecurityCommand.AddAcls add -> {
-                List<AclBinding> missing = add.acls().stream()
-                        .filter(acl -> !image.security().acls().contains(acl))
-                        .toList();
+        StateKind kind = StateKind.of(command);
+        if (kind.byBackup() == StateKind.Carried.NO) return Optional.empty();
+        return switch (kind) {
+            case GROUP_SETTINGS, USERS, TOKENS, MEMBERS, REVOCATIONS, QUOTAS, CLIENT_METRICS, FEATURES ->
+                Optional.of(command);
+            case ACLS -> {
+                List<AclBinding> missing = ((SecurityCommand.AddAcls) command)
+                        .acls().stream()
+                                .filter(acl -> !image.security().acls().contains(acl))
+                                .toList();
                 yield missing.isEmpty() ? Optional.empty() : Optional.of(new SecurityCommand.AddAcls(missing));
             }
-            case SecurityCommand other -> Optional.of(other);
-            default -> Optional.empty();
+            // These come with the topics, and the cluster's settings from `RestoredSecurity`.
+            case RECORDS, TRANSACTIONS, TOPIC_SETTINGS, GROUP_OFFSETS, QUEUES, SCHEMAS, TABLES, CLUSTER_SETTINGS ->
+                Optional.empty();
+            case TRANSACTIONAL_IDS, LOGINS, TRASH, LINKS, NODES ->
+                throw new IllegalStateException("a restore does not know how to carry " + kind);
         };
     }
 
@@ -185,9 +188,9 @@ public final class ClusterPlanner {
     }
 
     private Stream<TopicImage> restoredTopics() {
-        // Its producer epochs may be behind those in the partitions, and it may commit what was cut.
+        // The coordinators' producer epochs may be behind those in the partitions, and they may commit what was cut.
         return backup.topicsById().values().stream()
-                .filter(topic -> !topic.name().equals(Topic.TRANSACTION_STATE_TOPIC_NAME));
+                .filter(topic -> StateKind.ofTopic(topic.name()).byBackup() != StateKind.Carried.NO);
     }
 
     private EffectiveConfig defaults(Map<String, String> nodeSettings) {

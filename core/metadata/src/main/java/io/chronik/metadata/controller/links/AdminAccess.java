@@ -9,7 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -18,6 +18,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.Resource;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.security.auth.KafkaPrincipal;
 
 /// Tells whether a change of ACLs could take the permission Alter on the cluster from those who have it. With that
 /// permission they can repair everything else.
@@ -29,14 +30,14 @@ final class AdminAccess {
     /// Those of `onCluster` that the link has not added.
     private final List<AclBinding> own;
 
-    AdminAccess(ClusterImage image, ControllerSettings controller, Set<AclBinding> copied) {
+    AdminAccess(ClusterImage image, ControllerSettings controller, Predicate<AclBinding> isCopy) {
         this.image = image;
         this.settings = new HashMap<>(controller.brokerProperties());
         settings.putAll(image.configOf(ClusterImage.ALL_NODES));
         this.onCluster = image.security().acls().stream()
                 .filter(AdminAccess::isOnCluster)
                 .toList();
-        this.own = onCluster.stream().filter(acl -> !copied.contains(acl)).toList();
+        this.own = onCluster.stream().filter(isCopy.negate()).toList();
     }
 
     static boolean isOnCluster(AclBinding acl) {
@@ -81,6 +82,18 @@ final class AdminAccess {
                 && removed.stream().anyMatch(AdminAccess::allowsAlter)
                 && Stream.concat(onCluster.stream().filter(acl -> !removed.contains(acl)), added.stream())
                         .noneMatch(AdminAccess::allowsAlter);
+    }
+
+    /// Whether a revocation of `user` could cover a super user, or someone whom this cluster lets administer it.
+    boolean mayBeAdministrator(String user) {
+        KafkaPrincipal principal = new KafkaPrincipal(KafkaPrincipal.USER_TYPE, user);
+        return Stream.concat(
+                        Stream.of(setting("super.users").split(";", -1)).map(String::strip),
+                        own.stream()
+                                .filter(AdminAccess::allowsAlter)
+                                .map(acl -> acl.entry().principal()))
+                .anyMatch(admin -> admin.equals(principal.toString())
+                        || image.security().accounts().isDeniedAs(principal, admin));
     }
 
     private boolean mayBeOwnAdmin(String principal) {

@@ -6,6 +6,7 @@ import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.SharedAccess;
 import io.chronik.metadata.memory.MemoryLimits;
 import io.chronik.metadata.memory.MetadataAdmission;
 import java.util.ArrayList;
@@ -69,7 +70,13 @@ public final class LinkDefinitions {
                     + Names.some(readOnly) + ". To keep them, run chronik link promote " + name
                     + ". To discard them, run chronik link pause " + name + " and delete them.");
         }
-        return List.of(new LinkCommand.RemoveLink(name));
+        Link link = existing(image, name);
+        List<Command> commands = new ArrayList<>();
+        if (AccessRecords.areWhole(image))
+            commands.addAll(AccessRecords.store(
+                    image, link, SharedAccess.of(image.links(), link.source().clusterId())));
+        commands.add(new LinkCommand.RemoveLink(name));
+        return commands;
     }
 
     /// @throws ResourceNotFoundException if there is no such link

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.links;
 
+import io.chronik.metadata.link.AccessEntry;
 import java.util.Collection;
 import java.util.stream.Collectors;
 
@@ -13,5 +14,9 @@ public final class Names {
     public static String some(Collection<?> names) {
         String shown = names.stream().limit(SHOWN).map(String::valueOf).collect(Collectors.joining(", "));
         return names.size() <= SHOWN ? shown : shown + " and " + (names.size() - SHOWN) + " more";
+    }
+
+    public static String ofEntries(Collection<AccessEntry> entries) {
+        return some(entries.stream().map(AccessEntry::text).sorted().toList());
     }
 }

@@ -1,5 +1,7 @@
 package io.chronik.metadata.controller.security;
 
+import static java.util.stream.Collectors.joining;
+
 import io.chronik.base.Principals;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.SecurityCommand;
@@ -62,7 +64,6 @@ public final class AccountChanges {
         // Kafka's tools create SCRAM users with names such as `User:ann`.
         if (!user.contains(":") || image.credentialsOf(user).isEmpty()) checkUser(user);
         Predicate<String> isUser = name -> Accounts.isSameUser(user, name);
-        Predicate<String> isPrincipal = text -> text.startsWith(USER) && isUser.test(text.substring(USER.length()));
         Revocation before = image.accounts().revocationOf(user);
         List<Command> commands = new ArrayList<>();
         commands.add(new SecurityCommand.SetRevocation(
@@ -72,6 +73,25 @@ public final class AccountChanges {
                         Math.max(nowMs, before.revokedMs()),
                         Math.max(nowMs, before.certificatesBeforeMs()),
                         before.loginEpoch() + 1)));
+        commands.addAll(endCredentials(image, user));
+        new TreeMap<>(image.accounts().groups()).forEach((group, members) -> {
+            List<String> leaving = sorted(members, isUser);
+            if (!leaving.isEmpty() && !isDenied(image, group))
+                commands.add(new SecurityCommand.SetMembers(group, List.of(), leaving));
+        });
+        List<AclBinding> allowing = image.acls().stream()
+                .filter(acl -> isPrincipal(user, acl.entry().principal()))
+                .filter(acl -> acl.entry().permissionType() == AclPermissionType.ALLOW)
+                .sorted(Comparator.comparing(AclBinding::toString))
+                .toList();
+        commands.addAll(SecurityCommand.ofAcls(allowing, SecurityCommand.RemoveAcls::new));
+        return commands;
+    }
+
+    /// Removes the passwords, logins and delegation tokens of `user`.
+    public static List<Command> endCredentials(SecurityImage image, String user) {
+        Predicate<String> isUser = name -> Accounts.isSameUser(user, name);
+        List<Command> commands = new ArrayList<>();
         for (String name : sorted(image.credentials().keySet(), isUser)) {
             for (var mechanism : new TreeSet<>(image.credentialsOf(name).keySet()))
                 commands.add(new SecurityCommand.RemoveCredential(name, mechanism));
@@ -80,22 +100,15 @@ public final class AccountChanges {
                 .filter(login -> isUser.test(login.user().getName()))
                 .toList()));
         for (DelegationToken token : image.tokens().values()) {
-            if (isPrincipal.test(token.owner().toString())
-                    || isPrincipal.test(token.requester().toString()))
+            if (isPrincipal(user, token.owner().toString())
+                    || isPrincipal(user, token.requester().toString()))
                 commands.add(new SecurityCommand.RemoveToken(token.id()));
         }
-        new TreeMap<>(image.accounts().groups()).forEach((group, members) -> {
-            List<String> leaving = sorted(members, isUser);
-            if (!leaving.isEmpty() && !isDenied(image, group))
-                commands.add(new SecurityCommand.SetMembers(group, List.of(), leaving));
-        });
-        List<AclBinding> allowing = image.acls().stream()
-                .filter(acl -> isPrincipal.test(acl.entry().principal()))
-                .filter(acl -> acl.entry().permissionType() == AclPermissionType.ALLOW)
-                .sorted(Comparator.comparing(AclBinding::toString))
-                .toList();
-        commands.addAll(SecurityCommand.ofAcls(allowing, SecurityCommand.RemoveAcls::new));
         return commands;
+    }
+
+    private static boolean isPrincipal(String user, String text) {
+        return text.startsWith(USER) && Accounts.isSameUser(user, text.substring(USER.length()));
     }
 
     /// Whether some DENY ACL applies to the members of `group`.

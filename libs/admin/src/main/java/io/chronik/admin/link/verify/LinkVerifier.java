@@ -2,6 +2,7 @@ package io.chronik.admin.link.verify;
 
 import io.chronik.admin.link.LinkState;
 import io.chronik.admin.link.LinkStatus;
+import io.chronik.admin.link.StateDifference;
 import io.chronik.admin.link.Synced;
 import io.chronik.admin.link.verify.ClusterReader.LogOffsets;
 import io.chronik.admin.link.verify.ClusterReader.Topic;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -35,7 +37,12 @@ public final class LinkVerifier {
         this.awaitSync = awaitSync;
     }
 
-    public Verification verify(LinkStatus status, Predicate<String> isSelected) {
+    /// @param compareState compares all else, each time it is called
+    public Verification verify(
+            LinkStatus status, Predicate<String> isSelected, Supplier<List<StateDifference>> compareState) {
+        List<StateDifference> state;
+        do state = compareState.get();
+        while (differs(state) && awaitSync.getAsBoolean());
         List<LinkStatus.Topic> topics = status.topics().stream()
                 .filter(topic -> isSelected.test(topic.topic()))
                 .toList();
@@ -43,8 +50,7 @@ public final class LinkVerifier {
         List<String> following = namesOf(topics, topic -> topic.state() == LinkState.MIRRORING);
         if (following.size() < topics.size())
             notes.add("Settings and group offsets are compared only for topics that are mirroring.");
-        int groups =
-                following.isEmpty() ? 0 : compareSynced(following, status.link().synced());
+        int groups = following.isEmpty() ? 0 : compareSynced(following, status);
         List<Difference> ofSync = List.copyOf(differences);
         Set<String> outOfSync = ofSync.stream().map(Difference::topic).collect(Collectors.toSet());
         differences.clear();
@@ -56,7 +62,18 @@ public final class LinkVerifier {
         for (LinkStatus.Topic topic : topics)
             results.add(compareTopic(topic, originals, copies, !outOfSync.contains(topic.topic())));
         differences.addAll(ofSync);
-        return new Verification(status.link().name(), differences.isEmpty(), results, groups, differences, notes);
+        return new Verification(
+                status.link().name(),
+                differences.isEmpty() && !differs(state),
+                results,
+                groups,
+                differences,
+                notes,
+                state);
+    }
+
+    private static boolean differs(List<StateDifference> state) {
+        return state.stream().anyMatch(difference -> difference.level() == StateDifference.Level.DIFFERS);
     }
 
     private static List<String> namesOf(List<LinkStatus.Topic> topics, Predicate<LinkStatus.Topic> condition) {
@@ -75,18 +92,32 @@ public final class LinkVerifier {
     }
 
     /// Returns the number of groups.
-    private int compareSynced(List<String> topics, List<Synced> synced) {
+    private int compareSynced(List<String> topics, LinkStatus status) {
+        List<Synced> synced = status.link().synced();
         boolean hasGroups = synced.contains(Synced.GROUPS);
         boolean hasSettings = synced.contains(Synced.CONFIGS);
         if (!hasGroups) notes.add("Group offsets are not compared, because the link does not copy them.");
         if (!hasSettings) notes.add("Settings are not compared, because the link does not follow them.");
         SyncComparison comparison = new SyncComparison(isCopiedSetting.and(_ -> hasSettings));
+        List<String> copying = namesOf(status.topics(), topic -> topic.state() == LinkState.MIRRORING);
+        Map<String, Topic> written = hasGroups ? source.topics(copying) : Map.of();
         SyncComparison.Result result;
         do {
             SyncComparison.Side here = sideOf(mirror, topics, hasGroups);
             result = comparison.compare(sideOf(source, topics, hasGroups), here);
         } while (!result.differences().isEmpty() && awaitSync.getAsBoolean());
+        // Only groups differ in single partitions.
+        List<Difference> ofGroups = result.differences().stream()
+                .filter(each -> each.partition().isPresent())
+                .toList();
+        List<String> awaited = ofGroups.isEmpty() ? List.of() : SyncComparison.behind(written, mirror.topics(copying));
         differences.addAll(result.differences());
+        if (!awaited.isEmpty()) {
+            differences.removeAll(ofGroups);
+            notes.add("Group offsets wait for the lag or the open transactions of " + String.join(", ", awaited)
+                    + ", so groups would repeat records here, as in "
+                    + ofGroups.getFirst().text() + ".");
+        }
         if (!result.movedGroups().isEmpty())
             notes.add("These groups are active or further ahead in this cluster, so their offsets are not compared: "
                     + String.join(", ", result.movedGroups()) + ".");

@@ -55,6 +55,7 @@ public record RelayedReader(String link, Function<SourceRead, SourceRead.Result>
             case ReadTopics(String _, List<String> names) ->
                 new TopicsResult(source.topics(
                         names.stream().filter(mirrored::contains).distinct().toList()));
+            case SourceRead.CompareState _ -> throw new IllegalArgumentException("not a read of the source");
             case ReadGroups _ -> {
                 Map<String, Group> groups = new TreeMap<>(source.groups(mirrored));
                 groups.values().removeIf(group -> group.offsets().isEmpty());

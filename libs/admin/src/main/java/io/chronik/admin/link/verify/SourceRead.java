@@ -1,11 +1,12 @@
 package io.chronik.admin.link.verify;
 
+import io.chronik.admin.link.StateDifference;
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import java.util.Map;
 
-/// A request to a node to read the source of a link. There is one for each method of [ClusterReader].
+/// A request to a node to read the source of a link. Most are methods of [ClusterReader].
 public sealed interface SourceRead {
     static Extension<SourceRead, Result> extension() {
         return new Extension<>(Tags.LINK_SOURCE_READ, "cluster links", SourceRead.class, Result.class);
@@ -20,7 +21,12 @@ public sealed interface SourceRead {
 
     record ReadRecords(String link, String topic, int partition, long from, long end) implements SourceRead {}
 
+    /// Compares all but records and group offsets with this cluster.
+    record CompareState(String link) implements SourceRead {}
+
     sealed interface Result {}
+
+    record StateResult(List<StateDifference> differences) implements Result {}
 
     record TopicsResult(Map<String, ClusterReader.Topic> topics) implements Result {}
 

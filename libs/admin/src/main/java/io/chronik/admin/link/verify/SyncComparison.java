@@ -1,5 +1,7 @@
 package io.chronik.admin.link.verify;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.admin.link.verify.ClusterReader.Committed;
 import io.chronik.admin.link.verify.ClusterReader.Group;
 import io.chronik.admin.link.verify.ClusterReader.Topic;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
 /// Compares what a link copies at intervals: partition counts, settings and group offsets. The caller repeats it
@@ -99,5 +102,19 @@ final class SyncComparison {
 
     private static TopicPartition partitionOf(Committed committed) {
         return new TopicPartition(committed.topic(), committed.partition());
+    }
+
+    /// The topics whose last stable offset is below the end that the source had.
+    static List<String> behind(Map<String, Topic> originals, Map<String, Topic> copies) {
+        return originals.keySet().stream()
+                .filter(name -> {
+                    var there = requireNonNull(originals.get(name)).partitions();
+                    var here = copies.getOrDefault(name, new Topic(Map.of(), List.of()))
+                            .partitions();
+                    return IntStream.range(0, Math.min(there.size(), here.size()))
+                            .anyMatch(index ->
+                                    here.get(index).stable() < there.get(index).end());
+                })
+                .toList();
     }
 }

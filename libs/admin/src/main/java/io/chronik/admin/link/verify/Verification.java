@@ -1,5 +1,6 @@
 package io.chronik.admin.link.verify;
 
+import io.chronik.admin.link.StateDifference;
 import java.util.List;
 import java.util.Optional;
 
@@ -9,8 +10,15 @@ import java.util.Optional;
 /// @param groups how many consumer groups were compared
 /// @param differences at most one for the records of each partition, which is its first
 /// @param notes what differs for a legitimate reason, or was not compared
+/// @param state how all but records, settings and group offsets differs
 public record Verification(
-        String link, boolean ok, List<Topic> topics, int groups, List<Difference> differences, List<String> notes) {
+        String link,
+        boolean ok,
+        List<Topic> topics,
+        int groups,
+        List<Difference> differences,
+        List<String> notes,
+        List<StateDifference> state) {
 
     /// @param equalRecords those that are the same on both sides
     /// @param lagRecords the offsets that the source has beyond the mirror's end

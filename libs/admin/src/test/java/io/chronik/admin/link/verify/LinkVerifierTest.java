@@ -224,7 +224,7 @@ class LinkVerifierTest {
                 TOPIC, state, Optional.empty(), Optional.empty(), Optional.empty(), List.of(), promotion);
         var relayed = new RelayedReader("old", this::relay);
         return new LinkVerifier(relayed, mirror, name -> !name.startsWith("min."), () -> awaitSync.getAsBoolean())
-                .verify(new LinkStatus(link, Optional.empty(), Optional.empty(), List.of(topic)), _ -> true);
+                .verify(new LinkStatus(link, Optional.empty(), Optional.empty(), List.of(topic)), _ -> true, List::of);
     }
 
     /// Through the wire format, in both directions.

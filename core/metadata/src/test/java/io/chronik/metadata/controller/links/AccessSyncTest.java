@@ -7,9 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.Command;
 import io.chronik.metadata.SecurityCommand;
+import io.chronik.metadata.controller.Decision;
+import io.chronik.metadata.link.AccessEntry;
+import io.chronik.metadata.link.Link;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -21,7 +25,7 @@ import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 
-class SecuritySyncTest {
+class AccessSyncTest {
     private static final String AUTHORIZER = "authorizer.class.name";
     private static final AclBinding READER = acl(ResourceType.TOPIC, "orders", "ann", ALLOW);
     private static final AclBinding LOCAL_ADMIN = onCluster("admin", ALLOW);
@@ -50,8 +54,7 @@ class SecuritySyncTest {
             many.add(acl(ResourceType.TOPIC, "t" + i, "*", ALLOW));
 
         for (List<AclBinding> source : List.of(many, List.<AclBinding>of())) {
-            for (Command command : AclSync.follow(cluster.image, NAME, source, cluster.settings)
-                    .commands()) {
+            for (Command command : decide(acls(source)).commands()) {
                 cluster.apply(List.of(command));
                 var acls = cluster.image.security().acls();
                 assertThat(acls.isEmpty() || acls.contains(deny))
@@ -129,17 +132,29 @@ class SecuritySyncTest {
         assertThat(cluster.image.links().syncs()).isEmpty();
     }
 
-    /// Also checks that a repetition changes nothing.
     private List<String> follow(AclBinding... source) {
-        List<String> problems = cluster.apply(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings));
-        assertThat(AclSync.follow(cluster.image, NAME, List.of(source), cluster.settings)
-                        .commands())
-                .isEmpty();
-        return problems;
+        return follow(acls(List.of(source)));
     }
 
     private List<String> followQuotas(Map<String, Double> ofAnn) {
-        return cluster.apply(QuotaSync.follow(cluster.image, NAME, Map.of(ANN, ofAnn), cluster.settings.memory()));
+        return follow(AccessEntry.ofQuotas(Map.of(ANN, ofAnn)));
+    }
+
+    /// Also checks that a repetition changes nothing.
+    private List<String> follow(List<AccessEntry> source) {
+        List<String> problems = cluster.apply(decide(source)).problems();
+        assertThat(decide(source).commands()).isEmpty();
+        return problems;
+    }
+
+    private Decision<AccessSync.Result> decide(List<AccessEntry> entries) {
+        Link link = cluster.image.links().link(NAME).orElseThrow();
+        var source = SourceAccess.ofOwn(link.source().clusterId(), Set.of(Link.Synced.values()), entries, Map.of());
+        return AccessSync.follow(cluster.image, "here", link, source, cluster.settings);
+    }
+
+    private static List<AccessEntry> acls(List<AclBinding> acls) {
+        return acls.stream().<AccessEntry>map(AccessEntry.Acl::new).toList();
     }
 
     private static AclBinding onCluster(String user, AclPermissionType permission) {
