@@ -58,7 +58,7 @@ public final class LogMirror {
             LOG.atWarn()
                     .addKeyValue("partition", log.id())
                     .addKeyValue("sourceProducerId", MirroredProducerIds.sourceIdOf(producerId))
-                    .log("aborted a transaction that was open at the source when its mirror was promoted");
+                    .log("aborted a copied transaction whose outcome is lost");
         }
         return log.extent.end() > endOffset;
     }

@@ -42,6 +42,21 @@ public final class ReplicaLoading extends ReplicaPart {
         }
     }
 
+    /// Aborts the loaded transactions that are open, because a lost object may have had their markers. Each takes an
+    /// offset.
+    public MirrorResult abortTransactions(int leaderEpoch) {
+        if (!isLoading() || !replica.waitsToLead(leaderEpoch)) return new MirrorResult.NotMirroring();
+        try {
+            replica.log.mirror().abortTransactions(leaderEpoch, replica.wallClock.nowMs());
+            return new MirrorResult.Done();
+        } catch (LogFailure failure) {
+            return new MirrorResult.StorageFailed(String.valueOf(failure.getMessage()));
+        } finally {
+            replica.syncIfNeeded();
+            replica.publish();
+        }
+    }
+
     /// The backup's start offset may be inside its first batch. The log then starts at that batch until it is durable.
     private void startLoadedLog(ByteBuffer batches) {
         long startOffset = replica.remote().startOffset();

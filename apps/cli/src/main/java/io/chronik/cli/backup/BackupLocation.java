@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /// The options that name a store, and say how to reach it, in the same way as for a node.
-final class BackupLocation {
+public final class BackupLocation {
     @Option(
             names = "--url",
             paramLabel = "URL",
@@ -43,9 +43,14 @@ final class BackupLocation {
     NodeSettings settings() {
         List<String> all = new ArrayList<>(sets);
         if (url != null) all.add(StoreSettings.URL + "=" + url);
+        return settings(config, all);
+    }
+
+    /// Those of a node with this file, these overrides and this environment.
+    public static NodeSettings settings(@Nullable Path config, List<String> sets) {
         try {
             return new NodeConfigLoader(new KafkaConfigCatalog(), StoreSettings::check)
-                    .load(config, System.getenv(), all, StartFlags.NONE)
+                    .load(config, System.getenv(), sets, StartFlags.NONE)
                     .settings();
         } catch (ConfigProblem problem) {
             throw new Failure(String.join("; ", problem.lines()), problem);

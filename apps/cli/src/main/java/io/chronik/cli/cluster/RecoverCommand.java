@@ -23,6 +23,7 @@ import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
+
 /// `chronik cluster recover`.
 
 @Command(
@@ -38,7 +39,7 @@ import picocli.CommandLine.Option;
             "",
             "Examples:",
             "  chronik cluster recover --data-dir /var/lib/chronik --dry-run",
-            "  chronik cluster recover --data-dir /var/lib/chronik",
+            "  chronik cluster recover --data-dir /var/lib/chronik --config /etc/chronik/server.properties",
             "  chronik cluster recover --data-dir /mnt/node-1 --data-dir /mnt/node-4 --yes -o json",
         })
 final class RecoverCommand extends BaseCommand {
@@ -78,6 +79,9 @@ final class RecoverCommand extends BaseCommand {
             description = "Keep the surviving logs even where the backup has more. Use it if the backup is lost.")
     private boolean skipBackup;
 
+    @Mixin
+    private final RecoveryStore store = new RecoveryStore();
+
     @Override
     public Integer call() {
         if (directories.isEmpty()) throw usage("missing --data-dir; pass the data directory of each surviving node");
@@ -85,7 +89,8 @@ final class RecoverCommand extends BaseCommand {
         var request = new ClusterRecovery.Request(
                 directories, dryRun, !skipProbe, !skipBackup, maxReplicationFactor, System.currentTimeMillis());
         var formats = new InternalFormats(new StoredOffsets(), new StoredTransactions(), new StoredShareStates());
-        try (ClusterRecovery recovery = ClusterRecovery.prepare(request, formats)) {
+        try (ClusterRecovery recovery = ClusterRecovery.prepare(
+                request, formats, (clusterId, image) -> store.survey(clusterId, image, !skipBackup))) {
             if (!output.isJson()) RecoveryText.print(recovery.report(), output.out());
             else if (!dryRun && !yes) RecoveryText.print(recovery.report(), output.err());
             if (!dryRun) apply(recovery);

@@ -2,6 +2,7 @@ package io.chronik.tiers.backup;
 
 import io.chronik.tiers.backup.point.KeptPoint;
 import io.chronik.tiers.backup.point.PointId;
+import io.chronik.tiers.owner.Takeover;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -18,10 +19,12 @@ final class PointRetention {
     private PointRetention() {}
 
     /// Keeps the newest two and the newest complete one. For `retentionMs`, it also keeps the last of each hour, the
-    /// `kept` ones, and all of a cluster that owned the store before.
+    /// `kept` ones, and all of a cluster that owned the store before. Those also stay for as long as a takeover
+    /// holds their objects.
     ///
     /// @param points oldest first
-    static List<PointId> expired(List<PointId> points, List<KeptPoint> kept, long nowMs, long retentionMs) {
+    static List<PointId> expired(
+            List<PointId> points, List<KeptPoint> kept, List<Takeover> takeovers, long nowMs, long retentionMs) {
         Set<PointId> exempt = kept.stream()
                 .filter(one -> nowMs - one.sinceMs() < retentionMs)
                 .map(KeptPoint::point)
@@ -35,6 +38,9 @@ final class PointRetention {
             boolean isForeign = point.writer() != points.getLast().writer();
             boolean isKept = newer++ < ALWAYS_KEPT
                     || exempt.contains(point)
+                    || (isForeign
+                            && takeovers.stream()
+                                    .anyMatch(one -> one.covers(point.generation()) && nowMs < one.untilMs()))
                     || ((isLastOfHour || isForeign) && nowMs - point.timeMs() < retentionMs);
             if (!isKept && (hasComplete || !point.complete())) expired.add(point);
             hasComplete |= point.complete();

@@ -1,6 +1,7 @@
 package io.chronik.tiers.backup;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupFailure;
@@ -8,9 +9,11 @@ import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.KeptPoint;
+import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SplitImage;
+import io.chronik.tiers.owner.Takeover;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,8 +38,10 @@ final class PointWriter {
     private final List<KeptPoint> kept;
     private final TurningPoints turningPoints = new TurningPoints();
     private List<PointId> listed;
+    private List<Takeover> takeovers = List.of();
 
-    /// The newest point in the store, of any cluster, with the times of its last renewal. Null if it is unreadable.
+    /// The newest point in the store, with the times of its last renewal. Null if it is unreadable or not this
+    /// cluster's.
     private @Nullable BackupPoint newest;
     /// Null until this writer has written a point.
     private @Nullable Written written;
@@ -57,7 +62,8 @@ final class PointWriter {
         this.beforeWrite = beforeWrite;
         kept = new ArrayList<>(store.kept());
         listed = store.list();
-        if (listed.isEmpty()) return;
+        // Another cluster may have run a later release.
+        if (listed.isEmpty() || !listed.getLast().isOf(clusterId)) return;
         try {
             newest = store.renewed(store.read(listed.getLast(), null));
         } catch (StoreFailure e) {
@@ -150,6 +156,8 @@ final class PointWriter {
         return newest != null
                 && !listed.isEmpty()
                 && new Written(listed.getLast(), fingerprint).equals(written)
+                // The point before the newest is kept at any age, with the values that were erased since.
+                && point.timeMs() - listed.getLast().timeMs() < settings.retentionMs()
                 && listed.getLast().complete() == point.id().complete()
                 && newest.details().equals(point.details())
                 && restoresTheSame(newest.image(), point.image());
@@ -175,7 +183,7 @@ final class PointWriter {
 
     void deleteExpired(long nowMs) {
         // The former controller may have marked a point since this one began.
-        if (!PointRetention.expired(listed, kept, nowMs, settings.retentionMs()).isEmpty()) {
+        if (!expired(nowMs).isEmpty()) {
             for (KeptPoint marker : store.kept()) if (!kept.contains(marker)) kept.add(marker);
         }
         for (KeptPoint marker : List.copyOf(kept)) {
@@ -183,10 +191,16 @@ final class PointWriter {
             store.release(marker);
             kept.remove(marker);
         }
-        for (PointId expired : PointRetention.expired(listed, kept, nowMs, settings.retentionMs())) {
+        if (expired(nowMs).stream().anyMatch(id -> !id.isOf(clusterId)))
+            takeovers = BackupPoints.await(Takeover.list(store.store()));
+        for (PointId expired : expired(nowMs)) {
             store.delete(expired);
             listed = listed.stream().filter(id -> !id.equals(expired)).toList();
         }
+    }
+
+    private List<PointId> expired(long nowMs) {
+        return PointRetention.expired(listed, kept, takeovers, nowMs, settings.retentionMs());
     }
 
     /// Leaves out what only describes the nodes, and the claim, which changes with every sweep.
@@ -210,16 +224,20 @@ final class PointWriter {
                             + " controller's metadata. If this lasts, the cluster has lost metadata: run chronik storage claim.");
         }
         if (last.isOf(clusterId)) return;
-        boolean isSource = point.image()
+        // A restore into this store has taken it from whoever wrote there, also from the cluster of an earlier restore.
+        boolean isPredecessor = point.image()
                 .tiers()
                 .restores()
                 .cluster()
-                .filter(restore -> last.isOf(restore.sourceClusterId()))
+                .filter(restore -> last.isOf(restore.sourceClusterId())
+                        || (restore.url().equals(store.store().url()) && last.timeMs() <= restore.startedMs()))
                 .isPresent();
-        if (!isSource && !replace) throw new ForeignBackup();
-        boolean isLoading = point.image().tiers().logs().values().stream()
-                .flatMap(logs -> logs.values().stream())
-                .anyMatch(log -> log.mode() == RemoteLog.Mode.LOADING);
+        if (!isPredecessor && !replace) throw new ForeignBackup();
+        // Another topic that is still loading has the same copy in both points.
+        boolean isLoading = point.image().topicsById().values().stream()
+                .filter(topic -> InternalTopics.contains(topic.name()))
+                .flatMap(topic -> PartitionKey.of(topic).stream())
+                .anyMatch(key -> key.logIn(point.image()).mode() == RemoteLog.Mode.LOADING);
         if (isLoading || point.recoveryPointMs() == BackupPoint.NEVER) {
             throw new Postponed("the backup of the previous cluster stays the newest until this cluster has"
                     + " restored and copied all of its partitions");

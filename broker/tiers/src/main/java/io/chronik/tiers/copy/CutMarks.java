@@ -18,7 +18,16 @@ import org.apache.kafka.common.TopicIdPartition;
 /// (`docs/design/backup.md`). A mark that can no longer be met is dropped, and the controller takes another
 /// cut. Owned by the copier's lane.
 final class CutMarks {
-    private record Pending(CutMark mark, Goal goal) {}
+    /// With the last stable offset and the compaction count of the log when it was marked.
+    private record Pending(CutMark mark, Goal goal, long stableEnd, long compactionCount) {
+        /// Compaction removes values for successors that the cut lacks if it has used a record beyond the mark, or the
+        /// commit of a transaction that was open there.
+        boolean isOvertakenIn(LogView local) {
+            return local.cleanEndOffset() > goal.endOffset()
+                    || (local.compactionCount() != compactionCount
+                            && local.compactionLevel().usesFrom(goal.endOffset()));
+        }
+    }
 
     /// Oldest first. The controller keeps only a few cuts.
     private final List<Pending> pending = new ArrayList<>(0);
@@ -41,11 +50,13 @@ final class CutMarks {
                 id.partition(),
                 view.leaderEpoch(),
                 isTransactional,
-                view.log().cleanEndOffset(),
+                usedEnd(view.log(), view.lastStableOffset()),
                 isCopied ? log.version() : -1,
                 Optional.empty());
         if (isCopied) reachedEnd = goal.endOffset();
-        else pending.add(new Pending(mark, goal));
+        else
+            pending.add(
+                    new Pending(mark, goal, view.lastStableOffset(), view.log().compactionCount()));
         return mark;
     }
 
@@ -71,15 +82,21 @@ final class CutMarks {
             reached.add(first.mark.reachedBy(RemoteLogs.emptyAt(log, goal.startOffset()), 0));
             return true;
         }
-        // Compaction beyond the mark removes values whose successors the cut lacks.
-        if (local.cleanEndOffset() > goal.endOffset()) return true;
+        if (first.isOvertakenIn(local)) return true;
         if (copiedEnd < goal.endOffset()) return local.startOffset() >= goal.endOffset();
         if (log.endOffset() <= goal.endOffset()) {
             reachedEnd = goal.endOffset();
             startingAt(log, goal.startOffset(), manifest)
-                    .ifPresent(cut -> reached.add(first.mark.reachedBy(cut, local.cleanEndOffset())));
+                    .ifPresent(cut -> reached.add(first.mark.reachedBy(cut, usedEnd(local, first.stableEnd))));
         }
         return true;
+    }
+
+    /// For a mark that compaction has not overtaken.
+    private static long usedEnd(LogView local, long stableEnd) {
+        return Math.min(
+                stableEnd,
+                Math.max(local.cleanEndOffset(), local.compactionLevel().usedEndOffset()));
     }
 
     /// Empty if records of the cut were deleted before they were copied. A group may have needed them at the cut.

@@ -324,6 +324,7 @@ final class LedPartition {
         if (checksRetention) flags.add(Situation.Flag.RETENTION_CHECK_DUE);
         if (transfer instanceof Transfer.Running) flags.add(Situation.Flag.UPLOADING);
         if (upkeep.isRecopyDue()) flags.add(Situation.Flag.DAMAGED);
+        if (isAged(log)) flags.add(Situation.Flag.AGED);
         if (isReplicated) flags.add(Situation.Flag.REPLICATED);
         if (!health.isFailing() && !view.log().damaged() && copier.mayMerge()) flags.add(Situation.Flag.MAY_MERGE);
         if (wholeCopyFailed) flags.add(Situation.Flag.WHOLE_COPY_FAILED);
@@ -346,6 +347,17 @@ final class LedPartition {
                         ports.clock().retentionNowMs(),
                         retention::clear,
                         progress));
+    }
+
+    /// A generation lasts at least one cleanup interval, and unlike a timer outlives this leader.
+    private boolean isAged(RemoteLog log) {
+        long generation = ports.access().generation().orElse(0);
+        return log.compacted()
+                && manifest(log)
+                        .flatMap(known -> known.segments().stream().findFirst())
+                        .filter(oldest -> generation - oldest.generation()
+                                >= copier.settings().upkeep().maxGenerations())
+                        .isPresent();
     }
 
     void onPlanned(Situation planned, Planner.Plan plan) {

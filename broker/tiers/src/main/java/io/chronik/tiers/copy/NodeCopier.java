@@ -102,8 +102,10 @@ public final class NodeCopier implements TierPart {
                     MIN_BACKOFF_MS,
                     MAX_BACKOFF_MS,
                     CopySettings.Sizes.DEFAULTS,
-                    UpkeepSettings.withInterval(
-                            Math.min(backupIntervalMs, number.applyAsLong("chronik.storage.cleanup.interval.ms"))));
+                    UpkeepSettings.of(
+                            backupIntervalMs,
+                            number.applyAsLong("chronik.backup.retention.ms"),
+                            number.applyAsLong("chronik.storage.cleanup.interval.ms")));
         }
 
         @Override

@@ -84,7 +84,7 @@ final class Planner {
                 return new Step.Copy(restarts ? Step.Extent.RESTART : Step.Extent.WHOLE, stableEnd);
         }
         if (topic.log().compaction().enabled() && !log.compacted()) return new Step.Change(RemoteLogs.asCompacted(log));
-        if (isBloated()) return new Step.Copy(Step.Extent.WHOLE, stableEnd);
+        if (isBloated() || keepsErasedValues()) return new Step.Copy(Step.Extent.WHOLE, stableEnd);
         if (isPending()) {
             Step step = whenDue(Step.Extent.APPEND);
             return step instanceof Step.Copy && mayMissTombstones()
@@ -92,8 +92,11 @@ final class Planner {
                     : step;
         }
         // Only now, because a coordinator deletes old records once it has written their replacements.
-        if (localStart <= log.startOffset()) return new Step.Wait(NEVER);
-        return new Step.Change(RemoteLogs.from(log, localStart, now.manifest()));
+        if (localStart > log.startOffset()) return new Step.Change(RemoteLogs.from(log, localStart, now.manifest()));
+        // Only the manifest knows the age of the copy.
+        return log.compacted() && now.manifest().isEmpty() && RemoteLogs.differs(log, local)
+                ? new Step.Load()
+                : new Step.Wait(NEVER);
     }
 
     private boolean isToBeTiered() {
@@ -111,6 +114,14 @@ final class Planner {
         return log.compacted()
                 && !now.has(Situation.Flag.WHOLE_COPY_FAILED)
                 && log.sizeBytes() > 2 * local.sizeBytes() + node.sizes().recopySlackBytes();
+    }
+
+    /// After a failure, pending records go first.
+    private boolean keepsErasedValues() {
+        return now.has(Situation.Flag.AGED)
+                && !(now.has(Situation.Flag.WHOLE_COPY_FAILED) && isPending())
+                && stableEnd >= log.endOffset()
+                && RemoteLogs.differs(log, local);
     }
 
     private boolean mayMissTombstones() {
@@ -139,15 +150,15 @@ final class Planner {
     /// starts at the same offset, so that no record disappears and none returns.
     private RemoteLog switched() {
         if (log.mode() == RemoteLog.Mode.RESTORED) {
-            if (isToBeTiered()) return RemoteLogs.withMode(log, RemoteLog.Mode.TIERED);
+            if (isToBeTiered()) return log.withMode(RemoteLog.Mode.TIERED);
             return now.has(Situation.Flag.REPLICATED) && log.startOffset() == local.startOffset()
-                    ? RemoteLogs.withMode(log, RemoteLog.Mode.BACKUP)
+                    ? log.withMode(RemoteLog.Mode.BACKUP)
                     : log;
         }
         if (topic.isEnabled()) return log;
-        if (!topic.deleteOnDisable()) return RemoteLogs.withMode(log, RemoteLog.Mode.RESTORED);
+        if (!topic.deleteOnDisable()) return log.withMode(RemoteLog.Mode.RESTORED);
         if (log.startOffset() > local.startOffset()) return log;
-        return RemoteLogs.withMode(RemoteLogs.from(log, local.startOffset(), now.manifest()), RemoteLog.Mode.RESTORED);
+        return RemoteLogs.from(log, local.startOffset(), now.manifest()).withMode(RemoteLog.Mode.RESTORED);
     }
 
     /// Total retention never passes the local start offset, or a hold.

@@ -33,7 +33,7 @@ final class RemoteLogs {
         boolean isUsable = !backup.isEmpty() && !backup.compacted() && matches(backup, local);
         RemoteLog usable =
                 isUsable ? from(backup, local.startOffset(), manifest) : emptyAt(backup, local.startOffset());
-        return withMode(usable, RemoteLog.Mode.TIERED);
+        return usable.withMode(RemoteLog.Mode.TIERED);
     }
 
     /// Raises the start offset. Without the manifest, the size and the newest timestamp remain as upper bounds.
@@ -52,10 +52,6 @@ final class RemoteLogs {
     static RemoteLog emptyAt(RemoteLog log, long offset) {
         return new RemoteLog(
                 log.version(), log.mode(), offset, offset, -1, 0, -1, Optional.empty(), List.of(), false, false, -1);
-    }
-
-    static RemoteLog withMode(RemoteLog log, RemoteLog.Mode mode) {
-        return with(log, log.version(), mode, log.compacted());
     }
 
     static RemoteLog asCompacted(RemoteLog log) {
@@ -77,7 +73,12 @@ final class RemoteLogs {
         return log.compacted()
                 && (ageMs >= topic.log().compaction().deleteRetentionMs()
                         || local.compactionLevel().purgedEndOffset() > Math.min(safeOffset, log.endOffset()))
-                && bytesFrom(local, log.startOffset()) - bytesFrom(local, log.endOffset()) != log.sizeBytes();
+                && differs(log, local);
+    }
+
+    /// Whether the log has lost batches or records that the copy has. May read the disk.
+    static boolean differs(RemoteLog log, LogView local) {
+        return bytesFrom(local, log.startOffset()) - bytesFrom(local, log.endOffset()) != log.sizeBytes();
     }
 
     /// May read the disk.

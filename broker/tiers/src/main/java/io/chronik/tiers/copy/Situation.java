@@ -39,6 +39,8 @@ record Situation(
         RETENTION_CHECK_DUE,
         /// The copy has damage that only a new one repairs.
         DAMAGED,
+        /// The oldest object of the copy has reached the age at which erased values must leave it.
+        AGED,
         /// An upload may write small segments again.
         MAY_MERGE,
         /// All replicas have all records of a restored copy.

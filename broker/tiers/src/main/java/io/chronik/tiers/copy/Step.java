@@ -10,7 +10,7 @@ sealed interface Step {
     /// Uploads the records below `limitOffset`, or as many of them as make one commit.
     record Copy(Extent extent, long limitOffset) implements Step {}
 
-    /// Reads the manifest, which retention needs.
+    /// Reads the manifest, which retention and erasure need.
     record Load() implements Step {}
 
     /// Checks, repairs or imports objects of the copy.

@@ -22,6 +22,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -75,9 +76,16 @@ final class ObjectCheck {
     }
 
     private CompletableFuture<Result> repairManifest() {
-        Manifest known = context.manifests()
-                .cached(context.id().topicId(), context.id().partition(), context.log())
-                .orElse(null);
+        Optional<Manifest> cached =
+                context.manifests().cached(context.id().topicId(), context.id().partition(), context.log());
+        if (cached.isPresent() || !context.log().mode().isServed() || !context.isOwn(address.url()))
+            return writeManifest(cached.orElse(null));
+        return ifIntact(new ManifestRebuild(context)::start)
+                .thenComposeAsync(
+                        rebuilt -> writeManifest(rebuilt.flatMap(found -> found).orElse(null)), context.disk());
+    }
+
+    private CompletableFuture<Result> writeManifest(@Nullable Manifest known) {
         if (known == null
                 || !context.isOwn(address.url())
                 || !known.pages().stream()

@@ -9,6 +9,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.chronik.admin.backup.BackupStatus;
 import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.ObjectAddress;
@@ -20,10 +22,12 @@ import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.KeptPoint;
+import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.backup.point.SampleImages;
 import io.chronik.tiers.owner.Heartbeat;
+import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.store.NodeStores;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -361,7 +365,7 @@ class BackupTaskTest {
     }
 
     @Test
-    void aRestoredClusterSucceedsItsSourceOnlyWhenItHasEverything() {
+    void aRestoredClusterSucceedsItsSourceOnceItsInternalTopicsAreLoadedAndAllIsCopied() {
         // Given
         ClusterRestore restore = new ClusterRestore(store.url(), "key", "a", 0, 0, false, false, List.of());
         ClusterImage source = claimed(running().image, 9).apply(new TierCommand.SetClusterRestore(restore));
@@ -370,10 +374,13 @@ class BackupTaskTest {
 
         // When
         restored.runAfter(1_000);
-        restored.image = copied(source, 1, 10, RemoteLog.Mode.LOADING, manifest)
-                .apply(new TierCommand.SetClusterRestore(restore.completed()));
+        ClusterImage served = source.apply(new TierCommand.SetClusterRestore(restore.completed()));
+        var offsets = new PartitionKey(new Uuid(7, 3), 0);
+        restored.image = offsets.withLog(
+                SampleImages.withTopic(served, "__consumer_offsets", offsets.topicId(), 1),
+                RemoteLog.NONE.withMode(RemoteLog.Mode.LOADING));
         restored.runAfter(1_000);
-        restored.image = copied(restored.image, 1, 10);
+        restored.image = copied(served, 1, 10, RemoteLog.Mode.LOADING, manifest);
         restored.stalledAt.put(0, BackupPoint.NEVER);
         restored.runAfter(1_000);
 
@@ -385,6 +392,70 @@ class BackupTaskTest {
             restored.runAfter(1_000);
         }
         assertThat(points.list()).extracting(id -> id.isOf("a")).containsExactly(true, false, false);
+    }
+
+    @Test
+    void aTakeoverKeepsTheFormerPointsForTheFormerRetentionFromThenOn() {
+        // Given
+        ClusterImage source = running().image;
+        new Heartbeat(1, 0, INTERVAL_MS, 72 * HOUR_MS, 0).write(store).join();
+        nowMs += 100 * HOUR_MS;
+        Controller restored = restoredInPlace("b", source, 9);
+
+        // When
+        for (int round = 1; round < 72; round++) {
+            restored.image = copied(restored.image, 0, round);
+            restored.runAfter(HOUR_MS);
+        }
+
+        // Then
+        assertThat(points.list()).anyMatch(id -> id.isOf("a"));
+        restored.runAfter(HOUR_MS);
+        assertThat(points.list()).noneMatch(id -> id.isOf("a"));
+    }
+
+    @Test
+    void aSecondRestoreOfTheSameSourceSucceedsTheFirst() {
+        ClusterImage source = running().image;
+        restoredInPlace("b", source, 9).runAfter(1_000);
+
+        restoredInPlace("c", source, 12).runAfter(1_000);
+
+        assertThat(points.list())
+                .extracting(id -> points.read(id, null).clusterId())
+                .containsExactly("a", "b", "c");
+    }
+
+    private Controller restoredInPlace(String id, ClusterImage source, long generation) {
+        Takeover.record(store, generation, nowMs, 24 * HOUR_MS).join();
+        var restore = new ClusterRestore(store.url(), "key", "a", 0, nowMs, false, true, List.of());
+        return new Controller(id, claimed(source, generation).apply(new TierCommand.SetClusterRestore(restore)));
+    }
+
+    @Test
+    void theLastPointBeforeAnUpgradeIsFinalizedIsKept() {
+        Controller controller = running();
+        PointId before = points.list().getLast();
+
+        controller.image = controller.image.apply(
+                new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.SHARED_ACCESS));
+        for (int round = 1; round < 5; round++) {
+            controller.image = copied(controller.image, 0, round);
+            controller.runAfter(1_000);
+        }
+
+        assertThat(points.list()).hasSize(4).contains(before);
+    }
+
+    @Test
+    void anIdleClusterKeepsNoEarlierStateBeyondTheRetention() {
+        Controller controller = running();
+        PointId earlier = points.list().getLast();
+        controller.image = copied(controller.image, 1, 20);
+
+        for (int round = 0; round < 26; round++) controller.runAfter(HOUR_MS);
+
+        assertThat(points.list()).hasSize(2).doesNotContain(earlier);
     }
 
     @Test
@@ -436,7 +507,7 @@ class BackupTaskTest {
                 .containsExactly(10L, 13L, 3L, 5L, 6L);
         second.runAfter(24 * HOUR_MS);
         assertThat(points.list()).hasSize(2);
-        assertThat(points.kept()).isEmpty();
+        assertThat(points.kept()).extracting(KeptPoint::sinceMs).containsExactly(nowMs);
     }
 
     @Test

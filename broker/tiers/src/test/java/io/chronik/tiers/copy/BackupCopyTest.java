@@ -11,6 +11,7 @@ import io.chronik.log.config.LogSettings.TieringSettings;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.RemoteLog.Mode;
 import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.upkeep.UpkeepSettings;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -243,7 +244,7 @@ class BackupCopyTest extends CopyingNode {
         startWithBackup();
         write(6);
         time.advance(DUE_MS);
-        setRemote(RemoteLogs.withMode(withLastEpoch(remote(), 99), Mode.LOADING));
+        setRemote(withLastEpoch(remote(), 99).withMode(Mode.LOADING));
         RemoteLog loading = remote();
 
         time.advance(BACKUP_MS);
@@ -379,6 +380,66 @@ class BackupCopyTest extends CopyingNode {
         // Then
         assertThat(copied(remote())).isEqualTo(localRecords());
         assertThat(history).allSatisfy(copy -> assertThat(copied(copy)).doesNotContain("0=old"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCutIsMissedIfCompactionHasUsedATransactionThatWasOpenThere(boolean compacts) {
+        // Given
+        startCompacted(0);
+        put("k", "committed");
+        for (int i = 0; i < 3 * PER_SEGMENT; i++) writeInTransaction(7, i);
+        long markOffset = local().endOffset();
+        mayWrite = false;
+        var _ = copier().mark(1, _ -> true);
+        tick();
+
+        // When
+        endTransaction(7, false);
+        if (compacts) compact();
+        assertThat(local().cleanEndOffset()).isLessThanOrEqualTo(markOffset);
+        mayWrite = true;
+        time.advance(DUE_MS);
+
+        // Then
+        var marks = copier().marks(List.of(1L));
+        time.settle();
+        List<RemoteLog> reached =
+                marks.join().stream().flatMap(mark -> mark.log().stream()).toList();
+        assertThat(reached)
+                .hasSize(compacts ? 0 : 1)
+                .allMatch(cut -> copied(cut).contains("0=committed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anErasedValueLeavesTheCopyAtItsMaximumAgeAlsoUnderANewLeader(boolean isWritten) {
+        // Given
+        upkeep = new UpkeepSettings(Long.MAX_VALUE, 0, 0, 3);
+        startCompacted(1 << 20);
+        put("leaver", "secret");
+        time.advance(DUE_MS);
+        put("leaver", null);
+        for (int i = 0; i < 2 * PER_SEGMENT; i++) put("key " + i, "new");
+        time.advance(DUE_MS);
+        compact();
+
+        for (int generation = 6; generation <= 8; generation++) {
+            assertThat(copied(remote())).contains("0=secret");
+
+            // When
+            image = image.apply(claim(generation));
+            restartCopier();
+            if (isWritten) overwrite(1);
+            time.advance(2 * DUE_MS);
+        }
+
+        // Then
+        assertThat(copied(remote())).startsWith("1=null", "2=new");
+        RemoteLog rewritten = remote();
+        image = image.apply(claim(20));
+        time.advance(2 * DUE_MS);
+        assertThat(remote()).isEqualTo(rewritten);
     }
 
     static LongStream seeds() {

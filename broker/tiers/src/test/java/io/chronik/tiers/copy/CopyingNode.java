@@ -101,7 +101,7 @@ abstract class CopyingNode implements CopyConfig, Stores, WriteAccess {
     CopySettings.Sizes sizes = new CopySettings.Sizes(1 << 20, 2 * BATCH_BYTES, 3, 0);
     LogSettings log =
             TestSettings.segmentBytes(PER_SEGMENT * BATCH_BYTES).withRetention(new RetentionSettings(true, -1, -1));
-    UpkeepSettings upkeep = UpkeepSettings.withInterval(Long.MAX_VALUE);
+    UpkeepSettings upkeep = new UpkeepSettings(Long.MAX_VALUE, 16 << 20, 1 << 20);
     boolean copyDisabled;
     boolean deleteOnDisable;
     long lagMs;

@@ -139,7 +139,7 @@ class UpkeepTest extends CopyingNode {
     void aDayOfAQuietPartitionIsAFewObjectsAndEveryEarlierStateStaysReadable() {
         // Given
         log = TestSettings.segmentBytes(1 << 20);
-        upkeep = UpkeepSettings.withInterval(Long.MAX_VALUE);
+        upkeep = new UpkeepSettings(Long.MAX_VALUE, 16 << 20, 1 << 20);
         startWithBackup();
 
         // When
@@ -195,7 +195,7 @@ class UpkeepTest extends CopyingNode {
     @Test
     void aRestoredCopyIsServedUntilEveryReplicaHasItsRecords() {
         backUp(10);
-        setRemote(RemoteLogs.withMode(remote(), RemoteLog.Mode.RESTORED));
+        setRemote(remote().withMode(RemoteLog.Mode.RESTORED));
         followFrom(5);
         assertThat(remote().mode()).isEqualTo(RemoteLog.Mode.RESTORED);
 

@@ -63,6 +63,27 @@ public record RemoteLog(
         return startOffset >= endOffset;
     }
 
+    /// The start of the oldest open transaction, or the end.
+    public long stableEndOffset() {
+        return open.stream().mapToLong(OpenTransaction::firstOffset).reduce(endOffset, Math::min);
+    }
+
+    public RemoteLog withMode(Mode other) {
+        return new RemoteLog(
+                version,
+                other,
+                startOffset,
+                endOffset,
+                lastEpoch,
+                sizeBytes,
+                newestMs,
+                manifest,
+                open,
+                cut,
+                compacted,
+                copiedMs);
+    }
+
     public RemoteLog withManifest(Optional<ObjectAddress> address) {
         return new RemoteLog(
                 version,

@@ -56,21 +56,23 @@ public final class ClusterRecovery implements AutoCloseable {
 
     private final Request request;
     private final InternalFormats formats;
+    private final StoreSurvey store;
     private final List<AutoCloseable> locks = new ArrayList<>();
     private final List<SurvivorDirectory> directories = new ArrayList<>();
     private QuorumId recovered = QuorumId.original("");
     private @Nullable Planned planned;
 
-    private ClusterRecovery(Request request, InternalFormats formats) {
+    private ClusterRecovery(Request request, InternalFormats formats, StoreSurvey store) {
         this.request = request;
         this.formats = formats;
+        this.store = store;
     }
 
     /// Changes nothing. The directories stay locked until the result is closed.
     ///
     /// @throws RecoveryRejected if they cannot or need not be recovered
-    public static ClusterRecovery prepare(Request request, InternalFormats formats) {
-        ClusterRecovery recovery = new ClusterRecovery(request, formats);
+    public static ClusterRecovery prepare(Request request, InternalFormats formats, StoreSurvey store) {
+        ClusterRecovery recovery = new ClusterRecovery(request, formats, store);
         try {
             recovery.inspect();
             recovery.plan();
@@ -127,8 +129,9 @@ public final class ClusterRecovery implements AutoCloseable {
             int unknownCount = stores.logs().stream()
                     .mapToInt(logs -> LogSurvey.unknownCount(logs, old.image()))
                     .sum();
+            StoreSurvey.Result stored = store.survey(newest.identity().clusterId(), old.image());
             RecoveryPlan plan = RecoveryPlanner.plan(
-                    old.image(),
+                    stored.image(),
                     survivors,
                     new RecoveryPlanner.Options(
                             recovered.generation(),
@@ -144,7 +147,7 @@ public final class ClusterRecovery implements AutoCloseable {
                             List.of(voter),
                             old.listener(),
                             request.nowMs()),
-                    RecoveryReport.of(newest, plan, repairs, unknownCount));
+                    RecoveryReport.of(newest, plan, repairs, unknownCount, stored.warnings()));
         }
     }
 

@@ -9,7 +9,7 @@ public final class RecoveryRejected extends RuntimeException {
         super(message);
     }
 
-    RecoveryRejected(String message, Throwable cause) {
+    public RecoveryRejected(String message, Throwable cause) {
         super(message, cause);
     }
 }

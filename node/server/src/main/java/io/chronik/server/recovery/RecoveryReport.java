@@ -67,12 +67,18 @@ public record RecoveryReport(
         }
     }
 
-    static RecoveryReport of(SurvivorDirectory newest, RecoveryPlan plan, LogRepair.Result repairs, int unknownCount) {
+    static RecoveryReport of(
+            SurvivorDirectory newest,
+            RecoveryPlan plan,
+            LogRepair.Result repairs,
+            int unknownCount,
+            List<String> ofStore) {
         StoredMetadata metadata = newest.metadata();
         List<String> warnings = new ArrayList<>();
         warnings.add("The metadata is node " + newest.nodeId() + "'s, last written at " + time(metadata.modifiedMs())
                 + ". If the other nodes went on without it, their later records, topics, settings, users and ACLs are"
                 + " lost, even in partitions shown as in-sync.");
+        warnings.addAll(ofStore);
         if (unknownCount > 0) {
             warnings.add(
                     "Partition directories of no current topic: " + unknownCount
@@ -80,8 +86,8 @@ public record RecoveryReport(
         }
         if (plan.partitions().stream().anyMatch(partition -> partition.status() == Status.FROM_STORE)) {
             warnings.add(
-                    "Partitions shown as from-store continue from their copies in the object store, which this command"
-                            + " has not read. Their shorter logs move to quarantine/ for a day. Check the store first with"
+                    "Partitions shown as from-store continue from their copies in the object store, whose records this command"
+                            + " has not checked. Their shorter logs move to quarantine/ for a day. Check the store first with"
                             + " `chronik backup verify`. If the backup is lost, pass --skip-backup.");
         }
         groups(plan, repairs, warnings);

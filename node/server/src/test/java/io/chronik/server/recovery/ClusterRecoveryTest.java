@@ -62,7 +62,9 @@ class ClusterRecoveryTest {
 
     private static ClusterRecovery prepare(boolean probes, Path... directories) {
         return ClusterRecovery.prepare(
-                new ClusterRecovery.Request(List.of(directories), false, probes, true, 5, 1_000), FORMATS);
+                new ClusterRecovery.Request(List.of(directories), false, probes, true, 5, 1_000),
+                FORMATS,
+                (_, image) -> new StoreSurvey.Result(image, List.of()));
     }
 
     private static void recover(Path... directories) throws IOException {

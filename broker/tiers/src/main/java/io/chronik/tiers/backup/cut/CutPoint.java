@@ -115,7 +115,8 @@ final class CutPoint {
 
         void takeWhatIsCopied() {
             RemoteLog copied = key.logIn(image);
-            if (copied.endOffset() < log.endOffset()) return;
+            // A compacted copy may lack values whose successors are beyond its end.
+            if (copied.endOffset() < log.endOffset() || (copied.compacted() && !log.isEmpty())) return;
             moveTo(
                     new PendingCut.Reached(copied, Long.MAX_VALUE),
                     Math.max(completeMs, draft.completeMs(key.topicId(), key.index())));
@@ -125,7 +126,7 @@ final class CutPoint {
             if (key.in(cut.image).isEmpty()) return atCreation();
             RemoteLog then = key.logIn(cut.image);
             if (then.mode() == RemoteLog.Mode.LOADING)
-                return Optional.of(new PendingCut.Reached(then, then.endOffset()));
+                return Optional.of(new PendingCut.Reached(then, then.stableEndOffset()));
             return isTransactional && !cut.isAtomic() ? Optional.empty() : cut.reached(key);
         }
 
@@ -134,7 +135,7 @@ final class CutPoint {
             if (image.trash().deletions().containsKey(key.topicId())) return Optional.empty();
             boolean isRestored = image.tiers().restores().endOffset(key.topicId(), key.index()) != Long.MAX_VALUE;
             RemoteLog first = isRestored ? key.logIn(image) : RemoteLog.NONE;
-            return Optional.of(new PendingCut.Reached(first, first.endOffset()));
+            return Optional.of(new PendingCut.Reached(first, first.stableEndOffset()));
         }
 
         /// `__transaction_state` is never restored, and no local transaction writes to a mirror.

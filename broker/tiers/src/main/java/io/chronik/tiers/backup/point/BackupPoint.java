@@ -2,6 +2,7 @@ package io.chronik.tiers.backup.point;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.tier.RemoteLog;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -73,5 +74,14 @@ public record BackupPoint(
             }
         }
         return oldestMs;
+    }
+
+    /// Whether compaction may have removed committed values from the copy, for those of a transaction that is open at
+    /// its end. Releases before metadata version 10 have written such points.
+    public boolean mayLackCompactedKeys(PartitionKey key) {
+        RemoteLog log = key.logIn(image);
+        return log.compacted()
+                && !log.open().isEmpty()
+                && details.traitsOf(key).cleanEndOffset() > log.stableEndOffset();
     }
 }

@@ -54,7 +54,7 @@ public record PointDetails(
     }
 
     public static PointDetails ofNode(NodeConfig config) {
-        Set<String> inherited = new HashSet<>(Set.of("offsets.retention.minutes"));
+        Set<String> inherited = new HashSet<>(Set.of("offsets.retention.minutes", "chronik.backup.retention.ms"));
         for (ConfigResource.Type type : List.of(ConfigResource.Type.TOPIC, ConfigResource.Type.GROUP)) {
             new KafkaConfigCatalog().keys(type).forEach(key -> inherited.addAll(key.synonyms()));
         }

@@ -12,6 +12,7 @@ import io.chronik.tiers.backup.BackupViews;
 import io.chronik.tiers.backup.point.BackupKey;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PartitionKey;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.store.Manifests;
@@ -60,6 +61,14 @@ public final class BackupVerifier {
         if (point.secrets() == BackupPoint.Secrets.OMITTED) notes.add(BackupViews.withoutSecrets());
         if (point.secrets() == BackupPoint.Secrets.LOCKED) {
             notes.add("the secrets were not checked, and a restore needs their key: pass --key-file");
+        }
+        for (TopicImage topic : point.image().topicsById().values()) {
+            for (PartitionKey partition : PartitionKey.of(topic)) {
+                if (point.mayLackCompactedKeys(partition))
+                    notes.add(
+                            topic.name() + "-" + partition.index() + " may lack keys: it was compacted with a"
+                                    + " transaction that is open in this point. Run `chronik backup now`, or restore an earlier point");
+            }
         }
         int partitions = readPartitions(point.image());
         if (unreadable.get() >= MAX_UNREADABLE) notes.add("stopped early, because the store keeps failing");

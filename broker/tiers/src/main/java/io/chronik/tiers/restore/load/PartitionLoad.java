@@ -17,6 +17,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -33,7 +34,7 @@ public record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog
     ///
     /// @throws CancellationException if the leader epoch is over
     public void download(CopyReader reader) {
-        long fromOffset = Math.max(log().endOffset(), copy.startOffset());
+        long fromOffset = nextOffset();
         if (fromOffset < copy.endOffset()) {
             reader.read(reader.segments(copy, fromOffset), fromOffset, (batches, endOffset) -> {
                 append(batches, Math.min(endOffset, copy.endOffset()));
@@ -41,6 +42,23 @@ public record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog
             });
         }
         append(ByteBuffer.allocate(0), copy.endOffset());
+    }
+
+    /// The offset at which the download goes on.
+    long nextOffset() {
+        return Math.max(log().endOffset(), copy.startOffset());
+    }
+
+    long openTransactionCount() {
+        return log().producers().stream()
+                .filter(producer -> producer.transactionStart() >= 0)
+                .count();
+    }
+
+    /// Leaves out the offsets up to `endOffset`, of which there must be one for each open transaction.
+    void skipTo(long endOffset) {
+        if (endOffset < copy.endOffset()) onLane(() -> partition.abortTransactions(leaderEpoch));
+        append(ByteBuffer.allocate(0), endOffset);
     }
 
     /// Appends what an internal topic needs before its coordinator loads it.
@@ -78,7 +96,7 @@ public record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog
     /// One append fills only so large a gap, so it may take several.
     private void append(ByteBuffer batches, long endOffset) {
         while (log().endOffset() < endOffset) {
-            appendOnLane(between(batches, Math.max(log().endOffset(), copy.startOffset()), endOffset), endOffset);
+            appendOnLane(between(batches, nextOffset(), endOffset), endOffset);
         }
     }
 
@@ -96,9 +114,13 @@ public record PartitionLoad(ReplicaLoading partition, int leaderEpoch, RemoteLog
     }
 
     private void appendOnLane(ByteBuffer batches, long endOffset) {
+        onLane(() -> partition.append(batches, endOffset, leaderEpoch));
+    }
+
+    private void onLane(Supplier<MirrorResult> change) {
         if (!isWanted.getAsBoolean()) throw new CancellationException();
         CompletableFuture<MirrorResult> result = new CompletableFuture<>();
-        partition.lane().execute(() -> result.complete(partition.append(batches, endOffset, leaderEpoch)));
+        partition.lane().execute(() -> result.complete(change.get()));
         switch (result.join()) {
             case MirrorResult.Done() -> {}
             case MirrorResult.NotMirroring() -> throw new CancellationException();

@@ -43,7 +43,7 @@ public final class PartitionLoader implements TierPart {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartitionLoader.class);
     private static final int PARALLEL_LOADS = 4;
-    private static final Backoff BACKOFF = new Backoff(20, 10_000);
+    private static final Backoff BACKOFF = new Backoff(20, 3_000);
 
     public record Ended() {}
 
@@ -98,9 +98,10 @@ public final class PartitionLoader implements TierPart {
     }
 
     private void run(Task task) {
+        LostObjectSkipper skipper = new LostObjectSkipper(cluster, reader);
         for (long pauseMs = BACKOFF.firstMs(); isWanted(task); pauseMs = BACKOFF.after(pauseMs)) {
             try {
-                if (load(task))
+                if (load(task, skipper))
                     DECISION.await(
                             cluster.metadata(),
                             new LoadedPartitions(List.of(new LoadedPartitions.Loaded(
@@ -118,7 +119,7 @@ public final class PartitionLoader implements TierPart {
     }
 
     /// Returns false if the replica is not open in the task's epoch yet.
-    private boolean load(Task task) throws IOException {
+    private boolean load(Task task, LostObjectSkipper skipper) throws IOException {
         Optional<ReplicaLoading> replica =
                 cluster.replicas().loading(task.id).filter(found -> found.view().leaderEpoch() == task.leaderEpoch);
         if (replica.isEmpty()) return false;
@@ -131,7 +132,7 @@ public final class PartitionLoader implements TierPart {
         slots.acquireUninterruptibly();
         try {
             if (!isWanted(task)) return false;
-            load.download(reader);
+            skipper.download(load);
             if (isInternal)
                 load.repair(cluster.metadata().image(), cluster.node().clock().nowMs());
         } finally {

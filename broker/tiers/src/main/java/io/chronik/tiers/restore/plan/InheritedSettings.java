@@ -17,6 +17,7 @@ import org.apache.kafka.common.requests.DescribeConfigsResponse.ConfigSource;
 
 /// Compares what topics and groups inherited in a backup's cluster with what they would inherit in this one.
 final class InheritedSettings {
+    static final String BACKUP_RETENTION = "chronik.backup.retention.ms";
     private static final ConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final Set<String> RETENTION =
             Set.of(TopicConfig.RETENTION_MS_CONFIG, TopicConfig.RETENTION_BYTES_CONFIG);
@@ -66,9 +67,19 @@ final class InheritedSettings {
                     .filter(then -> !target.nodeValue(name).equals(Optional.of(then)))
                     .ifPresent(then -> differing.put(name, then));
         }
+        differing.remove(BACKUP_RETENTION);
         CATALOG.keys(ConfigResource.Type.TOPIC)
                 .forEach(key -> differing.keySet().removeAll(key.synonyms()));
         return differing;
+    }
+
+    /// That of the old cluster, if it is longer than this one's.
+    Optional<String> longerBackupRetention() {
+        long now =
+                Long.parseLong(target.nodeValue(BACKUP_RETENTION).orElseThrow().strip());
+        return Optional.ofNullable(details.nodeSettings().get(BACKUP_RETENTION))
+                .map(String::strip)
+                .filter(then -> Long.parseLong(then) > now);
     }
 
     /// False for the backup of a release that did not record its nodes' settings.

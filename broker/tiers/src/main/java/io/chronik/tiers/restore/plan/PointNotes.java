@@ -35,6 +35,11 @@ final class PointNotes {
             notes.add("The old nodes had other settings for groups. To keep them, start all nodes with "
                     + InheritedSettings.text(inherited.ofGroups()) + ".");
         }
+        inherited
+                .longerBackupRetention()
+                .ifPresent(ms ->
+                        notes.add("The old cluster kept its backup points longer. To do the same, start all nodes with "
+                                + InheritedSettings.BACKUP_RETENTION + "=" + ms + "."));
         return notes;
     }
 

@@ -9,6 +9,7 @@ import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.trash.RestoreDecision;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
+import io.chronik.tiers.backup.point.PartitionKey;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,9 @@ import org.jspecify.annotations.Nullable;
 /// A partition is served from the store (mode RESTORED) where that is possible, so its size does not matter. It is
 /// downloaded (mode LOADING) if it is compacted or internal, or if it ends inside a segment.
 public final class TopicPlanner {
+    /// The topic setting with which a load skips any lost object. It is for one restore, so it is not restored itself.
+    public static final String ALLOW_LOST_OBJECTS = "chronik.restore.allow.lost.objects";
+
     /// They name nodes of the old cluster.
     private static final List<String> THROTTLES =
             List.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
@@ -69,6 +73,7 @@ public final class TopicPlanner {
         SortedMap<String, String> configs =
                 new TreeMap<>(image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
         configs.keySet().removeAll(THROTTLES);
+        configs.remove(ALLOW_LOST_OBJECTS);
         if (!target.name().equals(topic.name())) configs.keySet().removeAll(RestoreDecision.SETTINGS_OF_NAME);
         if (TieringConfig.isEnabled(configs) && source.ownUrl().isEmpty()) {
             configs.remove(TieringConfig.ENABLE);
@@ -85,6 +90,14 @@ public final class TopicPlanner {
         List<Integer> withheld = image.links().withheldPartitions(topic.id());
         if (!withheld.isEmpty())
             notes.add("Its partitions " + withheld + " may have keys that the source of the link had deleted.");
+        List<Integer> lacking = PartitionKey.of(topic).stream()
+                .filter(source.point()::mayLackCompactedKeys)
+                .map(PartitionKey::index)
+                .toList();
+        if (!lacking.isEmpty())
+            notes.add(
+                    "Its partitions " + lacking + " may lack keys: they were compacted with a transaction that is open"
+                            + " in this backup point. An earlier point may have them.");
         configs.putAll(target.configs());
         if (!InternalTopics.contains(topic.name())) keepInherited(configs).ifPresent(notes::add);
 

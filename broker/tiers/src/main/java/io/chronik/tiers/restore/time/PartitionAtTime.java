@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
@@ -145,7 +146,12 @@ final class PartitionAtTime {
         RemoteLog log = logOf(source);
         if (!log.compacted() || endOffset() == log.endOffset()) return false;
         PointDetails details = source.point().details();
-        if (details.isCut() && details.traitsOf(key).cleanEndOffset() <= endOffset()) return false;
+        // The records of a transaction that is open at the end are aborted, so they replace nothing.
+        long stableEnd = Stream.ofNullable(cut)
+                .flatMap(end -> end.open().stream())
+                .mapToLong(RemoteLog.OpenTransaction::firstOffset)
+                .reduce(endOffset(), Math::min);
+        if (details.isCut() && details.traitsOf(key).cleanEndOffset() <= stableEnd) return false;
         return !GrowthCheck.hasOnlyGrown(
                 reader, index == 0 ? RemoteLog.NONE : copies.get(index - 1).log(), copy(), endOffset());
     }

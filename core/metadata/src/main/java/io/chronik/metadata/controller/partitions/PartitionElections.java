@@ -6,6 +6,7 @@ import io.chronik.metadata.NodeImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.election.Elr;
+import io.chronik.metadata.tier.RemoteLog;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -18,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// replica order. If there is none, the partition has no leader, unless the topic allows an unclean election. Then
 /// any eligible replica is elected, and the records that only the others had are lost.
 ///
-/// A partition with eligible leader replicas gets its next leader from [LogComparison] instead.
+/// A partition with eligible leader replicas gets its next leader from [LogComparison] instead. One that is
+/// still being loaded from a backup has all its records in the store, so any replica can take over.
 ///
 /// The leader epoch increases with every election, and also when the leader stays but has a new process. The given
 /// image must already show the node's new state.
@@ -260,6 +262,18 @@ public final class PartitionElections {
         int leader = leader(before, isr);
         List<Integer> nextIsr = isr;
         boolean unclean = false;
+        if (leader == PartitionImage.NO_LEADER
+                && image.tiers().remoteLog(topic.id(), partition).mode() == RemoteLog.Mode.LOADING) {
+            leader = first(before.replicas(), before.replicas());
+            if (leader != PartitionImage.NO_LEADER)
+                return Optional.of(new Command.Election(
+                        partition,
+                        leader,
+                        List.of(leader),
+                        before.leaderEpoch() + 1,
+                        before.partitionEpoch() + 1,
+                        false));
+        }
         if (leader == PartitionImage.NO_LEADER && elr.isEmpty() && uncleanAllowed.test(topic)) {
             // A replica that has just left the ISR is dead or has no data, so it is the last choice.
             List<Integer> eligible = before.replicas().stream()

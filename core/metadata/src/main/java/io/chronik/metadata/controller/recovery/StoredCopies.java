@@ -19,7 +19,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 
 /// Decides which partitions a recovery takes from the object store, in the same way as a restore. It needs only the
-/// metadata: the nodes read the store when they start.
+/// metadata, with the newer copies that the command has found in the store.
 record StoredCopies(ClusterImage before, boolean usesBackup) {
     /// The partition's new remote log, if its copy has records that the best surviving log lacks.
     Optional<RemoteLog> insteadOf(TopicIdPartition id, Survivor.Log best) {

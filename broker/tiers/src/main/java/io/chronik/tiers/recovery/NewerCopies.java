@@ -1,0 +1,169 @@
+package io.chronik.tiers.recovery;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.TierCommand;
+import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.config.TieringConfig;
+import io.chronik.metadata.controller.recovery.RecoveryPlanner;
+import io.chronik.metadata.tier.ObjectAddress;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.objectstore.StoreFailure;
+import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.backup.point.PartitionKey;
+import io.chronik.tiers.backup.point.PointId;
+import io.chronik.tiers.format.Manifest;
+import io.chronik.tiers.format.ObjectKey;
+import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.restore.load.CopyReader;
+import io.chronik.tiers.store.NewestManifest;
+import io.chronik.tiers.store.Stores;
+import io.chronik.tiers.upkeep.UpkeepContext;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Gatherers;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/// Finds the copies that the lost nodes have made after the survivors' metadata was written. The store may no longer
+/// have
+/// those that this metadata names. It only reads, blocks, and throws [StoreFailure] or [BackupFailure].
+///
+/// A backup point comes first, because it is a consistent cut. A tiered partition then goes on to its last upload,
+/// unless
+/// that could split a transaction which the point has whole.
+public final class NewerCopies {
+    private static final int PARALLEL_READS = 8;
+
+    /// @param image the survivors' metadata with the newer copies
+    /// @param laterTopics those that only the backup knows
+    public record Found(ClusterImage image, List<String> laterTopics) {}
+
+    private final Stores stores;
+    private final ClusterImage known;
+    private final Optional<BackupPoint> point;
+
+    private NewerCopies(Stores stores, ClusterImage known, Optional<BackupPoint> point) {
+        this.stores = stores;
+        this.known = known;
+        this.point = point;
+    }
+
+    /// `stores` has the cluster's store as its own.
+    public static Found find(Stores stores, String clusterId, ClusterImage known, boolean usesBackup) {
+        Optional<BackupPoint> point =
+                usesBackup ? laterPoint(new BackupPoints(stores.of("")), clusterId, known) : Optional.empty();
+        return new NewerCopies(stores, known, point).find();
+    }
+
+    /// Not one of a cluster that was recovered from other nodes, and has the same id.
+    private static Optional<BackupPoint> laterPoint(BackupPoints points, String clusterId, ClusterImage known) {
+        return points.list().reversed().stream()
+                .filter(id -> id.isOf(clusterId) && id.index() > known.appliedIndex())
+                .flatMap(id -> ifIntact(points, id).stream())
+                .filter(point -> point.image().recovery().generation()
+                        == known.recovery().generation())
+                .findFirst();
+    }
+
+    private static Optional<BackupPoint> ifIntact(BackupPoints points, PointId id) {
+        try {
+            return points.find(id, null);
+        } catch (StoreFailure failure) {
+            if (!UpkeepContext.isDamage(failure)) throw failure;
+            return Optional.empty();
+        }
+    }
+
+    private Found find() {
+        ClusterImage image = known;
+        List<TierCommand.SetRemoteLog> changes = known.topicsById().values().stream()
+                .flatMap(topic -> PartitionKey.of(topic).stream())
+                .gather(Gatherers.mapConcurrent(
+                        PARALLEL_READS, key -> new TierCommand.SetRemoteLog(key.topicId(), key.index(), newest(key))))
+                .filter(change -> !change.log().equals(known.tiers().remoteLog(change.topicId(), change.partition())))
+                .toList();
+        for (Command change : changes) image = image.apply(change);
+        List<String> laterTopics = point.stream()
+                .flatMap(later -> later.image().topicsById().values().stream())
+                .filter(topic -> known.topic(topic.id()).isEmpty())
+                .map(TopicImage::name)
+                .sorted()
+                .toList();
+        return new Found(image, laterTopics);
+    }
+
+    private RemoteLog newest(PartitionKey key) {
+        RemoteLog own = key.logIn(known);
+        RemoteLog log = point.map(later -> key.logIn(later.image()))
+                .filter(copy -> copy.version() > own.version() && copy.mode() != RemoteLog.Mode.LOADING)
+                .map(copy -> inModeOf(own, copy))
+                .orElse(own);
+        boolean isCut = point.filter(later -> later.details().traitsOf(key).isTransactional())
+                .isPresent();
+        boolean mayBeTiered = log.mode().isServed() || TieringConfig.isEnabled(configsOf(key));
+        return mayBeTiered && !isCut && !log.compacted() ? lastUpload(key, log) : log;
+    }
+
+    private Map<String, String> configsOf(PartitionKey key) {
+        return known.configOf(new ConfigResource(
+                ConfigResource.Type.TOPIC,
+                known.topic(key.topicId()).orElseThrow().name()));
+    }
+
+    /// The survivors' logs and settings do not know that tiering was switched since.
+    private static RemoteLog inModeOf(RemoteLog own, RemoteLog copy) {
+        return copy.withMode(own.mode().isServed() && !copy.compacted() ? own.mode() : RemoteLog.Mode.BACKUP);
+    }
+
+    private RemoteLog lastUpload(PartitionKey key, RemoteLog log) {
+        int endEpoch = key.in(known).orElseThrow().leaderEpoch() + RecoveryPlanner.EPOCH_SKIP;
+        return BackupPoints.await(
+                        NewestManifest.find(stores, ObjectKey.directory(key.topicId(), key.index()), endEpoch))
+                .filter(last -> last.endOffset() >= log.endOffset() && last.endOffset() > log.startOffset())
+                .map(last -> copyOf(last, log))
+                .orElse(log);
+    }
+
+    private RemoteLog copyOf(NewestManifest last, RemoteLog log) {
+        var address = Optional.of(new ObjectAddress("", last.key().toString()));
+        long startOffset = Math.max(log.startOffset(), last.startOffset());
+        if (address.equals(log.manifest()) && startOffset == log.startOffset()) return log;
+        List<RemoteSegment> segments = last.manifest().segmentsFrom(startOffset);
+        return new RemoteLog(
+                log.version() + 1,
+                log.mode().isServed() ? log.mode() : RemoteLog.Mode.TIERED,
+                startOffset,
+                last.endOffset(),
+                last.manifest().epochs().epochAt(last.endOffset() - 1).orElse(-1),
+                segments.stream().mapToLong(RemoteSegment::dataBytes).sum(),
+                segments.stream().mapToLong(RemoteSegment::newestMs).max().orElseThrow(),
+                address,
+                last.endOffset() == log.endOffset() ? log.open() : openAtEnd(last.manifest(), startOffset),
+                log.cut(),
+                false,
+                log.copiedMs());
+    }
+
+    /// Reads the batches from the start of the oldest.
+    private List<RemoteLog.OpenTransaction> openAtEnd(Manifest manifest, long startOffset) {
+        long fromOffset = Math.max(startOffset, manifest.segments().getLast().openFrom());
+        Map<Long, RemoteLog.OpenTransaction> open = new LinkedHashMap<>();
+        new CopyReader(stores).read(manifest.segmentsFrom(fromOffset), fromOffset, (batches, _) -> {
+            for (RecordBatch batch : MemoryRecords.readableRecords(batches).batches()) {
+                if (batch.isControlBatch()) open.remove(batch.producerId());
+                else if (batch.isTransactional())
+                    open.putIfAbsent(
+                            batch.producerId(),
+                            new RemoteLog.OpenTransaction(
+                                    batch.producerId(), batch.producerEpoch(), batch.baseOffset()));
+            }
+            return true;
+        });
+        return List.copyOf(open.values());
+    }
+}

@@ -1,0 +1,95 @@
+package io.chronik.tiers.copy;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.tiers.recovery.NewerCopies;
+import io.chronik.tiers.upkeep.UpkeepSettings;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/// The metadata of a recovered cluster names a manifest that later uploads have replaced, and the collector has
+/// deleted.
+class OutdatedMetadataTest extends CopyingNode {
+    private static final long CHECK_MS = 100_000;
+    private static final int KNOWN = 2 * PER_SEGMENT + 1;
+
+    private ClusterImage outdated = ClusterImage.EMPTY;
+    private RemoteLog known = RemoteLog.NONE;
+
+    @BeforeEach
+    void uploadTwice() {
+        upkeep = new UpkeepSettings(CHECK_MS, 1 << 20, 1 << 20);
+        image = image.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.FAULT_TOLERANCE));
+        startTiered();
+        write(KNOWN);
+        time.advance(UPLOAD_MS + TASK_MS);
+        outdated = image;
+        known = remote();
+        write(3);
+        time.advance(UPLOAD_MS + TASK_MS);
+        assertThat(segments(remote()).getLast().baseOffset()).as("merged").isLessThan(KNOWN);
+        store.objects().remove(segments(known).getLast().key());
+        store.objects().remove(known.manifest().orElseThrow().key());
+    }
+
+    @Test
+    void aRecoveryAdoptsTheLastUpload() {
+        RemoteLog adopted = adopted();
+
+        assertThat(copied(adopted)).isEqualTo(written(0, KNOWN + 3));
+        assertThat(adopted)
+                .usingRecursiveComparison()
+                .ignoringFields("version", "copiedMs")
+                .isEqualTo(remote());
+    }
+
+    @Test
+    void aRecoveryFindsTheTransactionsThatAreOpenAtTheLastUpload() {
+        writeInTransaction(7, 0);
+        writeInTransaction(8, 0);
+        endTransaction(7, false);
+        time.advance(UPLOAD_MS + TASK_MS);
+
+        assertThat(adopted().open()).isEqualTo(remote().open()).hasSize(1);
+    }
+
+    @Test
+    void aRecoveryStartsBehindTheObjectsThatHaveExpiredSince() {
+        store.objects().remove(segments(remote()).getFirst().key());
+
+        assertThat(copied(adopted())).isEqualTo(written(PER_SEGMENT, KNOWN + 3));
+    }
+
+    @Test
+    void withoutThatALeaderRebuildsItsManifestAndContinuesIt() {
+        // Given
+        mayWrite = false;
+        setRemote(known);
+        restartCopier();
+        copyDisabled = true;
+        configure(log);
+        mayWrite = true;
+
+        // When
+        time.advance(2 * CHECK_MS);
+
+        // Then
+        assertThat(copied(remote())).isEqualTo(written(0, KNOWN));
+        assertThat(copier().objectIssues()).isEmpty();
+        copyDisabled = false;
+        configure(log);
+        time.advance(UPLOAD_MS + TASK_MS);
+        assertThat(copied(remote())).isEqualTo(written(0, KNOWN + 3));
+    }
+
+    private RemoteLog adopted() {
+        return NewerCopies.find(this, "cluster", outdated, true)
+                .image()
+                .tiers()
+                .remoteLog(partition().id().topicId(), 0);
+    }
+}
