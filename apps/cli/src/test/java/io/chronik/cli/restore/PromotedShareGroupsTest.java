@@ -40,7 +40,7 @@ class PromotedShareGroupsTest {
             assertThat(report)
                     .containsPattern("undeleted .* not copied: workers")
                     .containsPattern("unlisted .* not copied: workers")
-                    .containsPattern("unread .* nothing was lost");
+                    .containsPattern("unread .* has all records and group offsets");
         }
     }
 }

@@ -15,7 +15,7 @@ class KafkaConfigCatalogTest {
 
     @Test
     void knowsKafkasSettingsAndChroniks() {
-        assertThat(catalog.keys(ConfigResource.Type.TOPIC)).hasSize(37 + 3);
+        assertThat(catalog.keys(ConfigResource.Type.TOPIC)).hasSize(37 + 4);
         assertThat(catalog.keys(ConfigResource.Type.GROUP)).hasSize(21 + 7);
         assertThat(catalog.keys(ConfigResource.Type.BROKER).stream().filter(key -> !isOwn(key)))
                 .hasSize(354);

@@ -242,10 +242,13 @@ final class Steps {
             site.start();
             assertThat(Site.offline("link promote old --wait 90s" + there)
                             .lines()
-                            .skip(1))
+                            .skip(1)
+                            .takeWhile(line -> !line.isEmpty()))
                     .hasSize(4)
                     .allMatch(line -> line.endsWith(
-                            line.startsWith(Jobs.NAME) ? "progress is not copied: jobs" : "nothing was lost"));
+                            line.startsWith(Jobs.NAME)
+                                    ? "progress is not copied: jobs"
+                                    : "has all records and group offsets"));
             Model mirrored = model.copy();
             mirrored.forget(Topic.EXPIRING);
             Clients.get(admin.createTopics(List.of(new NewTopic(Topic.EXPIRING.id(), Model.PARTITIONS, (short) 1)))

@@ -56,7 +56,7 @@ final class CutPoint {
             if (!causes.isEmpty() && (isInGrace ? position.isDependent() : position.isTransactional)) continue;
             Optional<PendingCut.Reached> reached = position.at(cut);
             if (reached.isPresent()) position.moveTo(reached.get(), cut.timeMs);
-            else if (!position.isDependent() && !position.isInGrace(cut)) position.takeWhatIsCopied();
+            else if (!position.isDependent() && !position.isInGrace(cut)) position.takeWhatIsCopied(cut);
         }
         return behind.stream().anyMatch(Position::isDependent) ? causes : List.of();
     }
@@ -113,8 +113,10 @@ final class CutPoint {
             completeMs = Math.min(timeMs, draft.timeMs());
         }
 
-        void takeWhatIsCopied() {
+        void takeWhatIsCopied(PendingCut cut) {
             RemoteLog copied = key.logIn(image);
+            if (image.topic(Topic.TRANSACTION_STATE_TOPIC_NAME).isPresent() && !cut.rulesOutTransactions(key, copied))
+                return;
             // A compacted copy may lack values whose successors are beyond its end.
             if (copied.endOffset() < log.endOffset() || (copied.compacted() && !log.isEmpty())) return;
             moveTo(

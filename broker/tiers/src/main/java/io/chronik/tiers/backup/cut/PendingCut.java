@@ -95,6 +95,12 @@ final class PendingCut {
         return mark == null ? commits.topics.contains(topic) : mark.isTransactional();
     }
 
+    /// For a partition that is not [transactional][#isTransactional]: whether that was known of all that `copy` has.
+    boolean rulesOutTransactions(PartitionKey key, RemoteLog copy) {
+        return (marks.containsKey(key) || commits.isAtomic)
+                && copy.endOffset() <= key.logIn(image).endOffset();
+    }
+
     Stream<RemoteLog> logs() {
         return reached.values().stream().map(Reached::log);
     }
