@@ -55,6 +55,9 @@ class LinkedAccessTest {
 
             // When, then
             assertThat(node.run("link verify old").ok()).contains("user set for ann", "pay-value");
+            node.run("schema register pay-value", directory.resolve("a.avsc")).ok();
+            source.run("schema config pay-value --compatibility full").ok();
+            assertThat(node.run("link verify old").ok()).contains("differ for pay-value.");
             assertThat(node.run("link promote old --wait 1m").ok())
                     .contains("has all records and group offsets", "user set for ann", "pay-value")
                     .doesNotContain("nothing was lost");

@@ -31,6 +31,9 @@ public final class OffsetCuts {
 
     private Map<CopiedOffset.Key, OffsetAndMetadata> reached = new HashMap<>();
 
+    /// The newest cut whose offsets may have been committed here.
+    private Cut released = new Cut(Long.MIN_VALUE, Map.of(), Map.of());
+
     /// A reset or a deletion skips nothing, so it applies to all cuts at once. Returns whether another cut is needed.
     public boolean onOffsets(SourceOffsets source, long nowMs) {
         rewind(reached, source);
@@ -70,10 +73,27 @@ public final class OffsetCuts {
         for (int i = pending.size() - 1; i >= 0; i--) {
             if (!awaitedBy(pending.get(i), mirrors, nowMs).isEmpty()) continue;
             reached = pending.get(i).offsets;
+            if (pending.get(i).timeMs >= released.timeMs) released = pending.get(i);
             pending.subList(0, i + 1).clear();
             break;
         }
         return reached;
+    }
+
+    /// The newest offsets are committed without waiting, for topics that are promoted before the others.
+    public void onNewestCommitted() {
+        if (!pending.isEmpty()) released = pending.getLast();
+    }
+
+    /// The topics that lack records which groups may have written before they had their offsets here. Such a mirror
+    /// was stopped, has been copied again, or lagged when another was promoted.
+    public SortedSet<String> overtaken(Map<TopicPartition, MirroredRange> mirrors) {
+        SortedSet<String> topics = new TreeSet<>();
+        released.ends.forEach((partition, end) -> {
+            MirroredRange mirror = mirrors.get(partition);
+            if (end > 0 && (mirror == null || mirror.stableOffset() < end)) topics.add(partition.topic());
+        });
+        return topics;
     }
 
     /// How long the oldest cut has been waiting, or 0.

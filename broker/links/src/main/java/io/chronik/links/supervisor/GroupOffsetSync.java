@@ -85,6 +85,7 @@ final class GroupOffsetSync {
     /// Copies the newest offsets of `mirrors`, which have all records of their idle source.
     List<Problem> finish(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {
         List<Problem> problems = read(source, decisions, mirrors);
+        cuts.onNewestCommitted();
         problems.addAll(apply(decisions, mirrors, ranges(decisions), newest.offsets(), Set.of(Extra.RENEW)));
         return problems;
     }
@@ -94,7 +95,16 @@ final class GroupOffsetSync {
         Map<TopicPartition, MirroredRange> ranges = ranges(decisions);
         apply(decisions, mirrors, ranges, cuts.advance(ranges, nowMs()), EnumSet.allOf(Extra.class));
         List<Problem> problems = new ArrayList<>();
+        SortedSet<String> overtaken = cuts.overtaken(ranges);
+        SortedSet<String> groups = new TreeSet<>();
+        copied.load(decisions).keySet().forEach(key -> groups.add(key.group()));
+        if (!overtaken.isEmpty() && !groups.isEmpty())
+            problems.add(ofGroups(
+                    groups,
+                    "The offsets are from after records that are missing from " + Names.some(overtaken)
+                            + ". If a group has written those, move it back with chronik group reset."));
         SortedSet<String> awaited = cuts.awaited(ranges, nowMs());
+        awaited.removeAll(overtaken);
         if (!awaited.isEmpty())
             problems.add(
                     Problem.ofLink("Groups start at earlier offsets than they had at the source, and repeat records,"

@@ -50,7 +50,8 @@ final class MirroredRanges {
                 .orElse(new PartitionProgress.Log(UNKNOWN, row.openTransactions() == 0 ? endOffset : UNKNOWN, true));
         boolean isStopped =
                 mirror.state() instanceof MirrorState.Paused || mirror.state() instanceof MirrorState.Failed;
-        Kind kind = isStopped && !(isSelected && log.hasTransactions()) ? Kind.STOPPED : Kind.AWAITED;
+        boolean mayHaveTransactions = log.hasTransactions() || endOffset == 0;
+        Kind kind = isStopped && !(isSelected && mayHaveTransactions) ? Kind.STOPPED : Kind.AWAITED;
         return new MirroredRange(kind, log.startOffset(), log.stableOffset(), endOffset);
     }
 }

@@ -12,7 +12,10 @@ import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /// Compares this cluster's schema registry with that of a link's source. Blocks.
@@ -33,29 +36,46 @@ record SchemaComparison(ClusterContext cluster, SourceConnection source) {
                     + ADVICE);
         if (source.ask(RegistryCodec.EXTENSION, RegistryRequest.of("GET", "contexts"))
                 .isEmpty()) return missing;
-        List<SchemaVersion> there = new RegistryClient(request -> source.ask(RegistryCodec.EXTENSION, request)
-                        .orElseThrow(() -> new Failure("the source's registry has been switched off")))
-                .allVersions();
+        var registry = new RegistryClient(request -> source.ask(RegistryCodec.EXTENSION, request)
+                .orElseThrow(() -> new Failure("the source's registry has been switched off")));
+        List<SchemaVersion> there = registry.allVersions();
         // The registry lists only the subjects that its user may read.
         if (there.isEmpty() && topics.contains(InternalTopics.SCHEMAS))
             missing.add(
                     "Not compared: the link's user sees no subject at the source. Give it Read on subject:* there.");
         if (there.isEmpty()) return missing;
-        Set<List<Object>> here = ownVersions();
-        List<String> labels = there.stream()
-                .filter(version -> !here.contains(identityOf(version)))
-                .map(SchemaVersion::label)
-                .toList();
-        if (!labels.isEmpty()) missing.add("Missing here, or with another id: " + Names.some(labels) + "." + ADVICE);
+        try (var connection = new RegistryConnection(cluster.client().clientProperties(Impersonation.OF_NODE))) {
+            boolean isUsed =
+                    cluster.metadata().image().topic(InternalTopics.SCHEMAS).isPresent();
+            RegistryClient own = new RegistryClient(connection::send);
+            Set<List<Object>> here = (isUsed ? own.allVersions() : List.<SchemaVersion>of())
+                    .stream().map(SchemaComparison::identityOf).collect(Collectors.toSet());
+            List<String> labels = there.stream()
+                    .filter(version -> !here.contains(identityOf(version)))
+                    .map(SchemaVersion::label)
+                    .toList();
+            // An import brings the settings too.
+            if (!labels.isEmpty())
+                missing.add("Missing here, or with another id: " + Names.some(labels) + "." + ADVICE);
+            else otherSettings(registry, own, there).ifPresent(missing::add);
+        }
         return missing;
     }
 
-    private Set<List<Object>> ownVersions() {
-        if (cluster.metadata().image().topic(InternalTopics.SCHEMAS).isEmpty()) return Set.of();
-        try (var connection = new RegistryConnection(cluster.client().clientProperties(Impersonation.OF_NODE))) {
-            return new RegistryClient(connection::send)
-                    .allVersions().stream().map(SchemaComparison::identityOf).collect(Collectors.toSet());
-        }
+    /// Not the modes, in which a standby is meant to differ.
+    private static Optional<String> otherSettings(
+            RegistryClient there, RegistryClient here, List<SchemaVersion> versions) {
+        SortedSet<String> scopes = new TreeSet<>(there.contexts());
+        scopes.add("");
+        versions.forEach(version -> scopes.add(version.subject()));
+        List<String> differing = scopes.stream()
+                .filter(scope -> !there.config(scope, false).equals(here.config(scope, false)))
+                .map(scope -> scope.isEmpty() ? "the whole registry" : scope)
+                .toList();
+        return differing.isEmpty()
+                ? Optional.empty()
+                : Optional.of("Settings such as the compatibility level differ for " + Names.some(differing)
+                        + ". Set them with chronik schema config.");
     }
 
     /// Records are read alike whatever its version number is, and whether or not it is soft-deleted.

@@ -14,6 +14,7 @@ import io.chronik.metadata.state.StateKind;
 import io.chronik.protocol.Failure;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -78,11 +80,17 @@ public final class StateComparison {
 
     private List<StateDifference> all() {
         List<StateDifference> found = new ArrayList<>();
-        for (StateKind kind : StateKind.values()) {
+        // The schemas last, because they can take all the time that is left.
+        for (StateKind kind : Stream.of(StateKind.values())
+                .sorted(Comparator.comparing(StateKind.SCHEMAS::equals))
+                .toList()) {
             try {
                 found.addAll(compare(kind));
             } catch (SourceProblem | Failure problem) {
                 found.add(new StateDifference(Level.MISSING, kind.text(), "Not compared: " + problem.getMessage()));
+            } catch (CancellationException _) {
+                found.add(new StateDifference(
+                        Level.MISSING, kind.text(), "Not compared: the source did not respond in time."));
             }
         }
         return found;

@@ -95,7 +95,7 @@ record LeavingNotes(
             notes.add(
                     "Disable the account at the identity provider too: under a new name, it would get the rights of its groups again.");
         notes.add(
-                "A cluster that is restored from an earlier backup has the user again, and so does one to which an old file is applied. Other clusters, such as mirrors, have their own users.");
+                "A cluster that is restored from an earlier backup has the user again, and so does one to which an old file is applied. Other clusters have their own users, and get the revocation only through a link that copies ACLs.");
     }
 
     private Set<String> knownNames() {

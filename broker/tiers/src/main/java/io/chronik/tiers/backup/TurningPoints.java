@@ -24,8 +24,11 @@ final class TurningPoints {
 
     /// Returns whether both points are to be kept.
     boolean onStep(ClusterImage before, ClusterImage after, boolean beginsHour) {
-        // An earlier release can restore only the points from before an upgrade was finalized.
-        boolean turns = !before.features().equals(after.features()) || differs(ClusterImage.ALL_NODES, before, after);
+        // An earlier release can restore only the points from before an upgrade was finalized, and the last point
+        // before a recovery may have more than the survivors had.
+        boolean turns = !before.features().equals(after.features())
+                || before.recovery().generation() != after.recovery().generation()
+                || differs(ClusterImage.ALL_NODES, before, after);
         for (TopicImage topic : before.topicsById().values()) {
             if (InternalTopics.contains(topic.name())) continue;
             turns |= after.topic(topic.id()).isEmpty()

@@ -2,6 +2,8 @@ package io.chronik.tiers.recovery;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.ImageSnapshot;
+import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.TieringConfig;
@@ -20,6 +22,7 @@ import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.store.NewestManifest;
 import io.chronik.tiers.store.Stores;
 import io.chronik.tiers.upkeep.UpkeepContext;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +42,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 public final class NewerCopies {
     private static final int PARALLEL_READS = 8;
 
-    /// @param image the survivors' metadata with the newer copies
+    /// @param image the survivors' metadata with the newer copies, and the partitions that were added since
     /// @param laterTopics those that only the backup knows
     public record Found(ClusterImage image, List<String> laterTopics) {}
 
@@ -57,7 +60,37 @@ public final class NewerCopies {
     public static Found find(Stores stores, String clusterId, ClusterImage known, boolean usesBackup) {
         Optional<BackupPoint> point =
                 usesBackup ? laterPoint(new BackupPoints(stores.of("")), clusterId, known) : Optional.empty();
-        return new NewerCopies(stores, known, point).find();
+        return new NewerCopies(stores, withAddedPartitions(stores, known, point), point).find();
+    }
+
+    /// Without a backup, those of a tiered topic show by their objects, and get the state of its first partition.
+    private static ClusterImage withAddedPartitions(Stores stores, ClusterImage known, Optional<BackupPoint> point) {
+        List<Command> commands = new ArrayList<>();
+        for (TopicImage topic : known.topicsById().values()) {
+            List<PartitionImage> all = new ArrayList<>(topic.partitions());
+            point.flatMap(later -> later.image().topic(topic.id()))
+                    .ifPresent(later -> later.partitions().stream()
+                            .skip(all.size())
+                            .toList()
+                            .forEach(all::add));
+            while (isTiered(known, topic) && hasObjects(stores, ObjectKey.directory(topic.id(), all.size())))
+                all.add(all.getFirst());
+            int first = topic.partitions().size();
+            ImageSnapshot.add(topic.id(), first, all.subList(first, all.size()), commands::add);
+        }
+        ClusterImage image = known;
+        for (Command command : commands) image = image.apply(command);
+        return image;
+    }
+
+    private static boolean hasObjects(Stores stores, String directory) {
+        return !BackupPoints.await(stores.of("").list(directory + "/", ""))
+                .entries()
+                .isEmpty();
+    }
+
+    private static boolean isTiered(ClusterImage image, TopicImage topic) {
+        return TieringConfig.isEnabled(image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
     }
 
     /// Not one of a cluster that was recovered from other nodes, and has the same id.
@@ -105,14 +138,9 @@ public final class NewerCopies {
                 .orElse(own);
         boolean isCut = point.filter(later -> later.details().traitsOf(key).isTransactional())
                 .isPresent();
-        boolean mayBeTiered = log.mode().isServed() || TieringConfig.isEnabled(configsOf(key));
+        boolean mayBeTiered = log.mode().isServed()
+                || isTiered(known, known.topic(key.topicId()).orElseThrow());
         return mayBeTiered && !isCut && !log.compacted() ? lastUpload(key, log) : log;
-    }
-
-    private Map<String, String> configsOf(PartitionKey key) {
-        return known.configOf(new ConfigResource(
-                ConfigResource.Type.TOPIC,
-                known.topic(key.topicId()).orElseThrow().name()));
     }
 
     /// The survivors' logs and settings do not know that tiering was switched since.

@@ -12,7 +12,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// Copies some of a restored partition's objects from other stores into the cluster's own, and writes a manifest that
 /// lists the copies. Used once; its steps run one after the other.
@@ -50,31 +52,45 @@ public final class ObjectImport {
                         .allMatch(page -> context.isOwn(page.address().url())))
             return CompletableFuture.completedFuture(Optional.empty());
         Manifest manifest = whole.from(startOffset);
-        return context.forEach(UpkeepContext.oneTurn(foreign), this::copy)
+        return copySome(foreign)
                 .thenCompose(_ -> context.forEach(manifest.pages(), this::addPage))
                 .thenComposeAsync(
                         _ -> finish(new Manifest(pages, replaced(manifest.tail()), manifest.epochs())), context.disk());
     }
 
+    /// A lost object holds up no other. It fails the import once the others are copied.
+    private CompletableFuture<Void> copySome(List<RemoteSegment> foreign) {
+        return context.forEach(UpkeepContext.oneTurn(foreign), this::copy).exceptionallyCompose(failure -> {
+            if (!UpkeepContext.isDamage(failure)) return CompletableFuture.failedFuture(failure);
+            if (!copies.isEmpty()) return CompletableFuture.allOf();
+            List<RemoteSegment> later = foreign.subList(1, foreign.size());
+            return Presence.missing(context.stores(), later).thenCompose(missing -> {
+                List<RemoteSegment> listed = later.stream()
+                        .filter(Predicate.not(Set.copyOf(missing)::contains))
+                        .toList();
+                return listed.isEmpty() ? CompletableFuture.failedFuture(failure) : copySome(listed);
+            });
+        });
+    }
+
     private CompletableFuture<Void> copy(RemoteSegment segment) {
         ObjectKey key = context.keys().apply(segment.baseOffset(), ObjectKey.Kind.SEGMENT);
-        copies.put(
-                segment,
-                new RemoteSegment(
-                        location,
-                        segment.baseOffset(),
-                        key.leaderEpoch(),
-                        key.generation(),
-                        key.id(),
-                        segment.endOffset(),
-                        segment.dataBytes(),
-                        segment.indexBytes(),
-                        segment.maxTimestamp(),
-                        segment.newestMs(),
-                        segment.abortedFrom(),
-                        segment.openFrom()));
+        var copy = new RemoteSegment(
+                location,
+                segment.baseOffset(),
+                key.leaderEpoch(),
+                key.generation(),
+                key.id(),
+                segment.endOffset(),
+                segment.dataBytes(),
+                segment.indexBytes(),
+                segment.maxTimestamp(),
+                segment.newestMs(),
+                segment.abortedFrom(),
+                segment.openFrom());
         return ForeignContent.of(context.stored(segment), context.windowBytes())
-                .thenCompose(content -> context.writer().apply(key.toString(), content));
+                .thenCompose(content -> context.writer().apply(key.toString(), content))
+                .thenRun(() -> copies.put(segment, copy));
     }
 
     private CompletableFuture<Void> addPage(Manifest.Page page) {

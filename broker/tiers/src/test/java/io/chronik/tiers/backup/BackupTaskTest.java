@@ -11,6 +11,7 @@ import io.chronik.admin.backup.ObjectIssue;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.tier.ClusterRestore;
 import io.chronik.metadata.tier.ObjectAddress;
@@ -46,6 +47,8 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class BackupTaskTest {
     private static final long INTERVAL_MS = 300_000;
@@ -432,13 +435,16 @@ class BackupTaskTest {
         return new Controller(id, claimed(source, generation).apply(new TierCommand.SetClusterRestore(restore)));
     }
 
-    @Test
-    void theLastPointBeforeAnUpgradeIsFinalizedIsKept() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void theLastPointBeforeARecoveryOrAFinalizedUpgradeIsKept(boolean isRecovery) {
         Controller controller = running();
         PointId before = points.list().getLast();
 
         controller.image = controller.image.apply(
-                new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.SHARED_ACCESS));
+                isRecovery
+                        ? new RecoveryCommand.RecordRecovery(1, nowMs, List.of())
+                        : new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.SHARED_ACCESS));
         for (int round = 1; round < 5; round++) {
             controller.image = copied(controller.image, 0, round);
             controller.runAfter(1_000);

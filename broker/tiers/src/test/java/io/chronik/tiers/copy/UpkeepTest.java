@@ -193,6 +193,34 @@ class UpkeepTest extends CopyingNode {
     }
 
     @Test
+    void objectsThatTheOldStoreHasLostKeepNoOtherOutOfTheOwn() {
+        // Given
+        startTiered();
+        write(6 * PER_SEGMENT);
+        time.advance(UPLOAD_MS + TASK_MS);
+        applyLocalRetention();
+        List<RemoteSegment> old = segments(remote());
+        source.objects().putAll(store.objects());
+        store.objects().clear();
+        setRemote(remote().withManifest(remote().manifest().map(own -> new ObjectAddress(source.url(), own.key()))));
+        image = image.apply(new TierCommand.SetTopicOrigin(
+                partition().id().topicId(), new TopicOrigin(source.url(), TOPIC, 0, 0, List.of(), List.of())));
+
+        // When
+        source.objects().remove(old.get(1).key());
+        requireNonNull(source.objects().get(old.get(3).key()))[20] ^= 1;
+        restartCopier();
+        time.advance(TASK_MS);
+
+        // Then
+        assertThat(segments(remote()))
+                .filteredOn(segment -> segment.location().url().equals(source.url()))
+                .extracting(RemoteSegment::id)
+                .containsExactly(old.get(1).id(), old.get(3).id());
+        assertThat(kinds()).containsExactly(ObjectIssue.Kind.LOST);
+    }
+
+    @Test
     void aRestoredCopyIsServedUntilEveryReplicaHasItsRecords() {
         backUp(10);
         setRemote(remote().withMode(RemoteLog.Mode.RESTORED));

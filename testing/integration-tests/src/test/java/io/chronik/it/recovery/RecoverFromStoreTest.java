@@ -1,6 +1,7 @@
 package io.chronik.it.recovery;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
@@ -15,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.clients.admin.NewPartitions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -91,6 +93,46 @@ class RecoverFromStoreTest {
                     .containsPattern("copy +0 +0 +3 ");
     }
 
+    @Test
+    void whatTheLostNodesBackedUpAfterTheSurvivorWentDownReturnsToo() {
+        // Given
+        cluster.start().awaitHealthy(3);
+        TOPICS.forEach(this::fill);
+        chronik("backup", "now");
+        assertThat(survivor.terminate()).isZero();
+        try (var producer = Clients.producer(cluster.node(2))) {
+            for (String topic : TOPICS.keySet()) Clients.get(producer.send(new ProducerRecord<>(topic, "k3", "v3")));
+        }
+        Clients.get(cluster.admin()
+                .createPartitions(Map.of("plain", NewPartitions.increaseTo(2, List.of(LOST))))
+                .all());
+        chronik(cluster.node(2), "topic", "create", "later", "--replication-factor", "2");
+        chronik(cluster.node(2), "backup", "now");
+        LOST.forEach(id -> cluster.node(id).kill());
+
+        // When
+        assertThat(RecoverCommandLine.run(List.of(survivor.dataDir()), "--yes")
+                        .expectSuccess()
+                        .out())
+                .contains("this metadata lacks: later")
+                .containsPattern("plain +1 ");
+        cluster.start(List.of(1));
+
+        // Then
+        for (String topic : TOPICS.keySet()) {
+            List<String> values = new ArrayList<>();
+            try (var consumer = Clients.consumer(survivor, "auto.offset.reset", "earliest")) {
+                consumer.assign(List.of(new TopicPartition(topic, 0)));
+                await().untilAsserted(() -> {
+                    consumer.poll(Duration.ofMillis(100)).forEach(record -> values.add(record.value()));
+                    assertThat(values).as(topic).containsExactly("v0", "v1", "v2", "v3");
+                });
+            }
+        }
+        chronik("storage", "claim", "--force");
+        chronik("backup", "now");
+    }
+
     private void fill(String topic, Map<String, String> configs) {
         Clients.get(cluster.admin()
                 .createTopics(List.of(new NewTopic(topic, Map.of(0, LOST)).configs(configs)))
@@ -104,9 +146,13 @@ class RecoverFromStoreTest {
     }
 
     private String chronik(String... arguments) {
+        return chronik(survivor, arguments);
+    }
+
+    private static String chronik(NodeProcess node, String... arguments) {
         List<String> command = new ArrayList<>(NodeProcess.chronik());
         command.addAll(List.of(arguments));
-        command.addAll(List.of("-b", survivor.bootstrap()));
+        command.addAll(List.of("-b", node.bootstrap()));
         return Command.run(Deadline.get(), command).expectSuccess().out();
     }
 }

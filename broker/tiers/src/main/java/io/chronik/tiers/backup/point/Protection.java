@@ -12,10 +12,16 @@ import java.util.stream.Stream;
 public enum Protection {
     AUTHORIZATION("an authorizer (authorizer.class.name)"),
     DENY_BY_DEFAULT("denial by default (no allow.everyone.if.no.acl.found, and no User:ANONYMOUS in super.users)"),
+    /// The two halves of [#DENY_BY_DEFAULT], which earlier releases do not record.
+    ACL_REQUIRED("denial without an ACL (no allow.everyone.if.no.acl.found)"),
+    NO_ANONYMOUS_SUPER_USER("named super users (no User:ANONYMOUS in super.users)"),
     CLIENT_AUTHENTICATION("authentication on all client listeners"),
     CLIENT_TLS("TLS on all client listeners"),
     INTERNAL_TLS("TLS on the internal listener"),
     HTTP_TLS("https:// in chronik.http.listener");
+
+    /// Those that mean nothing without an authorizer, and that a certificate does not bring.
+    public static final Set<Protection> OF_DENIAL = Set.of(DENY_BY_DEFAULT, ACL_REQUIRED, NO_ANONYMOUS_SUPER_USER);
 
     private final String description;
 
@@ -32,7 +38,9 @@ public enum Protection {
         List<Listener> clients = config.listeners().clients();
         Set<Protection> all = EnumSet.noneOf(Protection.class);
         if (!settings.text("authorizer.class.name").orElse("").isBlank()) all.add(AUTHORIZATION);
-        if (deniesByDefault(settings)) all.add(DENY_BY_DEFAULT);
+        if (!settings.flag("allow.everyone.if.no.acl.found")) all.add(ACL_REQUIRED);
+        if (!hasAnonymousSuperUser(settings)) all.add(NO_ANONYMOUS_SUPER_USER);
+        if (all.contains(ACL_REQUIRED) && all.contains(NO_ANONYMOUS_SUPER_USER)) all.add(DENY_BY_DEFAULT);
         if (clients.stream().allMatch(listener -> authenticates(listener, settings))) all.add(CLIENT_AUTHENTICATION);
         if (clients.stream().allMatch(Protection::encrypts)) all.add(CLIENT_TLS);
         if (encrypts(config.listeners().internal())) all.add(INTERNAL_TLS);
@@ -40,10 +48,9 @@ public enum Protection {
         return all;
     }
 
-    private static boolean deniesByDefault(NodeSettings settings) {
-        return !settings.flag("allow.everyone.if.no.acl.found")
-                && Stream.of(settings.text("super.users").orElse("").split(";", -1))
-                        .noneMatch(user -> user.strip().equals("User:ANONYMOUS"));
+    private static boolean hasAnonymousSuperUser(NodeSettings settings) {
+        return Stream.of(settings.text("super.users").orElse("").split(";", -1))
+                .anyMatch(user -> user.strip().equals("User:ANONYMOUS"));
     }
 
     private static boolean authenticates(Listener listener, NodeSettings settings) {

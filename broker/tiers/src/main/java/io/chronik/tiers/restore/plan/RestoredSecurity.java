@@ -30,7 +30,7 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
     public static RestoredSecurity of(NodeConfig config) {
         Set<Protection> protections = Protection.of(config);
         Optional<Admission> admission = Admission.of(config);
-        if (admission.isPresent()) protections.addAll(EnumSet.complementOf(EnumSet.of(Protection.DENY_BY_DEFAULT)));
+        if (admission.isPresent()) protections.addAll(EnumSet.complementOf(EnumSet.copyOf(Protection.OF_DENIAL)));
         if (config.listeners().httpAddress().isEmpty()) protections.add(Protection.HTTP_TLS);
         return new RestoredSecurity(
                 protections, admission, config.settings().text(SUPER_USERS).orElse(""));
@@ -47,13 +47,15 @@ public record RestoredSecurity(Set<Protection> protections, Optional<Admission> 
         Set<Protection> had = EnumSet.noneOf(Protection.class);
         point.details().protections().ifPresent(had::addAll);
         if (hadAuthorization(point)) had.add(Protection.AUTHORIZATION);
-        else had.remove(Protection.DENY_BY_DEFAULT);
+        else had.removeAll(Protection.OF_DENIAL);
         if (mode(point).equals(SecurityMode.REQUIRED)) had.addAll(TLS);
         // Users are the only sign of a SASL listener in an older point.
         if (point.details().protections().isEmpty()
                 && hadUsers(point)
                 && !protections.contains(Protection.AUTHORIZATION)) had.add(Protection.CLIENT_AUTHENTICATION);
         had.removeAll(protections);
+        if (had.contains(Protection.DENY_BY_DEFAULT))
+            had.removeAll(List.of(Protection.ACL_REQUIRED, Protection.NO_ANONYMOUS_SUPER_USER));
         return had;
     }
 

@@ -29,6 +29,8 @@ import io.chronik.metadata.share.AwaitedGroups;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.PartitionKey;
+import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.backup.point.Protection;
 import io.chronik.tiers.backup.point.SampleImages;
 import java.net.URL;
@@ -46,6 +48,7 @@ import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.internals.Topic;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ClusterPlannerTest {
@@ -65,6 +68,16 @@ class ClusterPlannerTest {
         assertThat(OPEN_NODE.missing(withUsers)).containsExactly(Protection.CLIENT_AUTHENTICATION);
         assertThat(OPEN_NODE.missing(source(backup(), "").point()))
                 .contains(Protection.AUTHORIZATION, Protection.INTERNAL_TLS);
+    }
+
+    @Test
+    void anAnonymousSuperUserInTheBackupDoesNotAdmitANodeThatAllowsEveryone() {
+        var details = new PointDetails(
+                1, Map.of(), true, Map.of(), Optional.of(Set.of(Protection.AUTHORIZATION, Protection.ACL_REQUIRED)));
+        var point = new BackupPoint("old", 1, 1, SampleImages.empty(), Map.of(), BackupPoint.Secrets.NONE, details);
+
+        assertThat(new RestoredSecurity(Set.of(Protection.AUTHORIZATION), Optional.empty(), "").missing(point))
+                .containsExactly(Protection.ACL_REQUIRED);
     }
 
     @Test
@@ -349,6 +362,39 @@ class ClusterPlannerTest {
                         .getFirst()
                         .configs())
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"40, false", "41, true"})
+    void aCopyThatWasCompactedIntoAnOpenTransactionSaysThatItMayLackKeys(long cleanEndOffset, boolean says) {
+        var key = new PartitionKey(SampleImages.ORDERS, 0);
+        var manifest = Optional.of(new ObjectAddress("", "m"));
+        var log = new RemoteLog(9, RemoteLog.Mode.BACKUP, 10, 50, 11, 100, 5, manifest, List.of(OPEN), false, true, 5);
+        var details = new PointDetails(1, Map.of(), true, Map.of(key, new PointDetails.Traits(true, cleanEndOffset)));
+        var point = new BackupPoint(
+                "old", 1, 10, key.withLog(SampleImages.plain(), log), Map.of(), BackupPoint.Secrets.NONE, details);
+
+        TopicPlan plan = new ClusterPlanner(new RestoreSource(point, URL, "", 8), OPEN_NODE, 10)
+                .preview(Map.of())
+                .getFirst();
+
+        assertThat(plan.origin().notes())
+                .filteredOn(note -> note.contains("[0] may lack keys"))
+                .hasSize(says ? 1 : 0);
+    }
+
+    @Test
+    void aShorterBackupRetentionThanTheOldClustersIsNamed() {
+        var details = new PointDetails(1, Map.of("chronik.backup.retention.ms", "" + WEEK_MS), true, Map.of());
+        var point = new BackupPoint("old", 1, 10, SampleImages.plain(), Map.of(), BackupPoint.Secrets.NONE, details);
+        var planner = new ClusterPlanner(new RestoreSource(point, URL, "", 8), OPEN_NODE, 10);
+
+        assertThat(planner.record(Map.of()).notes())
+                .filteredOn(note -> note.contains("retention.ms=" + WEEK_MS))
+                .singleElement()
+                .asString()
+                .contains("backup points");
+        assertThat(planner.record(details.nodeSettings()).notes()).noneMatch(note -> note.contains("retention"));
     }
 
     @Test

@@ -27,9 +27,10 @@ record AccessCommands(ClusterImage image, List<AccessEntry> added, List<AccessEn
     private static final Cap MEMBERS_PER_COMMAND = Cap.of("metadata.members-per-command", 500, 1);
 
     /// @param revocations those of the source that apply here
-    List<Command> all(Map<String, Revocation> revocations) {
+    /// @param sharesUsers whether the credentials here may be as old as those that a revocation has ended there
+    List<Command> all(Map<String, Revocation> revocations, boolean sharesUsers) {
         List<Command> commands = new ArrayList<>();
-        new TreeMap<>(revocations).forEach((user, there) -> commands.addAll(revoke(user, there)));
+        new TreeMap<>(revocations).forEach((user, there) -> commands.addAll(revoke(user, there, sharesUsers)));
         commands.addAll(acls(added, AccessEntry::isDeny, SecurityCommand.AddAcls::new));
         members(added)
                 .forEach((group, users) -> MEMBERS_PER_COMMAND
@@ -51,16 +52,18 @@ record AccessCommands(ClusterImage image, List<AccessEntry> added, List<AccessEn
         return commands;
     }
 
-    /// A new block also ends the user's passwords, logins and tokens here, as it did at the source.
-    private List<Command> revoke(String user, Revocation there) {
+    /// A new block also ends the user's passwords, logins and tokens here, as it did at the source. So does one that
+    /// was lifted again before the link saw it.
+    private List<Command> revoke(String user, Revocation there, boolean sharesUsers) {
         Revocation here = image.security().accounts().revocationOf(user);
-        if (!added.contains(new AccessEntry.Block(user))) {
+        boolean isBlocked = here.isBlocked() || added.contains(new AccessEntry.Block(user));
+        if (isBlocked == here.isBlocked() && !(sharesUsers && there.revokedMs() > here.revokedMs())) {
             Revocation next = merged(user, there, here.isBlocked());
             return next.equals(here) ? List.of() : List.of(new SecurityCommand.SetRevocation(user, next));
         }
         List<Command> commands = new ArrayList<>();
         commands.add(new SecurityCommand.SetRevocation(
-                user, merged(user, there, true).withNextLoginEpoch()));
+                user, merged(user, there, isBlocked).withNextLoginEpoch()));
         commands.addAll(AccountChanges.endCredentials(image.security(), user));
         return commands;
     }

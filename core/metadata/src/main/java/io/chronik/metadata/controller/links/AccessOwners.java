@@ -95,6 +95,13 @@ final class AccessOwners {
         if (handover == null || handover.term().linkId().equals(known.term().adoptedId())) return known;
         SharedAccess next = known.with(new SharedAccess.Term(
                 known.term().linkId(), false, handover.term().linkId()));
+        // If the source has such an entry without having copied it, it has granted it anew.
+        next = next.with(
+                known.entries().keySet().stream()
+                        .filter(entry ->
+                                AccessOrigin.REMOVED.equals(known.entries().get(entry)))
+                        .toList(),
+                AccessOrigin.FORGOTTEN);
         for (var handed : handover.entries().entrySet()) {
             AccessEntry entry = handed.getKey();
             AccessOrigin origin = !present.contains(entry)

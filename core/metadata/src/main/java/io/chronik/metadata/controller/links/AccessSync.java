@@ -43,6 +43,7 @@ public final class AccessSync {
     private final AccessOwners owners;
     private final AdminAccess admins;
     private final Map<String, Revocation> revocations;
+    private final boolean sharesUsers;
     private final List<String> problems = new ArrayList<>();
 
     private AccessSync(
@@ -53,6 +54,9 @@ public final class AccessSync {
         Set<Link.Synced> parts = new HashSet<>(link.synced());
         parts.retainAll(source.parts());
         this.owners = new AccessOwners(image, clusterId, link, source, parts);
+        // The first link to a cluster finds revocations from before its users were created here.
+        this.sharesUsers = source.handover().isPresent()
+                || image.links().access().containsKey(link.source().clusterId());
         this.admins = new AdminAccess(image, settings, acl -> owners.isCopy(new AccessEntry.Acl(acl)));
         this.revocations = new HashMap<>(parts.contains(Link.Synced.ACLS) ? source.revocations() : Map.of());
     }
@@ -82,7 +86,7 @@ public final class AccessSync {
                 after.with(result.removed, AccessOrigin.copiedFrom(link.source().clusterId()))));
         ClusterImage tracked = image;
         for (Command command : commands) tracked = tracked.apply(command);
-        commands.addAll(new AccessCommands(image, result.added, result.removed).all(revocations));
+        commands.addAll(new AccessCommands(image, result.added, result.removed).all(revocations, sharesUsers));
         commands.addAll(AccessRecords.store(tracked, link, after));
         return new Decision<>(commands, result);
     }
@@ -156,7 +160,7 @@ public final class AccessSync {
                 added.stream().filter(entry -> entry.part() == part).toList();
         try {
             new MetadataAdmission(image, settings.memory())
-                    .admitSecurity(new AccessCommands(image, growth, List.of()).all(Map.of()));
+                    .admitSecurity(new AccessCommands(image, growth, List.of()).all(Map.of(), false));
         } catch (PolicyViolationException rejected) {
             added.removeIf(entry -> entry.part() == part && !(entry instanceof AccessEntry.Block));
             removed.removeIf(entry -> entry.part() == part && !entry.isAllow());

@@ -72,9 +72,12 @@ public final class LinkDefinitions {
         }
         Link link = existing(image, name);
         List<Command> commands = new ArrayList<>();
-        if (AccessRecords.areWhole(image))
-            commands.addAll(AccessRecords.store(
-                    image, link, SharedAccess.of(image.links(), link.source().clusterId())));
+        SharedAccess shared = SharedAccess.of(image.links(), link.source().clusterId());
+        // A link whose topics were promoted by name stays active until here.
+        if (shared.term().linkId().equals(id)
+                && image.links().mirrorsOf(name).stream().anyMatch(mirror -> !mirror.isReadOnly()))
+            shared = shared.with(new SharedAccess.Term(id, true, shared.term().adoptedId()));
+        if (AccessRecords.areWhole(image)) commands.addAll(AccessRecords.store(image, link, shared));
         commands.add(new LinkCommand.RemoveLink(name));
         return commands;
     }

@@ -6,15 +6,19 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.LinkCommand;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.SecurityCommand;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.link.AccessEntry;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSource;
+import io.chronik.metadata.link.Mirror;
+import io.chronik.metadata.link.MirrorState;
 import io.chronik.metadata.security.Revocation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AccessControlEntry;
@@ -63,11 +67,11 @@ class AccessOwnersTest {
             for (AccessEntry entry : entries)
                 if (entry instanceof AccessEntry.Block(String user))
                     revocations.put(user, new Revocation(true, 5, 5, 0));
-            apply(new AccessCommands(image, List.of(entries), List.of()).all(revocations));
+            apply(new AccessCommands(image, List.of(entries), List.of()).all(revocations, false));
         }
 
         void remove(AccessEntry... entries) {
-            apply(new AccessCommands(image, List.of(), List.of(entries)).all(Map.of()));
+            apply(new AccessCommands(image, List.of(), List.of(entries)).all(Map.of(), false));
         }
 
         List<AccessEntry> entries() {
@@ -152,6 +156,44 @@ class AccessOwnersTest {
         assertThat(one.follow(two)).singleElement().asString().contains("User:ann");
 
         assertThat(one.entries()).isEmpty();
+
+        // Until it is granted anew
+        two.remove(ANN);
+        one.takeOverFrom(two);
+        two.follow(one);
+        two.takeOverFrom(one);
+        two.add(ANN);
+        assertThat(one.follow(two)).isEmpty();
+        assertThat(one.entries()).containsExactly(ANN);
+    }
+
+    @Test
+    void aRemovalTravelsBackAfterAPromotionOfSingleTopics() {
+        one.add(ANN);
+        two.follow(one);
+        var promoted = new MirrorState.Promoted(1, true, List.of(), Optional.empty());
+        two.apply(List.of(
+                new LinkCommand.SetMirror(new Mirror(new Uuid(3, 3), "payroll", one.id, new Uuid(4, 4), promoted))));
+        two.remove(ANN);
+        two.apply(LinkDefinitions.delete(
+                two.image, one.id, two.image.links().link(one.id).orElseThrow().id()));
+
+        one.follow(two);
+
+        assertThat(one.entries()).isEmpty();
+    }
+
+    @Test
+    void aRevocationThatWasLiftedBetweenTwoRoundsEndsTheLoginsHereButOneFromBeforeTheLinkDoesNot() {
+        for (long revokedMs : List.of(5L, 9L)) {
+            one.apply(
+                    List.of(new SecurityCommand.SetRevocation("bob", new Revocation(false, revokedMs, revokedMs, 1))));
+
+            two.follow(one);
+
+            assertThat(two.image.security().accounts().revocationOf("bob"))
+                    .isEqualTo(new Revocation(false, revokedMs, revokedMs, revokedMs == 5 ? 0 : 1));
+        }
     }
 
     @ParameterizedTest
