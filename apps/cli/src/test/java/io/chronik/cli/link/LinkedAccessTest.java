@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.cli.SecuredNode;
 import io.chronik.net.TestPorts;
+import io.chronik.server.TestCluster;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -63,6 +64,25 @@ class LinkedAccessTest {
                     .doesNotContain("nothing was lost");
             node.addUser("ann");
             assertThat(node.run("link verify old").ok()).doesNotContain("user set");
+        }
+    }
+
+    @Test
+    void verifyNamesAnOpenStandbyItsOwnDenialsAndSettingsThatAreNotFollowed(@TempDir Path directory) {
+        try (var source = new SecuredNode(directory.resolve("source"));
+                var open = new TestCluster(directory.resolve("open"), 1);
+                var node = new SecuredNode(directory.resolve("node"))) {
+            source.run("topic create pay").ok();
+            node.run("acl add --deny ann read topic:pay").ok();
+            String create = "link create old --sync groups,acls --source " + source.cluster.address(1);
+            node.run(create).ok();
+            SecuredNode.run(open.properties(), create).ok();
+
+            source.run("topic alter pay -c retention.ms=-1").ok();
+
+            assertThat(node.run("link verify old").ok()).contains("DENY User:ann", "retention.ms of pay");
+            assertThat(SecuredNode.run(open.properties(), "link verify old").ok())
+                    .contains("allows everything");
         }
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.links.offsets;
 
+import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.metadata.link.CopiedOffset;
 import java.util.HashMap;
@@ -62,7 +63,7 @@ public final class OffsetPlan {
         if (usage == Usage.NOW) copied.remove(key);
         if (there == null) {
             if (!now.source.lacks(key)) {
-                if (here != null && isCopy) set(key, here, here, usage);
+                if (here != null && isCopy) set(key, inRange(key, here, mirror), here, usage);
             } else if (isCopy && !mirror.isPromoted()) deletions.add(key);
             else copied.remove(key);
             return;
@@ -81,7 +82,17 @@ public final class OffsetPlan {
         if (safe == null && now.extras.contains(Extra.START_HELD_GROUPS) && mirror.startOffset() >= 0)
             safe = new OffsetAndMetadata(mirror.startOffset());
         if (safe == null || (here != null && here.offset() > safe.offset())) safe = here;
-        return safe != null && safe.offset() >= there.offset() ? there : safe;
+        if (safe == null) return null;
+        safe = inRange(key, safe, mirror);
+        return safe.offset() >= there.offset() ? there : safe;
+    }
+
+    /// Below the log start offset, a consumer could go on at the end. Kafka Streams goes on at the start of a
+    /// repartition topic, and a promotion reports what it has missed there.
+    private static OffsetAndMetadata inRange(CopiedOffset.Key key, OffsetAndMetadata offset, MirroredRange mirror) {
+        return offset.offset() >= mirror.startOffset() || PartitionMirror.isRepartition(key.topic())
+                ? offset
+                : new OffsetAndMetadata(mirror.startOffset(), offset.metadata());
     }
 
     private void set(CopiedOffset.Key key, OffsetAndMetadata target, @Nullable OffsetAndMetadata here, Usage usage) {

@@ -23,6 +23,7 @@ import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.protocol.Failure;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,11 +135,27 @@ record PromotionCompleter(
         problems.clear(Job.PROMOTION);
         if (responds) readSourceOnce(source, decisions, cutovers, settled);
         if (decisions.link().synced().contains(Link.Synced.GROUPS)) finishGroups(decisions, mirrors);
+        if (maySplitTransactions(cutovers.values(), settled))
+            problems.add(
+                    Job.PROMOTION,
+                    List.of(Problem.ofLink("Each partition ends where its copy does, so the last"
+                            + " transactions may be committed in only some of their partitions.")));
         complete(
                 decisions,
                 mirrors,
                 mirror -> cutovers.getOrDefault(mirror, List.of()),
                 mirror -> deletedKeys(decisions, mirror).stream().toList());
+    }
+
+    private static boolean maySplitTransactions(Collection<List<Cutover>> cutovers, Rows rows) {
+        List<Cutover> all = cutovers.stream().flatMap(List::stream).toList();
+        return all.size() > 1
+                && all.stream().anyMatch(cutover -> cutover.lostRecords() != 0 || cutover.abortedTransactions() > 0)
+                && rows.byTopicId().values().stream()
+                        .flatMap(List::stream)
+                        .anyMatch(row -> row.log()
+                                .map(PartitionProgress.Log::hasTransactions)
+                                .orElse(true));
     }
 
     private void finishGroups(LinkDecisions decisions, List<Mirror> mirrors) {

@@ -7,6 +7,7 @@ import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.Names;
 import io.chronik.metadata.link.AccessEntry;
 import io.chronik.metadata.link.Link;
+import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.state.StateKind;
 import io.chronik.server.feature.ClusterContext;
 import java.util.ArrayList;
@@ -73,24 +74,40 @@ final class AccessComparison {
                 kind,
                 "Only here, and may give access to the link's topics: ",
                 AccessSync.opening(image, link, own));
-        if (kind == StateKind.ACLS && there.stream().anyMatch(AccessEntry.Acl.class::isInstance))
-            openness().ifPresent(text -> found.add(new StateDifference(Level.MISSING, kind.text(), text)));
+        List<Mirror> mirrors = image.links().mirrorsOf(link.name());
+        add(
+                found,
+                Level.NOTE,
+                kind,
+                "Only here, and denies what the source may allow: ",
+                own.stream()
+                        .filter(entry -> entry instanceof AccessEntry.Block
+                                || (entry.isDeny() && AccessSync.covers(entry, mirrors)))
+                        .toList());
+        if (kind == StateKind.ACLS)
+            openness(there.stream().anyMatch(AccessEntry.Acl.class::isInstance))
+                    .ifPresent(text -> found.add(new StateDifference(Level.MISSING, kind.text(), text)));
         return found;
     }
 
-    private Optional<String> openness() {
+    /// For a source that has an authorizer.
+    private Optional<String> openness(boolean hasAcls) {
         if (!cluster.security().isAuthorizationEnabled())
             return Optional.of(
-                    "The source's ACLs have no effect here until authorization is enabled: see chronik security.");
+                            "This cluster allows everything, unlike the source, until authorization is enabled: see chronik security.")
+                    .filter(_ -> hasAcls || !sourceAllowsEveryone());
         String here = image.configOf(ClusterImage.ALL_NODES)
                 .getOrDefault(
                         ALLOW_EVERYONE, cluster.node().config().settings().set().getOrDefault(ALLOW_EVERYONE, ""));
-        if (!Boolean.parseBoolean(here.strip())
-                || new SourceSettings(source)
-                        .ofBroker(ALLOW_EVERYONE)
-                        .filter(Boolean::parseBoolean)
-                        .isPresent()) return Optional.empty();
+        if (!Boolean.parseBoolean(here.strip()) || sourceAllowsEveryone()) return Optional.empty();
         return Optional.of("This cluster has " + ALLOW_EVERYONE + "=true, and the source does not say that it has.");
+    }
+
+    private boolean sourceAllowsEveryone() {
+        return new SourceSettings(source)
+                .ofBroker(ALLOW_EVERYONE)
+                .filter(Boolean::parseBoolean)
+                .isPresent();
     }
 
     private static void add(

@@ -6,6 +6,8 @@ import io.chronik.links.control.Countdown;
 import io.chronik.links.secret.LinkCredentials;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.metadata.config.KafkaConfigCatalog;
+import io.chronik.metadata.controller.links.MirrorConfigs;
 import io.chronik.metadata.controller.links.Names;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Link;
@@ -172,7 +174,7 @@ public final class StateComparison {
         return setting.startsWith("chronik.iceberg.");
     }
 
-    /// Of the settings that do not follow the source, those that switch a feature on.
+    /// The settings that switch a feature on, and the others too if the link does not follow them.
     private List<String> topicSettings(Predicate<String> isWanted) {
         if (originals == null) {
             SourceTopics reader = new SourceTopics(source);
@@ -186,7 +188,16 @@ public final class StateComparison {
                     .filter(config -> config.origin() == SourceTopic.Origin.TOPIC
                             && !config.value().equals("false"))
                     .filter(config -> MirrorRules.isFeature(config.name()) && isWanted.test(config.name()))
-                    .collect(Collectors.toMap(SourceTopic.Config::name, SourceTopic.Config::value));
+                    .collect(Collectors.toMap(
+                            SourceTopic.Config::name, SourceTopic.Config::value, (one, _) -> one, TreeMap::new));
+            if (!link.synced().contains(Link.Synced.CONFIGS)) {
+                var catalog = new KafkaConfigCatalog();
+                new MirrorConfigs(catalog, LinkPlanner.settingsOf(cluster).effective(catalog, image))
+                        .followed(topic)
+                        .forEach((name, value) -> {
+                            if (isWanted.test(name)) set.put(name, value);
+                        });
+            }
             found.addAll(differing(new ConfigResource(ConfigResource.Type.TOPIC, topic.name()), set));
         }
         return found;

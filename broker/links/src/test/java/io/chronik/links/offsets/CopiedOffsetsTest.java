@@ -105,6 +105,19 @@ class CopiedOffsetsTest {
     }
 
     @Test
+    void aHeldOffsetFollowsTheLogStartButNotBeyondTheSources() {
+        copyInvoices(20, 20);
+        round(10L, 20);
+
+        mirrors.put(ORDERS, new MirroredRange(Kind.AWAITED, 40, 1_000, 1_000));
+        assertThat(plan(SourceOffsets.UNKNOWN).commits).containsEntry(JOB, new OffsetAndMetadata(40));
+        assertThat(round(50L, 100)).isEqualTo(40);
+
+        mirrors.put(ORDERS, new MirroredRange(Kind.AWAITED, 70, 1_000, 1_000));
+        assertThat(round(50L, 100)).isEqualTo(50);
+    }
+
+    @Test
     void aNewControllerKeepsTheOffsetUntilItHasReachedACut() {
         copyInvoices(20, 20);
         round(10L, 20);

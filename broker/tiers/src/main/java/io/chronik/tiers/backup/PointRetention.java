@@ -19,8 +19,8 @@ final class PointRetention {
     private PointRetention() {}
 
     /// Keeps the newest two and the newest complete one. For `retentionMs`, it also keeps the last of each hour, the
-    /// `kept` ones, and all of a cluster that owned the store before. Those also stay for as long as a takeover
-    /// holds their objects.
+    /// `kept` ones, and all of a cluster that owned the store before. A point from before a takeover stays for as
+    /// long as that holds its objects. So does this cluster's own, whose metadata may be ahead of the present.
     ///
     /// @param points oldest first
     static List<PointId> expired(
@@ -38,9 +38,7 @@ final class PointRetention {
             boolean isForeign = point.writer() != points.getLast().writer();
             boolean isKept = newer++ < ALWAYS_KEPT
                     || exempt.contains(point)
-                    || (isForeign
-                            && takeovers.stream()
-                                    .anyMatch(one -> one.covers(point.generation()) && nowMs < one.untilMs()))
+                    || takeovers.stream().anyMatch(one -> one.covers(point.generation()) && nowMs < one.untilMs())
                     || ((isLastOfHour || isForeign) && nowMs - point.timeMs() < retentionMs);
             if (!isKept && (hasComplete || !point.complete())) expired.add(point);
             hasComplete |= point.complete();

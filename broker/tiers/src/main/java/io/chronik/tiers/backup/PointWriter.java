@@ -39,6 +39,7 @@ final class PointWriter {
     private final TurningPoints turningPoints = new TurningPoints();
     private List<PointId> listed;
     private List<Takeover> takeovers = List.of();
+    private long takeoversGeneration = -1;
 
     /// The newest point in the store, with the times of its last renewal. Null if it is unreadable or not this
     /// cluster's.
@@ -191,8 +192,11 @@ final class PointWriter {
             store.release(marker);
             kept.remove(marker);
         }
-        if (expired(nowMs).stream().anyMatch(id -> !id.isOf(clusterId)))
+        // A takeover begins a generation.
+        if (!expired(nowMs).isEmpty() && takeoversGeneration != listed.getLast().generation()) {
             takeovers = BackupPoints.await(Takeover.list(store.store()));
+            takeoversGeneration = listed.getLast().generation();
+        }
         for (PointId expired : expired(nowMs)) {
             store.delete(expired);
             listed = listed.stream().filter(id -> !id.equals(expired)).toList();

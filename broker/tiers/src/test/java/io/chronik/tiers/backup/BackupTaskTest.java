@@ -418,6 +418,24 @@ class BackupTaskTest {
     }
 
     @Test
+    void aColdCopyThatClaimsTheStoreKeepsTheLaterPointsOfItsOriginal() {
+        Controller original = running();
+        ClusterImage cold = original.image;
+        original.image = copied(original.image, 0, 20);
+        original.runAfter(1_000);
+        PointId last = points.list().getLast();
+
+        Takeover.record(store, 9, nowMs, 24 * HOUR_MS).join();
+        Controller copy = new Controller("a", claimed(cold, 9));
+        for (int round = 1; round < 5; round++) {
+            copy.image = copied(copy.image, 0, 20 + round);
+            copy.runAfter(1_000);
+        }
+
+        assertThat(points.list()).contains(last);
+    }
+
+    @Test
     void aSecondRestoreOfTheSameSourceSucceedsTheFirst() {
         ClusterImage source = running().image;
         restoredInPlace("b", source, 9).runAfter(1_000);
