@@ -27,8 +27,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
@@ -41,6 +46,9 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// that could split a transaction which the point has whole.
 public final class NewerCopies {
     private static final int PARALLEL_READS = 8;
+
+    /// Of a topic, and with the prefix `log.` of the cluster.
+    private static final Pattern RETENTION = Pattern.compile("(log\\.)?retention\\.[a-z]+");
 
     /// @param image the survivors' metadata with the newer copies, and the partitions that were added since
     /// @param laterTopics those that only the backup knows
@@ -121,6 +129,7 @@ public final class NewerCopies {
                 .filter(change -> !change.log().equals(known.tiers().remoteLog(change.topicId(), change.partition())))
                 .toList();
         for (Command change : changes) image = image.apply(change);
+        for (Command change : point.map(this::laterRetention).orElse(List.of())) image = image.apply(change);
         List<String> laterTopics = point.stream()
                 .flatMap(later -> later.image().topicsById().values().stream())
                 .filter(topic -> known.topic(topic.id()).isEmpty())
@@ -128,6 +137,37 @@ public final class NewerCopies {
                 .sorted()
                 .toList();
         return new Found(image, laterTopics);
+    }
+
+    /// An outdated retention or cleanup policy would delete the adopted records at once.
+    private List<Command> laterRetention(BackupPoint later) {
+        List<Command> commands = new ArrayList<>();
+        settingsOf(later, ClusterImage.ALL_NODES, RETENTION.asMatchPredicate()).ifPresent(commands::add);
+        for (TopicImage topic : known.topicsById().values()) {
+            if (later.image()
+                    .topic(topic.name())
+                    .filter(same -> same.id().equals(topic.id()))
+                    .isEmpty()) continue;
+            // A tiered topic cannot be compacted.
+            Predicate<String> isPolicy =
+                    name -> name.equals(TopicConfig.CLEANUP_POLICY_CONFIG) && !isTiered(known, topic);
+            settingsOf(
+                            later,
+                            new ConfigResource(ConfigResource.Type.TOPIC, topic.name()),
+                            RETENTION.asMatchPredicate().or(isPolicy))
+                    .ifPresent(commands::add);
+        }
+        return commands;
+    }
+
+    private Optional<Command> settingsOf(BackupPoint later, ConfigResource resource, Predicate<String> isTaken) {
+        SortedMap<String, String> before = new TreeMap<>(known.configOf(resource));
+        SortedMap<String, String> after = new TreeMap<>(later.image().configOf(resource));
+        before.keySet().removeIf(isTaken.negate());
+        after.keySet().removeIf(isTaken.negate());
+        if (before.equals(after)) return Optional.empty();
+        before.keySet().removeAll(after.keySet());
+        return Optional.of(new Command.SetConfig(resource, after, List.copyOf(before.keySet())));
     }
 
     private RemoteLog newest(PartitionKey key) {

@@ -6,8 +6,14 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.tiers.backup.point.BackupPoint;
+import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.recovery.NewerCopies;
 import io.chronik.tiers.upkeep.UpkeepSettings;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -62,6 +68,23 @@ class OutdatedMetadataTest extends CopyingNode {
         store.objects().remove(segments(remote()).getFirst().key());
 
         assertThat(copied(adopted())).isEqualTo(written(PER_SEGMENT, KNOWN + 3));
+    }
+
+    @Test
+    void aRecoveryTakesTheRetentionOfALaterBackupPoint() {
+        var topic = new ConfigResource(ConfigResource.Type.TOPIC, TOPIC);
+        ClusterImage survivor =
+                outdated.apply(new Command.SetConfig(topic, new TreeMap<>(Map.of("retention.bytes", "1")), List.of()));
+        ClusterImage later =
+                image.apply(new Command.SetConfig(topic, new TreeMap<>(Map.of("retention.ms", "-1")), List.of()));
+        new BackupPoints(store)
+                .write(
+                        new BackupPoint("cluster", 5, nowMs(), later.at(1_000), Map.of(), BackupPoint.Secrets.NONE),
+                        null);
+
+        assertThat(NewerCopies.find(this, "cluster", survivor, true).image().configOf(topic))
+                .containsEntry("retention.ms", "-1")
+                .doesNotContainKey("retention.bytes");
     }
 
     @Test
