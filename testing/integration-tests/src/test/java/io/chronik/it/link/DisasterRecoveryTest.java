@@ -171,10 +171,12 @@ class DisasterRecoveryTest {
         producer.initTransactions();
         transact(producer, "paid").commitTransaction();
         transact(producer, "declined").abortTransaction();
+        billing.consume(primary, () -> billing.count() == 1);
+        awaitEnd(PAYMENTS, 4);
+        // An open transaction would hold the group's offset back.
+        atStandby.run("link verify primary --topics payments").expectSuccess();
         transact(producer, "pending");
         awaitEnd(PAYMENTS, 5);
-        billing.consume(primary, () -> billing.count() == 1);
-        atStandby.run("link verify primary --topics payments").expectSuccess();
         assertThat(atStandby.run("link promote primary --topics payments").err())
                 .contains("open transaction");
         primary.process().kill();
