@@ -16,6 +16,7 @@ import io.chronik.simulator.environment.EventDigest;
 import io.chronik.simulator.environment.Faults;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedNetwork;
+import io.chronik.simulator.environment.SimulatedThreads;
 import io.chronik.simulator.environment.VirtualTime;
 import io.chronik.simulator.links.SimulatedLink;
 import io.chronik.simulator.machine.BadMachine;
@@ -51,6 +52,8 @@ public final class Cluster {
     private final Set<Enum<?>> reached = new HashSet<>();
 
     private final VirtualTime time = new VirtualTime();
+    private final SimulatedThreads threads = new SimulatedThreads();
+    private final List<Activity> activities = new ArrayList<>();
     private final EventDigest digest = new EventDigest();
     private final Oracle oracle;
     private final Faults faults;
@@ -89,13 +92,17 @@ public final class Cluster {
         int offsetsCount = scenario.hasAny(Feature.GROUPS, Feature.MEMBERS) ? (int) ofGroups.between(1, 2) : 0;
         SeededRandom ofTransactions = scenario.chance(Feature.TRANSACTIONS);
         int stateCount = has(Feature.TRANSACTIONS) ? (int) ofTransactions.between(1, 2) : 0;
-        if (stateCount > 0 && offsetsCount == 0 && !queue && !has(Feature.TIERS) && ofTransactions.percent(60))
-            offsetsCount = 1;
+        if (stateCount > 0
+                && offsetsCount == 0
+                && !queue
+                && (!has(Feature.TIERS) || has(Feature.BACKUPS))
+                && ofTransactions.percent(60)) offsetsCount = 1;
         this.topics = new SimulatedTopics(
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 (int) (grows ? chance.between(6, 10) : 0),
-                scenario.hasAny(Feature.QUEUE, Feature.TIERS, Feature.CALENDAR, Feature.COMPACTION),
+                scenario.hasAny(Feature.QUEUE, Feature.TIERS, Feature.CALENDAR, Feature.COMPACTION)
+                        && (queue || !has(Feature.BACKUPS)),
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
@@ -303,6 +310,23 @@ public final class Cluster {
 
     ClientApis.Extra extraApis() {
         return extraApis;
+    }
+
+    List<Activity> activities() {
+        return activities;
+    }
+
+    /// That of a feature which comes before the caller's.
+    public <T extends Activity> T activity(Class<T> type) {
+        return activities.stream()
+                .filter(type::isInstance)
+                .map(type::cast)
+                .findFirst()
+                .orElseThrow();
+    }
+
+    public SimulatedThreads threads() {
+        return threads;
     }
 
     public VirtualTime time() {

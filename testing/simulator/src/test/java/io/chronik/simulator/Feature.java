@@ -1,6 +1,7 @@
 package io.chronik.simulator;
 
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.simulator.backups.SimulatedBackups;
 import io.chronik.simulator.client.GroupMembers;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.features.Absences;
@@ -40,6 +41,7 @@ public enum Feature {
     CALENDAR(2, Calendar::new),
     UPGRADE(30, Upgrade::new),
     BAD_MACHINE(25, Cluster::badMachine),
+    BACKUPS(40, SimulatedBackups::new),
     RECOVERY(6, LostMajority::new);
 
     /// Of the free seeds.
@@ -79,6 +81,7 @@ public enum Feature {
         return switch (this) {
             case QUEUE -> MetadataVersions.QUEUES;
             case TIERS -> MetadataVersions.TIERS;
+            case BACKUPS -> MetadataVersions.BACKUP_CUTS;
             case BAD_MACHINE, ABSENCES, CALENDAR -> MetadataVersions.LONG_ABSENCES;
             default -> MetadataVersions.OPERATIONS;
         };

@@ -28,7 +28,8 @@ public enum Preset {
     TRASH(3_000, 36),
     UNCLEAN(3_000, 60),
     SPACE(4_000, 60),
-    RECOVERY(1_500, 50);
+    RECOVERY(1_500, 50),
+    BACKUP(2_500, 60);
 
     final int faultsMs;
     /// Enough to reach all cases that [SimulationTest] expects.
@@ -52,6 +53,7 @@ public enum Preset {
             features.add(feature);
         }
         if (!features.contains(COMPACTION)) features.remove(Feature.POLICY_CHANGES);
+        if (!features.contains(Feature.TIERS)) features.remove(Feature.BACKUPS);
         return new Scenario(this, seed, features);
     }
 
@@ -94,6 +96,24 @@ public enum Preset {
             case SPACE ->
                 Map.of(Feature.FULL_DISKS, 100, COMPACTION, 70, TRANSACTIONS, 25, Feature.TIERS, 15, ABSENCES, 30);
             case RECOVERY -> Map.of(Feature.RECOVERY, 100, GROUPS, 20, TRANSACTIONS, 20);
+            case BACKUP ->
+                Map.of(
+                        Feature.BACKUPS,
+                        100,
+                        Feature.TIERS,
+                        100,
+                        TRANSACTIONS,
+                        85,
+                        GROUPS,
+                        25,
+                        COMPACTION,
+                        75,
+                        Feature.POLICY_CHANGES,
+                        30,
+                        Feature.TRASH,
+                        10,
+                        ABSENCES,
+                        15);
         };
         return odds.getOrDefault(feature, 0);
     }

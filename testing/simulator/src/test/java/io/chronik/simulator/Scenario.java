@@ -33,9 +33,10 @@ public record Scenario(Preset preset, long seed, Set<Feature> features) {
                 : preset.faultsMs;
     }
 
-    /// Half of the free seeds have few faults, so that long chains of an operator's actions complete.
+    /// Half of these seeds have few faults, so that long chains of actions complete.
     Faults faults() {
-        boolean isMild = preset == Preset.FREE && new SeededRandom(seed, "rarity").percent(50);
+        boolean isMild =
+                (preset == Preset.FREE || preset == Preset.BACKUP) && new SeededRandom(seed, "rarity").percent(50);
         return Faults.of(
                 new SeededRandom(seed, "faults"),
                 isMild || hasAny(Feature.CALENDAR) ? RARE : 1,
@@ -54,6 +55,7 @@ public record Scenario(Preset preset, long seed, Set<Feature> features) {
                         hasAny(Feature.UPGRADE)
                                 ? (short) chance(Feature.UPGRADE).between(oldest, Upgrade.NEWEST - 1)
                                 : Upgrade.NEWEST);
+            case BACKUP -> Optional.of(Upgrade.NEWEST);
             case COMBINED -> Optional.of(MetadataVersions.LONG_ABSENCES);
             default -> Optional.of(oldest).filter(_ -> oldest > MetadataVersions.OPERATIONS || hasAny(Feature.LINK));
         };

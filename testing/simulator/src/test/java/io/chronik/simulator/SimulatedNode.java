@@ -72,7 +72,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A machine with one disk, and the node process that runs on it, if any. The process is wired as in a real node.
 public final class SimulatedNode {
-    private static final Path DATA = Path.of("/data");
+    static final Path DATA = Path.of("/data");
     public static final QuorumId QUORUM = QuorumId.original("simulated");
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final LogStoreOptions LOG_DEFAULTS = LogStoreOptions.defaults();
@@ -258,20 +258,8 @@ public final class SimulatedNode {
 
     /// While it is down: its logs as a command opens them. Background work never runs.
     public LogStore offlineStore() {
-        LogStoreOptions options = LOG_DEFAULTS
-                .withJournalHalfBytes(cluster.faults().journal() ? 256 << 10 : 0)
-                .withTails(TailOptions.NONE);
         SimulatedProcess command = new SimulatedProcess(new VirtualTime(), chance, () -> {});
-        SimulatedLogs.Background never = new SimulatedLogs.Background() {
-            @Override
-            public void execute(Runnable task) {}
-
-            @Override
-            public void after(long delayMs, Runnable task) {}
-        };
-        SimulatedLogs logs = SimulatedLogs.open(disk, DATA, options, never, chance.random()::nextLong);
-        return new SimulatedStore(
-                logs, new VirtualSyncer(command, chance, logs, cluster.faults()), directoryId, (_, _) -> {});
+        return SimulatedStore.withoutBackground(disk, command, chance, cluster.faults(), directoryId);
     }
 
     /// How often it has closed the connections of all its clients.

@@ -4,14 +4,21 @@ import io.chronik.log.ClosedPartitions;
 import io.chronik.log.LogStore;
 import io.chronik.log.PartitionLog;
 import io.chronik.log.Quarantine;
+import io.chronik.log.SimulatedDisk;
 import io.chronik.log.SimulatedLogs;
 import io.chronik.log.checkpoint.CleanShutdown;
 import io.chronik.log.config.LogSettings;
+import io.chronik.log.config.LogStoreOptions;
+import io.chronik.log.config.TailOptions;
 import io.chronik.log.disk.SystemError;
 import io.chronik.log.file.StoredPartition;
 import io.chronik.log.file.Tails;
 import io.chronik.log.space.DiskSpace;
 import io.chronik.log.sync.DiskSyncer;
+import io.chronik.simulator.environment.Faults;
+import io.chronik.simulator.environment.SeededRandom;
+import io.chronik.simulator.environment.SimulatedProcess;
+import io.chronik.simulator.environment.VirtualSyncer;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.function.ObjLongConsumer;
@@ -19,9 +26,26 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 
 /// One process's view of its node's log directory. `onOpened` is told with which high watermark a replica opens.
-record SimulatedStore(
+public record SimulatedStore(
         SimulatedLogs logs, DiskSyncer syncer, Uuid directoryId, ObjLongConsumer<TopicIdPartition> onOpened)
         implements LogStore {
+    /// The logs on `disk`, whose background work never runs.
+    public static LogStore withoutBackground(
+            SimulatedDisk disk, SimulatedProcess process, SeededRandom chance, Faults faults, Uuid directoryId) {
+        LogStoreOptions options = LogStoreOptions.defaults()
+                .withJournalHalfBytes(faults.journal() ? 256 << 10 : 0)
+                .withTails(TailOptions.NONE);
+        SimulatedLogs.Background never = new SimulatedLogs.Background() {
+            @Override
+            public void execute(Runnable task) {}
+
+            @Override
+            public void after(long delayMs, Runnable task) {}
+        };
+        SimulatedLogs logs = SimulatedLogs.open(disk, SimulatedNode.DATA, options, never, chance.random()::nextLong);
+        return new SimulatedStore(logs, new VirtualSyncer(process, chance, logs, faults), directoryId, (_, _) -> {});
+    }
+
     @Override
     public List<StoredPartition> stored() {
         return logs.stored();

@@ -4,7 +4,6 @@ import io.chronik.simulator.client.Producers;
 import io.chronik.simulator.features.LostMajority;
 import io.chronik.simulator.oracle.HealthOracle;
 import io.chronik.simulator.oracle.SimulationFailure;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -32,11 +31,14 @@ public final class Simulation {
             String where = cluster.scenario() + " at " + cluster.time().nowUs() + " us: ";
             String replay = "--simulate-" + preset.toLowerCase(Locale.ROOT) + " " + ShrunkCaps.replayArguments(seed);
             throw new AssertionError(where + first + "\nreplay: ./check " + replay, first);
+        } finally {
+            cluster.threads().close();
         }
     }
 
     private static void run(Cluster cluster) {
-        List<Activity> activities = new ArrayList<>(List.of(new Producers(cluster), new HealthOracle(cluster)));
+        List<Activity> activities = cluster.activities();
+        activities.addAll(List.of(new Producers(cluster), new HealthOracle(cluster)));
         // Transactions have groups of their own.
         if (!cluster.has(Feature.GROUPS)) activities.add(cluster.groups());
         for (Feature feature : cluster.scenario().features()) activities.add(feature.activity.apply(cluster));

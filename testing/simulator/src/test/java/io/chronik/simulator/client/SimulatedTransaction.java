@@ -30,6 +30,7 @@ public final class SimulatedTransaction {
 
     private final Map<Integer, List<Sent>> sent = new TreeMap<>();
     private final Set<Integer> found = new TreeSet<>();
+    private long committedMs = Long.MAX_VALUE;
     private boolean commitAsked;
     private boolean fenced;
     private Fate fate = Fate.OPEN;
@@ -41,11 +42,24 @@ public final class SimulatedTransaction {
         this.epoch = epoch;
     }
 
+    String id() {
+        return id;
+    }
+
     String name() {
         return id + "/" + number;
     }
 
-    long offset() {
+    /// When its producer was told that it has committed, or `Long.MAX_VALUE`.
+    public long committedMs() {
+        return committedMs;
+    }
+
+    void onToldCommitted(long nowMs) {
+        committedMs = nowMs;
+    }
+
+    public long offset() {
         return offset;
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -111,6 +112,21 @@ public final class SimulatedTransactions implements Activity {
             throw new SimulationFailure("T4: nobody has sent " + batch + " to partition " + partition);
         }
         return known;
+    }
+
+    /// Empty for a batch that a link has copied.
+    public Optional<SimulatedTransaction> transactionOf(int partition, RecordBatch batch) {
+        return Optional.ofNullable(
+                        sent.get(new Place(partition, batch.producerId(), batch.producerEpoch(), batch.baseSequence())))
+                .map(SimulatedTransaction.Sent::transaction);
+    }
+
+    /// The one that has sent this offset.
+    public Optional<SimulatedTransaction> transactionOf(String group, long offset) {
+        return all.reversed().stream()
+                .filter(each -> each.offset() == offset
+                        && TransactionalId.groupOf(each.id()).equals(group))
+                .findFirst();
     }
 
     public List<SimulatedTransaction> all() {

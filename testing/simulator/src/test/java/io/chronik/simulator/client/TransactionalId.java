@@ -1,6 +1,7 @@
 package io.chronik.simulator.client;
 
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.Milestone;
 import io.chronik.simulator.Preset;
 import io.chronik.simulator.environment.SeededRandom;
@@ -16,6 +17,9 @@ public final class TransactionalId {
     /// From then on it commits no offsets, so that a lost one is not simply overwritten.
     private final long inputEndMs;
 
+    /// How long it may work between its last write and the end of a transaction.
+    private final int maxWorkMs;
+
     private int pauseMs;
     private TransactionalProducer latest;
     private long offset;
@@ -30,11 +34,12 @@ public final class TransactionalId {
         this.id = "transactional-" + index;
         this.cluster = cluster;
         this.chance = chance;
-        this.committed = new CommittedOffset("group-of-" + id, cluster::wallMs);
+        this.committed = new CommittedOffset(groupOf(id), cluster::wallMs);
         this.pauseMs = (int) chance.between(1, 60);
         this.inputEndMs = cluster.scenario().preset() == Preset.FREE && chance.percent(50)
                 ? chance.between(300, 1_000)
                 : Long.MAX_VALUE;
+        this.maxWorkMs = cluster.has(Feature.BACKUPS) && chance.percent(75) ? (int) chance.between(200, 1_200) : 0;
         this.latest = next();
     }
 
@@ -44,6 +49,10 @@ public final class TransactionalId {
         SeededRandom own = new SeededRandom(chance.random().nextLong(), id);
         return cluster.transactions()
                 .newProducer(number -> new TransactionalProducer(number, this, cluster, own, raising));
+    }
+
+    static String groupOf(String id) {
+        return "group-of-" + id;
     }
 
     String id() {
@@ -68,6 +77,15 @@ public final class TransactionalId {
 
     long nextOffset() {
         return committed.onChosen(++offset);
+    }
+
+    /// Of a transaction, in one partition.
+    int maxBatches() {
+        return maxWorkMs == 0 ? 4 : 10;
+    }
+
+    long workMs() {
+        return maxWorkMs == 0 || cluster.network().isCalm() ? 0 : chance.between(0, maxWorkMs);
     }
 
     int pauseMs() {
@@ -145,6 +163,7 @@ public final class TransactionalId {
 
     void onCommitted(SimulatedTransaction transaction) {
         committedCount++;
+        transaction.onToldCommitted(cluster.time().nowMs());
         cluster.reached().add(Milestone.TRANSACTION_COMMITTED);
         cluster.digest().add("transaction", transaction.name().hashCode(), committedCount);
         if (transaction.offset() != CommittedOffset.NONE) committed.onDecided(transaction.offset());

@@ -160,12 +160,14 @@ final class TransactionalProducer {
         Collections.shuffle(partitions, chance.random());
         for (int partition : partitions.subList(0, 1 + chance.below(partitions.size()))) {
             if (!raising) steps.add(() -> addPartition(partition));
-            int count = (int) chance.between(1, 4);
+            int count = (int) chance.between(1, owner.maxBatches());
             for (int i = 0; i < count; i++) steps.add(() -> write(next, partition));
         }
         boolean withOffsets = owner.hasInput() && chance.percent(50);
         if (withOffsets && !raising) steps.add(this::addOffsets);
         if (withOffsets) steps.add(() -> commitOffset(next));
+        long workMs = owner.workMs();
+        if (workMs > 0) steps.add(() -> cluster.time().afterMs(workMs, this::step));
         step();
     }
 

@@ -49,7 +49,7 @@ public final class CompactedTopics implements Activity, Workload {
                 0,
                 chance.percent(25) ? Long.MAX_VALUE : chance.between(50, 300),
                 0.1,
-                chance.between(0, chance.percent(35) ? 200 : 3_000));
+                chance.between(0, chance.percent(cluster.has(Feature.BACKUPS) ? 65 : 35) ? 200 : 3_000));
         SimulatedTopics topics = cluster.topics();
         topics.adjustSettings(
                 (image, index, plain) -> topics.isCompacted(image, index) ? plain.withCompaction(settings) : plain);

@@ -4,6 +4,7 @@ import io.chronik.log.read.LogView;
 import io.chronik.log.segment.AbortedTransaction;
 import java.util.Comparator;
 import java.util.HashSet;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 
@@ -15,7 +16,11 @@ final class CommittedReader {
 
     /// Throws like [LogView#aborted].
     CommittedReader(LogView log, long fromOffset, long toOffset) {
-        ahead.addAll(log.aborted(fromOffset, toOffset));
+        this(log.aborted(fromOffset, toOffset));
+    }
+
+    CommittedReader(List<AbortedTransaction> aborted) {
+        ahead.addAll(aborted);
     }
 
     /// Whether the consumer gets the records of `batch`. Call it for each batch, in order.

@@ -3,8 +3,10 @@ package io.chronik.simulator.tiers;
 import io.chronik.objectstore.Content;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.ObjectStore.Listing;
 import io.chronik.objectstore.StoreFailure;
 import io.chronik.simulator.Cluster;
+import io.chronik.simulator.Feature;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.environment.SimulatedProcess;
 import io.chronik.simulator.environment.VirtualTime;
@@ -50,6 +52,7 @@ final class SimulatedBucket {
     private final int uncertainPercent;
     private final int damagedPercent;
     private final int outagePeriodMs;
+    private final int maxUploadMs;
     private int lateCount;
 
     SimulatedBucket(Cluster cluster, SeededRandom chance, Set<Situation> situations) {
@@ -64,6 +67,8 @@ final class SimulatedBucket {
         this.uncertainPercent = rate(20);
         this.damagedPercent = rate(25);
         this.outagePeriodMs = chance.percent(40) ? (int) chance.between(200, 900) : 0;
+        // A copy then reaches a cut long after it was taken.
+        this.maxUploadMs = cluster.has(Feature.BACKUPS) && chance.percent(65) ? (int) chance.between(20, 200) : 0;
     }
 
     private int rate(int maxPercent) {
@@ -102,7 +107,15 @@ final class SimulatedBucket {
     }
 
     private long delayUs() {
+        if (cluster.has(Feature.BACKUPS) && cluster.network().isCalm()) return chance.between(100, 2_000);
         return faulty(slowPercent) ? chance.between(20_000, 400_000) : chance.between(100, latencyUs);
+    }
+
+    private long uploadUs(String key) {
+        boolean isSlow = maxUploadMs > 0
+                && key.endsWith(".segment")
+                && !cluster.network().isCalm();
+        return isSlow ? chance.between(0, 1_000L * maxUploadMs) : 0;
     }
 
     private boolean isDownFor(int node) {
@@ -138,7 +151,7 @@ final class SimulatedBucket {
         public CompletableFuture<Void> put(String key, Content content) {
             CompletableFuture<Void> response = new CompletableFuture<>();
             // The log may change before a thread of the store reads it.
-            process.afterUs(delayUs(), () -> {
+            process.afterUs(delayUs() + uploadUs(key), () -> {
                 try (InputStream in = content.open()) {
                     byte[] bytes = in.readAllBytes();
                     if (bytes.length != content.sizeBytes() || Content.of(bytes).crc32c() != content.crc32c()) {

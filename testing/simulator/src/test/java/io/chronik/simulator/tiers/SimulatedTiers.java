@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.log.config.LogSettings;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Activity;
@@ -26,6 +27,8 @@ import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The object store of a cluster, the production code that uses it in each process, and those who check it.
 public final class SimulatedTiers implements Activity {
+    public static final String URL = SimulatedBucket.URL;
+
     private static final int MAX_STALL_MS = 8_000;
     private static final int UNCLEAN_PERCENT = 25;
 
@@ -50,7 +53,8 @@ public final class SimulatedTiers implements Activity {
         this.cluster = cluster;
         this.chance = cluster.chance("tiers");
         this.ofMove = cluster.chance("move");
-        this.sizes = TierSizes.of(chance);
+        TierSizes drawn = TierSizes.of(chance);
+        this.sizes = cluster.has(Feature.BACKUPS) ? drawn.withBackup(cluster.chance("backup sizes")) : drawn;
         this.bucket = new SimulatedBucket(cluster, cluster.chance("bucket"), situations);
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
             PartitionModel model = new PartitionModel(
@@ -79,6 +83,7 @@ public final class SimulatedTiers implements Activity {
         SeededRandom ofProcess = new SeededRandom(chance.random().nextLong(), "tier process");
         ObjectStore store = bucket.clientOf(node.nodeId(), node.process(), oracle);
         TierProcess process = new TierProcess(cluster, node, store, sizes, ofProcess);
+        oracle.backup().ifPresent(process::add);
         processes.put(node.nodeId(), process);
         return Map.of(ApiKeys.DESCRIBE_CLUSTER, process::onForwarded);
     }
@@ -106,7 +111,7 @@ public final class SimulatedTiers implements Activity {
         cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
         bucket.start();
         if (chance.percent(UNCLEAN_PERCENT)
-                && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH))
+                && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH, Feature.BACKUPS))
             new UncleanElections(cluster, chance).startOne();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
@@ -179,6 +184,29 @@ public final class SimulatedTiers implements Activity {
             }
         }
         return unread;
+    }
+
+    /// Before the nodes start.
+    public void share(StoreUser backup) {
+        oracle.share(backup);
+    }
+
+    public long backupIntervalMs() {
+        return sizes.copy().backupIntervalMs();
+    }
+
+    public Map<String, byte[]> objects() {
+        return bucket.objects();
+    }
+
+    /// The objects that `log` needs. Fails if the store lacks one.
+    public Set<String> keysOf(RemoteLog log) {
+        return StoredCopy.of(log, bucket.objects()).keys();
+    }
+
+    /// The records of a data partition below this offset have expired, or the operator has given them up.
+    public long releasedEndOffset(int index) {
+        return models.get(index).releasedEndOffset(cluster.time().nowMs());
     }
 
     TierOracle oracle() {

@@ -46,6 +46,8 @@ public final class TierOperator {
 
     void start() {
         for (int index = 0; index < cluster.topics().dataCount(); index++) {
+            // Some topics are only backed up.
+            if (cluster.has(Feature.BACKUPS) && chance.percent(50)) continue;
             long firstMs = chance.percent(50) ? 0 : chance.between(0, 900);
             keep(index, true, firstMs, chance.percent(30));
         }

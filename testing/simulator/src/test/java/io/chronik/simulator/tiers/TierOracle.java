@@ -39,7 +39,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - S3: only retention, DeleteRecords and switching tiering off raise the log start offset, and it never goes back.
 /// - S4: a replica deletes only records that are in the committed copy, or that may be gone by S3.
 /// - S5: every object that a committed copy needs is in the store, and none is overwritten.
-/// - S6: only the current leader commits, and the copy is a part of the twin below the last stable offset.
+/// - S6: only the current leader commits, and the copy is a part of the twin. Only a cut of the backup takes it
+///   beyond the last stable offset, and only while it is not served.
 /// - S7: a retried batch is written once. See [RetryingProducer].
 /// - S8: after recovery everything is uploaded and readable, and the store has no garbage.
 final class TierOracle implements SimulatedBucket.Listener {
@@ -53,6 +54,7 @@ final class TierOracle implements SimulatedBucket.Listener {
     private final Map<String, Integer> writers = new HashMap<>();
 
     private ClusterImage before = ClusterImage.EMPTY;
+    private Optional<StoreUser> backup = Optional.empty();
 
     private static final class OfPartition {
         final int index;
@@ -84,6 +86,14 @@ final class TierOracle implements SimulatedBucket.Listener {
         for (PartitionModel model : models) partitions.add(new OfPartition(partitions.size(), model));
     }
 
+    void share(StoreUser user) {
+        backup = Optional.of(user);
+    }
+
+    Optional<StoreUser> backup() {
+        return backup;
+    }
+
     private long releasedEndOffset(OfPartition partition) {
         return partition.model.releasedEndOffset(cluster.time().nowMs());
     }
@@ -92,6 +102,7 @@ final class TierOracle implements SimulatedBucket.Listener {
 
     @Override
     public void onPut(int node, String key, byte[] bytes) {
+        backup.ifPresent(user -> user.onPut(key, bytes));
         if (!key.startsWith(ObjectKey.PREFIX)) return;
         byte[] stored = bucket.objects().get(key);
         check(stored == null || Arrays.equals(stored, bytes), "S5: node %d overwrites %s", node, key);
@@ -107,6 +118,7 @@ final class TierOracle implements SimulatedBucket.Listener {
 
     @Override
     public void onDelete(String key) {
+        backup.ifPresent(user -> user.onDelete(key));
         for (OfPartition partition : partitions) {
             StoredCopy copy = partition.model.copy();
             check(!copy.keys().contains(key), "S5: %s is deleted, and %s needs it", key, copy.log());
@@ -220,7 +232,11 @@ final class TierOracle implements SimulatedBucket.Listener {
             if (each.firstOffset < releasedEndOffset(partition) || partition.model.mayBeCompacted(each.firstOffset))
                 continue;
             // An unclean election can take the marker away later.
-            check(!hasGrown || each.markerOffset != Twin.OPEN, "S6: %s ends above the last stable offset", log);
+            boolean mayBeCut = backup.isPresent() && !log.mode().isServed();
+            check(
+                    mayBeCut || !hasGrown || each.markerOffset != Twin.OPEN,
+                    "S6: %s ends above the last stable offset",
+                    log);
             check(
                     log.open().stream()
                             .anyMatch(listed ->
@@ -351,6 +367,7 @@ final class TierOracle implements SimulatedBucket.Listener {
             StoredCopy copy = partition.model.copy();
             for (String key : bucket.objects().keySet()) {
                 if (!key.startsWith(directory) || copy.keys().contains(key)) continue;
+                if (backup.filter(user -> user.keeps(key)).isPresent()) continue;
                 ObjectKey unused = ObjectKey.parse(key).orElseThrow();
                 if (unused.kind() != ObjectKey.Kind.SEGMENT || !copy.isInDoubtAt(unused.baseOffset()))
                     return Optional.of(key);

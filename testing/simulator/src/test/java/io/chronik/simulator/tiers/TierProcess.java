@@ -49,6 +49,7 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
     private final Copier copier;
     private final RemoteReads reads;
     private final long copyLagMs;
+    private BackupRoots roots = _ -> CompletableFuture.completedFuture(null);
     private int diskPercent;
 
     TierProcess(Cluster cluster, ClientApis.Context node, ObjectStore store, TierSizes sizes, SeededRandom chance) {
@@ -66,10 +67,10 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
         Executor threads = task -> process.afterUs(chance.between(0, chance.percent(3) ? 40_000 : 300), task);
         Manifests manifests = new Manifests(this);
         this.ownership = new StoreOwnership(process.quietLane(), node.nodeId(), metadata, store, ids, sizes.collect());
-        BackupRoots noPoints = _ -> CompletableFuture.completedFuture(null);
+        BackupRoots points = visitor -> roots.forEachPoint(visitor);
         this.collector = new Collector(
                 process.quietLane(),
-                new Collector.Context(node.nodeId(), metadata, this, Optional.of(ownership), noPoints, clock),
+                new Collector.Context(node.nodeId(), metadata, this, Optional.of(ownership), points, clock),
                 sizes.collect());
         Copier.Ports ports = new Copier.Ports(
                 process.quietLane(),
@@ -86,6 +87,10 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
         this.reads = new RemoteReads(this, manifests, sizes.read(), process.exactLane(), threads);
         node.registry().useRemoteStorage(this);
         process.afterUs(0, this::start);
+    }
+
+    void add(StoreUser backup) {
+        roots = backup.install(node, store, ownership, copier);
     }
 
     private void start() {

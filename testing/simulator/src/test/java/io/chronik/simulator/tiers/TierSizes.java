@@ -41,6 +41,24 @@ record TierSizes(CopySettings copy, ReadSettings read, CollectSettings collect) 
                 copy, read, new CollectSettings(chance.between(60, 250), 500, MIN_BACKOFF_MS, MAX_BACKOFF_MS));
     }
 
+    /// The cleanup interval must be long enough to copy a compacted partition anew, which is one commit.
+    TierSizes withBackup(SeededRandom chance) {
+        CopySettings backingUp = new CopySettings(
+                copy.tickMs(),
+                copy.taskIntervalMs(),
+                copy.uploadIntervalMs(),
+                chance.between(150, 700),
+                copy.concurrency(),
+                copy.bytesPerSecond(),
+                copy.diskPercent(),
+                copy.minBackoffMs(),
+                copy.maxBackoffMs(),
+                copy.sizes(),
+                copy.upkeep());
+        return new TierSizes(
+                backingUp, read, new CollectSettings(chance.between(200, 450), 500, MIN_BACKOFF_MS, MAX_BACKOFF_MS));
+    }
+
     boolean backsUp() {
         return copy.backupIntervalMs() >= 0;
     }
