@@ -244,8 +244,12 @@ final class Upload {
             return;
         }
         String key = key(endOffset, ObjectKey.Kind.MANIFEST);
-        RemoteLog next = remoteLog(new ObjectAddress("", key));
-        requireTombstones(next);
+        RemoteLog appended = remoteLog(new ObjectAddress("", key));
+        // Before the start moves, since the size of a copy that starts within an object differs from the log's.
+        requireTombstones(appended);
+        boolean movesStart = !base.mode().isServed() && hasAllStable();
+        RemoteLog next = RemoteLogs.from(
+                appended, movesStart ? planned.progress().goal().startOffset() : 0, Optional.of(manifest));
         Content content = Content.of(ManifestCodec.encode(manifest, store.url()));
         put(key, content, () -> done.complete(Optional.of(new Uploaded(base, next, manifest))));
     }
@@ -253,7 +257,6 @@ final class Upload {
     private RemoteLog remoteLog(ObjectAddress address) {
         boolean isBackup = !base.mode().isServed();
         Goal goal = planned.progress().goal();
-        boolean hasAllStable = sources.isEmpty() && step.limitOffset() == goal.endOffset();
         boolean compacted =
                 isBackup && (planned.topic().log().compaction().enabled() || (appends() && base.compacted()));
         RemoteLog appended = new RemoteLog(
@@ -268,8 +271,13 @@ final class Upload {
                 open,
                 false,
                 compacted,
-                compacted && appends() && !hasAllStable ? completeMs() : goal.timeMs());
-        return RemoteLogs.from(appended, isBackup && hasAllStable ? goal.startOffset() : 0, Optional.of(manifest));
+                compacted && appends() && !hasAllStable() ? completeMs() : goal.timeMs());
+        return RemoteLogs.from(appended, 0, Optional.of(manifest));
+    }
+
+    private boolean hasAllStable() {
+        return sources.isEmpty()
+                && step.limitOffset() == planned.progress().goal().endOffset();
     }
 
     private long completeMs() {

@@ -297,6 +297,26 @@ class BackupCopyTest extends CopyingNode {
     }
 
     @Test
+    void aCompactedCopyThatIsOlderThanTheTombstonesGoesOnAfterDeleteRecords() {
+        // Given
+        startCompacted(1 << 20);
+        overwrite(2);
+        time.advance(DUE_MS);
+        mayWrite = false;
+        overwrite(1);
+        partition().retention().deleteRecordsBefore(1);
+        time.advance(DELETE_RETENTION_MS);
+
+        // When
+        mayWrite = true;
+        tick();
+
+        // Then
+        assertThat(remote().startOffset()).isEqualTo(1);
+        assertThat(remote().endOffset()).isEqualTo(3);
+    }
+
+    @Test
     void aKeyWhoseTombstoneIsPurgedDuringAnUploadDoesNotStayInTheCopy() {
         // Given
         startCompacted(1 << 20);
