@@ -56,6 +56,7 @@ final class BatchComparison {
         if (GapBatch.isAt(copy, 0) || BatchHeader.baseOffset(copy, 0) > BatchHeader.lastOffset(source, 0)) {
             return Verdict.UNKNOWN;
         }
+        if (hasLostProducer(source) || hasLostProducer(copy)) return Verdict.UNKNOWN;
         boolean sameProducer =
                 MirroredProducerIds.of(BatchHeader.producerId(source, 0)) == BatchHeader.producerId(copy, 0)
                         && BatchHeader.producerEpoch(source, 0) == BatchHeader.producerEpoch(copy, 0);
@@ -68,6 +69,11 @@ final class BatchComparison {
         } catch (RuntimeException malformed) {
             return Verdict.CORRUPT;
         }
+    }
+
+    /// Chronik's compaction keeps some headers only for their offsets and leader epochs.
+    private static boolean hasLostProducer(ByteBuffer batch) {
+        return BatchHeader.recordCount(batch, 0) == 0 && !BatchHeader.hasProducerId(batch, 0);
     }
 
     private static boolean hasSameBytes(ByteBuffer source, ByteBuffer copy) {

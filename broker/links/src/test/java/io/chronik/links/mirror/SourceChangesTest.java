@@ -105,6 +105,22 @@ class SourceChangesTest {
     }
 
     @Test
+    void aLastBatchOfWhichTheSourceKeepsAHeaderWithoutItsProducerIsNoDivergence() throws IOException {
+        // Given
+        source.writeAs(7, "e");
+        one.run();
+        source.replace(4, BatchRewrite.withoutProducer(source.batchAt(4)));
+        source.leaderEpoch++;
+        source.write("e");
+
+        // When
+        one.run();
+
+        // Then
+        assertThat(one.uncommitted()).endsWith("4=e", "5=e");
+    }
+
+    @Test
     void aLastBatchThatTheSourceHasRewrittenIsNoDivergence() throws IOException {
         // Given
         BitSet second = new BitSet();
