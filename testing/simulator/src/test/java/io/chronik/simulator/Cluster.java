@@ -33,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -51,7 +52,8 @@ public final class Cluster {
     private final Scenario scenario;
     private final Set<Enum<?>> reached = new HashSet<>();
 
-    private final VirtualTime time = new VirtualTime();
+    private final VirtualTime time;
+    private final String tracePrefix;
     private final SimulatedThreads threads = new SimulatedThreads();
     private final List<Activity> activities = new ArrayList<>();
     private final EventDigest digest = new EventDigest();
@@ -77,7 +79,14 @@ public final class Cluster {
     private double runnablePerCpu;
 
     public Cluster(Scenario scenario) {
+        this(scenario, null);
+    }
+
+    /// @param source a cluster whose topics this one mirrors, and whose time it shares
+    public Cluster(Scenario scenario, @Nullable Cluster source) {
         this.scenario = scenario;
+        this.time = source == null ? new VirtualTime() : source.time;
+        this.tracePrefix = source == null ? "" : source.tracePrefix + "standby: ";
         long seed = scenario.seed();
         boolean mirror = has(Feature.LINK);
         boolean grows = has(Feature.GROWTH);
@@ -97,12 +106,16 @@ public final class Cluster {
                 && !queue
                 && (!has(Feature.TIERS) || has(Feature.BACKUPS))
                 && ofTransactions.percent(60)) offsetsCount = 1;
+        if (has(Feature.STANDBY)) offsetsCount = Math.max(1, offsetsCount);
+        int extraTopics = (int) (grows ? chance.between(6, 10) : 0);
+        boolean hasFewTopics = scenario.hasAny(Feature.QUEUE, Feature.TIERS, Feature.CALENDAR, Feature.COMPACTION)
+                && (queue || !scenario.hasAny(Feature.BACKUPS, Feature.STANDBY));
+        IntSupplier dataCount =
+                () -> hasFewTopics ? (chance.percent(75) ? 1 : 2) : (int) chance.between(1, 3) + extraTopics;
         this.topics = new SimulatedTopics(
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
-                (int) (grows ? chance.between(6, 10) : 0),
-                scenario.hasAny(Feature.QUEUE, Feature.TIERS, Feature.CALENDAR, Feature.COMPACTION)
-                        && (queue || !has(Feature.BACKUPS)),
+                source == null ? dataCount : source.topics::dataCount,
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
@@ -110,7 +123,7 @@ public final class Cluster {
         scenario.version()
                 .ifPresent(version ->
                         topics.bootstrap().addFirst(new Command.SetFeature(MetadataVersions.FEATURE, version)));
-        if (mirror) topics.addMirror();
+        if (mirror) topics.mirrorFirst(source == null ? 1 : topics.dataCount());
         if (has(Feature.COMPACTION)) topics.compactFirst();
         this.controllerSettings = controllerSettings(faults, grows);
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
@@ -198,7 +211,7 @@ public final class Cluster {
     /// Tells what happens, when asked to.
     @SuppressWarnings("AnnotateFormatMethod")
     public void trace(String what, Object... values) {
-        if (TRACE) System.out.printf("%9d us  %s%n", time.nowUs(), what.formatted(values));
+        if (TRACE) System.out.printf("%9d us  %s%s%n", time.nowUs(), tracePrefix, what.formatted(values));
     }
 
     /// Before the nodes start. The last workload applies, and all APIs.

@@ -16,6 +16,7 @@ import io.chronik.simulator.features.TrashOperator;
 import io.chronik.simulator.features.UncleanElections;
 import io.chronik.simulator.features.Upgrade;
 import io.chronik.simulator.links.SimulatedLink;
+import io.chronik.simulator.links.SimulatedStandby;
 import io.chronik.simulator.queues.SimulatedQueue;
 import io.chronik.simulator.tiers.SimulatedTiers;
 import java.util.List;
@@ -42,6 +43,7 @@ public enum Feature {
     UPGRADE(30, Upgrade::new),
     BAD_MACHINE(25, Cluster::badMachine),
     BACKUPS(40, SimulatedBackups::new),
+    STANDBY(5, SimulatedStandby::new),
     RECOVERY(6, LostMajority::new);
 
     /// Of the free seeds.
@@ -71,7 +73,8 @@ public enum Feature {
                         ABSENCES,
                         UNCLEAN_ELECTIONS,
                         FULL_DISKS);
-            case RECOVERY -> List.of(TIERS, LINK, TRASH, UNCLEAN_ELECTIONS, FULL_DISKS, CALENDAR, BAD_MACHINE);
+            case STANDBY -> List.of(TIERS, LINK, GROWTH, TRASH, UNCLEAN_ELECTIONS, CALENDAR);
+            case RECOVERY -> List.of(TIERS, LINK, STANDBY, TRASH, UNCLEAN_ELECTIONS, FULL_DISKS, CALENDAR, BAD_MACHINE);
             default -> List.of();
         };
     }

@@ -4,6 +4,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.simulator.environment.Faults;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.features.Upgrade;
+import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 
@@ -35,8 +36,8 @@ public record Scenario(Preset preset, long seed, Set<Feature> features) {
 
     /// Half of these seeds have few faults, so that long chains of actions complete.
     Faults faults() {
-        boolean isMild =
-                (preset == Preset.FREE || preset == Preset.BACKUP) && new SeededRandom(seed, "rarity").percent(50);
+        boolean isMild = EnumSet.of(Preset.FREE, Preset.BACKUP, Preset.STANDBY).contains(preset)
+                && new SeededRandom(seed, "rarity").percent(50);
         return Faults.of(
                 new SeededRandom(seed, "faults"),
                 isMild || hasAny(Feature.CALENDAR) ? RARE : 1,
@@ -55,7 +56,7 @@ public record Scenario(Preset preset, long seed, Set<Feature> features) {
                         hasAny(Feature.UPGRADE)
                                 ? (short) chance(Feature.UPGRADE).between(oldest, Upgrade.NEWEST - 1)
                                 : Upgrade.NEWEST);
-            case BACKUP -> Optional.of(Upgrade.NEWEST);
+            case BACKUP, STANDBY -> Optional.of(Upgrade.NEWEST);
             case COMBINED -> Optional.of(MetadataVersions.LONG_ABSENCES);
             default -> Optional.of(oldest).filter(_ -> oldest > MetadataVersions.OPERATIONS || hasAny(Feature.LINK));
         };

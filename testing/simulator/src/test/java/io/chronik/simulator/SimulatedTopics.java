@@ -19,7 +19,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
@@ -63,7 +65,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
     /// Asked for again and again: those of the image that was asked for last.
     private final Map<Setting, Integer> numbers = new HashMap<>();
 
-    private boolean hasMirror;
+    private int mirrorCount;
     private Adjustment adjustment = (_, _, plain) -> plain;
     private UnaryOperator<LogSettings> ofCoordinators = UnaryOperator.identity();
     private ClusterImage settingsOf = ClusterImage.EMPTY;
@@ -96,13 +98,12 @@ public final class SimulatedTopics implements TopicSettingsSource {
     SimulatedTopics(
             SeededRandom chance,
             int nodeCount,
-            int extraTopics,
-            boolean fewTopics,
+            IntSupplier dataCounts,
             OfCoordinator offsets,
             OfCoordinator state,
             List<OfCoordinator> ofQueue) {
         this.segmentBytes = (int) chance.between(1_600, 8_000);
-        this.dataCount = fewTopics ? (chance.percent(75) ? 1 : 2) : (int) chance.between(1, 3) + extraTopics;
+        this.dataCount = dataCounts.getAsInt();
         this.offsets = offsets;
         this.state = state;
         others.addAll(List.of(offsets, state));
@@ -159,10 +160,10 @@ public final class SimulatedTopics implements TopicSettingsSource {
         return Integer.toString(SCALE * (segmentBytes + 100 * changes));
     }
 
-    /// Makes the first topic the mirror of a link.
-    void addMirror() {
-        hasMirror = true;
-        bootstrap.addAll(1, SimulatedLink.bootstrap(id(SimulatedLink.PARTITION)));
+    /// Makes the first topics the mirrors of a link.
+    void mirrorFirst(int count) {
+        mirrorCount = count;
+        bootstrap.addAll(1, SimulatedLink.bootstrap(List.of(ids).subList(0, count)));
     }
 
     /// Before the nodes start. It applies after the earlier adjustments.
@@ -192,7 +193,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     /// Also after its promotion.
     public boolean isMirror(int index) {
-        return hasMirror && index == SimulatedLink.PARTITION;
+        return index < mirrorCount;
     }
 
     /// What the metadata begins with.
@@ -309,7 +310,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
     @Override
     public LogSettings logSettings(ClusterImage image, String topic) {
         // Only a compacted mirror may end in a gap.
-        boolean compacted = hasMirror && topic.equals(name(SimulatedLink.PARTITION));
+        boolean compacted = IntStream.range(0, mirrorCount).anyMatch(index -> topic.equals(name(index)));
         LogSettings d = compacted ? TestSettings.compacted(segmentBytes) : LogSettings.defaults();
         SegmentSettings segment = d.segment();
         int segmentBytes = number(image, topic, SEGMENT_BYTES) / SCALE;

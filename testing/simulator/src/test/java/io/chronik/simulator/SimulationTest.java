@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.simulator.backups.BackupCase;
+import io.chronik.simulator.links.FailoverCase;
 import io.chronik.simulator.links.SimulatedLink;
 import io.chronik.simulator.tiers.Situation;
 import java.util.EnumSet;
@@ -43,6 +44,7 @@ class SimulationTest {
             case TRASH -> List.of(Milestone.UNDELETED, Milestone.PURGED, Milestone.MARKER_MISSED_IN_TRASH);
             case UNCLEAN -> List.of(Milestone.UNCLEAN_ELECTION);
             case SPACE -> List.of(Milestone.DISK_FULL, Milestone.LESSER_YIELDED, Milestone.HELD_YIELDED);
+            case STANDBY -> List.of(FailoverCase.values());
             case BACKUP -> List.of(BackupCase.values());
             case RECOVERY ->
                 List.of(

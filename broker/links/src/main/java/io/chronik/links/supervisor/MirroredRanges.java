@@ -15,13 +15,13 @@ import java.util.function.Predicate;
 import org.apache.kafka.common.TopicPartition;
 
 /// Describes a link's partitions for the copying of group offsets. Pure.
-final class MirroredRanges {
+public final class MirroredRanges {
     private static final long UNKNOWN = PartitionProgress.UNKNOWN;
 
     private MirroredRanges() {}
 
     /// `rows` are those of the mirrors that are not promoted.
-    static Map<TopicPartition, MirroredRange> of(Link link, List<Mirror> mirrors, Rows rows) {
+    public static Map<TopicPartition, MirroredRange> of(Link link, List<Mirror> mirrors, Rows rows) {
         Predicate<String> isSelected = LinkSpecs.selection(link);
         Map<TopicPartition, MirroredRange> ranges = new HashMap<>();
         for (Mirror mirror : mirrors) {

@@ -20,8 +20,6 @@ import io.chronik.tiers.backup.point.PointDetails;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.copy.Copier;
 import io.chronik.tiers.store.WriteAccess;
-/// The backup in one simulated process: the real [BackupTask] while it is the controller, and its part in the cuts.
-/// It replaces `NodeBackup` and `NodeCuts`, whose requests and timeouts use the machine's clock.
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +32,8 @@ import java.util.function.Function;
 import org.apache.kafka.common.Uuid;
 import org.jspecify.annotations.Nullable;
 
+/// The backup in one simulated process: the real [BackupTask] while it is the controller, and its part in the cuts.
+/// It replaces `NodeBackup` and `NodeCuts`, whose requests and timeouts use the machine's clock.
 final class BackupProcess implements BackupTask.Cluster, CutNodes {
     private static final int POLL_MS = 20;
     private static final int DRAIN_POLL_MS = 4;

@@ -2,17 +2,6 @@ package io.chronik.simulator.backups;
 
 import static io.chronik.simulator.oracle.Oracle.check;
 import static java.util.Objects.requireNonNull;
-/// Compares a restored cluster with the [History] of the old one.
-///
-/// - N1: a partition has all that was committed at its recovery point, with the transactions whose producers knew by
-///   then that they had committed. It may lack what retention or the operator has released.
-/// - N2: a `read_committed` consumer gets exactly what the old log had committed at the restored end. It may lack
-///   what is released, and what compaction has replaced by a record that it does get.
-/// - N3: a transaction is committed in all of its partitions, including that of its offsets, or in none.
-/// - N4: each group has the offset that it had at the restored end, and none is beyond the restored records.
-/// - N5: every partition can be loaded and read.
-///
-/// A partition without a recovery point guarantees only that its records are right.
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.tier.TopicOrigin;
@@ -35,6 +24,17 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
+/// Compares a restored cluster with the [History] of the old one.
+///
+/// - N1: a partition has all that was committed at its recovery point, with the transactions whose producers knew by
+///   then that they had committed. It may lack what retention or the operator has released.
+/// - N2: a `read_committed` consumer gets exactly what the old log had committed at the restored end. It may lack
+///   what is released, and what compaction has replaced by a record that it does get.
+/// - N3: a transaction is committed in all of its partitions, including that of its offsets, or in none.
+/// - N4: each group has the offset that it had at the restored end, and none is beyond the restored records.
+/// - N5: every partition can be loaded and read.
+///
+/// A partition without a recovery point guarantees only that its records are right.
 final class RestoreOracle {
     private final Cluster cluster;
     private final SimulatedTiers tiers;

@@ -1,8 +1,6 @@
 package io.chronik.simulator.backups;
 
 import static io.chronik.simulator.oracle.Oracle.check;
-/// A new cluster of one node, with a time and a disk of its own, into which a point is restored. The real planner
-/// makes its metadata, and real replicas load their partitions or serve them from the store. It has no faults.
 
 import io.chronik.base.MemoryPool;
 import io.chronik.log.SimulatedDisk;
@@ -57,6 +55,8 @@ import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
+/// A new cluster of one node, with a time and a disk of its own, into which a point is restored. The real planner
+/// makes its metadata, and real replicas load their partitions or serve them from the store. It has no faults.
 final class RestoredNode implements RemoteStorage, PartitionPeers {
     private static final int ID = 1;
     private static final int PATIENCE_MS = 20_000;

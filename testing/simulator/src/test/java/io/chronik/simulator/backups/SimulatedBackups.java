@@ -1,14 +1,6 @@
 package io.chronik.simulator.backups;
 
 import static io.chronik.simulator.oracle.Oracle.check;
-/// The controller takes cuts and writes backup points. Each point is restored at the moment that the store has it, and
-/// [RestoreOracle] checks the result.
-///
-/// - N6: no object is deleted that a point in the store needs.
-/// - N7: once the faults end, the backup reaches the present.
-///
-/// The collector leaves a point one cleanup interval to arrive, which is an hour in a real cluster. A point that takes
-/// longer is not judged.
 
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
@@ -33,6 +25,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
+/// The controller takes cuts and writes backup points. Each point is restored at the moment that the store has it, and
+/// [RestoreOracle] checks the result.
+///
+/// - N6: no object is deleted that a point in the store needs.
+/// - N7: once the faults end, the backup reaches the present.
+///
+/// The collector leaves a point one cleanup interval to arrive, which is an hour in a real cluster. A point that takes
+/// longer is not judged.
 public final class SimulatedBackups implements Activity, StoreUser {
     private static final String RENEWAL = "backups/renewal";
 

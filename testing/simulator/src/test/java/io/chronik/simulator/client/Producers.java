@@ -11,7 +11,8 @@ public record Producers(Cluster cluster) implements Activity {
     @Override
     public void start() {
         for (SimulatedClient client : cluster.clients()) {
-            if (cluster.scenario().hasAny(Feature.QUEUE, Feature.LINK, Feature.GROWTH, Feature.BACKUPS))
+            if (cluster.scenario()
+                    .hasAny(Feature.QUEUE, Feature.LINK, Feature.GROWTH, Feature.BACKUPS, Feature.STANDBY))
                 client.slowDown();
             else if (cluster.has(Feature.CALENDAR)) client.speedUp();
             client.start();

@@ -59,6 +59,11 @@ public final class SimulatedTransaction {
         committedMs = nowMs;
     }
 
+    /// The one for which it commits an offset.
+    public String group() {
+        return TransactionalId.groupOf(id);
+    }
+
     public long offset() {
         return offset;
     }

@@ -124,8 +124,7 @@ public final class SimulatedTransactions implements Activity {
     /// The one that has sent this offset.
     public Optional<SimulatedTransaction> transactionOf(String group, long offset) {
         return all.reversed().stream()
-                .filter(each -> each.offset() == offset
-                        && TransactionalId.groupOf(each.id()).equals(group))
+                .filter(each -> each.offset() == offset && each.group().equals(group))
                 .findFirst();
     }
 

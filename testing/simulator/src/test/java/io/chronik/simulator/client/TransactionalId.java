@@ -76,6 +76,9 @@ public final class TransactionalId {
     }
 
     long nextOffset() {
+        // A link lowers an offset to the end of its mirror, so the offsets have to follow the input.
+        if (cluster.has(Feature.STANDBY))
+            offset = Math.max(offset, cluster.oracle().committedEndOffset(0) - 1);
         return committed.onChosen(++offset);
     }
 

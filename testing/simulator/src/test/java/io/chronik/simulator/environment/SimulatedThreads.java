@@ -1,8 +1,6 @@
 package io.chronik.simulator.environment;
 
 import static java.util.Objects.requireNonNull;
-/// Runs product code that blocks. Each task has a real thread, which runs only while the simulation's thread waits for
-/// it, so a seed stays deterministic. A task may block only on a future from [#blocking]. It has the normal caps.
 
 import io.chronik.simulator.oracle.SimulationFailure;
 import java.util.ArrayList;
@@ -13,6 +11,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
+/// Runs product code that blocks. Each task has a real thread, which runs only while the simulation's thread waits for
+/// it, so a seed stays deterministic. A task may block only on a future from [#blocking]. It has the normal caps.
 public final class SimulatedThreads implements AutoCloseable {
     private final Semaphore simulationTurn = new Semaphore(0);
     private final List<Task> tasks = new ArrayList<>();

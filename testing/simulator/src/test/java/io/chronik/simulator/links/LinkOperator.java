@@ -9,23 +9,22 @@ import io.chronik.simulator.Cluster;
 import io.chronik.simulator.client.Operator;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.List;
-import java.util.function.Consumer;
 
 /// Pauses and resumes the link, stops the source's producers, and then tries to promote until that succeeds. It
 /// takes the steps of `chronik link promote` with the real decisions, and forces only what cannot be promoted
 /// otherwise, unless the seed is impatient.
 final class LinkOperator {
     private final Cluster cluster;
-    private final SimulatedLink link;
+    private final SimulatedMirror mirror;
     private final SimulatedSource source;
     private final SeededRandom chance;
     private final Operator operator;
     private boolean forces;
     private boolean hasStraggled;
 
-    LinkOperator(Cluster cluster, SimulatedLink link, SimulatedSource source, SeededRandom chance) {
+    LinkOperator(Cluster cluster, SimulatedMirror mirror, SimulatedSource source, SeededRandom chance) {
         this.cluster = cluster;
-        this.link = link;
+        this.mirror = mirror;
         this.source = source;
         this.chance = chance;
         this.operator = new Operator(cluster);
@@ -55,7 +54,7 @@ final class LinkOperator {
     }
 
     private void promote() {
-        switch (link.stateIn(cluster.image())) {
+        switch (mirror.stateIn(cluster.image())) {
             case MirrorState.Promoted _ -> {
                 return;
             }
@@ -63,9 +62,10 @@ final class LinkOperator {
             case MirrorState.Failed _ -> begin(true);
             case MirrorState.Mirroring _ -> {
                 if (forces) begin(true);
-                else askLeader(this::beginIfCaughtUp);
+                else mirror.progress().ifPresent(this::beginIfCaughtUp);
             }
-            case MirrorState.Promoting(boolean forced, boolean _) -> askLeader(progress -> finish(progress, forced));
+            case MirrorState.Promoting(boolean forced, boolean _) ->
+                mirror.progress().ifPresent(progress -> finish(progress, forced));
         }
         cluster.time().afterMs(chance.between(20, 100), this::promote);
     }
@@ -81,28 +81,17 @@ final class LinkOperator {
     }
 
     private void begin(boolean force) {
-        operator.decide(image -> MirrorTransitions.beginPromotion(image, link.topicId(), force, false));
+        operator.decide(image -> MirrorTransitions.beginPromotion(image, mirror.topicId(), force, false));
     }
 
     private void finish(PartitionProgress progress, boolean forced) {
         if (!PromotionCheck.isSettled(List.of(progress))) return;
         if (!forced && PromotionCheck.ofPartitions(List.of(progress)).isPresent()) {
-            operator.decide(image -> MirrorTransitions.cancelPromotion(image, link.topicId()));
+            operator.decide(image -> MirrorTransitions.cancelPromotion(image, mirror.topicId()));
             return;
         }
         List<Cutover> cutovers = List.of(PromotionCheck.cutover(progress, progress.sourceEndOffset()));
         operator.decide(image -> MirrorTransitions.completePromotion(
-                image, link.topicId(), cutovers, List.of(), cluster.time().nowMs()));
-    }
-
-    /// Requests the progress from the node that leads in the committed metadata.
-    private void askLeader(Consumer<PartitionProgress> onProgress) {
-        int leader = cluster.state(SimulatedLink.PARTITION).leader();
-        if (leader < 0) return;
-        cluster.node(leader)
-                .running()
-                .filter(running -> running.process().runs())
-                .flatMap(link::progressOn)
-                .ifPresent(onProgress);
+                image, mirror.topicId(), cutovers, List.of(), cluster.time().nowMs()));
     }
 }

@@ -22,7 +22,7 @@ final class SimulatedFetcher {
     private static final int IDLE_MS = 20;
 
     private final Cluster cluster;
-    private final SimulatedSource source;
+    private final SourcePartition source;
     private final SeededRandom chance;
     private final Replica replica;
     private final SimulatedProcess process;
@@ -36,7 +36,7 @@ final class SimulatedFetcher {
     /// Only the response to the latest request is used.
     private long ticket;
 
-    SimulatedFetcher(Cluster cluster, SimulatedSource source, SeededRandom chance, Replica replica) {
+    SimulatedFetcher(Cluster cluster, SourcePartition source, SeededRandom chance, Replica replica) {
         this.cluster = cluster;
         this.source = source;
         this.chance = chance;
@@ -86,8 +86,8 @@ final class SimulatedFetcher {
             case MirrorStep.Fetch(long offset) -> request(mine, () -> fetch(offset, mine));
             case MirrorStep.ListOffsets _ ->
                 request(mine, () -> {
-                    long startOffset = source.log().startOffset();
-                    long endOffset = source.log().endOffset();
+                    long startOffset = source.startOffset();
+                    long endOffset = source.endOffset();
                     respond(mine, () -> mirror.onOffsets(startOffset, endOffset));
                 });
             case MirrorStep.Wait(long delayMs) -> process.afterMs(delayMs, () -> tell(mine, mirror::next));
@@ -97,26 +97,27 @@ final class SimulatedFetcher {
     }
 
     private void request(long mine, Runnable atSource) {
-        cluster.network().send(replica.node().id(), SimulatedSource.ADDRESS, atSource);
+        cluster.network().send(replica.node().id(), SourcePartition.ADDRESS, () -> {
+            if (source.responds()) atSource.run();
+        });
         process.afterMs(TIMEOUT_MS, () -> {
             if (ticket == mine) tell(mine, mirror::onInterrupted);
         });
     }
 
     private void respond(long mine, Supplier<MirrorStep> event) {
-        cluster.network().send(SimulatedSource.ADDRESS, replica.node().id(), () -> tell(mine, event));
+        cluster.network().send(SourcePartition.ADDRESS, replica.node().id(), () -> tell(mine, event));
     }
 
     private void fetch(long offset, long mine) {
-        SourceLog log = source.log();
         boolean notLeader = sourceEpoch != source.leaderEpoch() && chance.percent(30);
         sourceEpoch = source.leaderEpoch();
         if (notLeader) respond(mine, mirror::onInterrupted);
-        else if (offset < log.startOffset() || offset > log.endOffset()) respond(mine, mirror::onOutOfRange);
+        else if (offset < source.startOffset() || offset > source.endOffset()) respond(mine, mirror::onOutOfRange);
         else {
             withholds = chance.percent(withholds ? 50 : 3);
-            SourceFetch fetched = log.fetch(offset, withholds ? 0 : (int) chance.between(1, 1_200));
-            long waitMs = offset == log.endOffset() ? chance.between(0, 2 * IDLE_MS) : 0;
+            SourceFetch fetched = source.fetch(offset, withholds ? 0 : (int) chance.between(1, 1_200));
+            long waitMs = offset == source.endOffset() ? chance.between(0, 2 * IDLE_MS) : 0;
             cluster.time().afterMs(waitMs, () -> respond(mine, () -> mirror.onFetched(fetched)));
         }
     }

@@ -1,5 +1,6 @@
 package io.chronik.simulator.links;
 
+import io.chronik.links.mirror.SourceFetch;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
@@ -8,10 +9,7 @@ import java.util.stream.Stream;
 
 /// The cluster that a link copies from: one partition, its producers, and what else happens to it under the seed.
 /// Its producers have the ids of the local ones, and its leader epochs are far above the local ones.
-final class SimulatedSource {
-    /// Its place in the network.
-    static final int ADDRESS = 200;
-
+final class SimulatedSource implements SourcePartition {
     enum Kind {
         /// DeleteRecords removes only what the mirror has.
         PLAIN,
@@ -60,8 +58,29 @@ final class SimulatedSource {
         return histories;
     }
 
-    int leaderEpoch() {
+    @Override
+    public boolean responds() {
+        return true;
+    }
+
+    @Override
+    public int leaderEpoch() {
         return leaderEpoch;
+    }
+
+    @Override
+    public long startOffset() {
+        return log().startOffset();
+    }
+
+    @Override
+    public long endOffset() {
+        return log().endOffset();
+    }
+
+    @Override
+    public SourceFetch fetch(long offset, int maxBytes) {
+        return log().fetch(offset, maxBytes);
     }
 
     /// Whether it has done something that a mirror may have to stop for.

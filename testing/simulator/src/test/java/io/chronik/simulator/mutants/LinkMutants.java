@@ -8,6 +8,19 @@ import java.util.List;
 final class LinkMutants {
     private LinkMutants() {}
 
+    static final List<Mutant> OF_OFFSETS = List.of(
+            mutant(
+                    "offsets do not wait for markers",
+                    "MirroredRange",
+                    "stableOffset >= offset",
+                    "endOffset >= offset",
+                    11L),
+            mutant(
+                    "a group whose offset is held back gets none",
+                    "OffsetPlan",
+                    "safe = new OffsetAndMetadata(mirror.startOffset());",
+                    "safe = null;"));
+
     static final List<Mutant> ALL = List.of(
             mutant(
                     "abort markers are copied as they are",

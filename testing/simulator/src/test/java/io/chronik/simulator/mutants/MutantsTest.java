@@ -40,6 +40,7 @@ class MutantsTest {
                         in("combined", 0, "Q12:", HoldMutants.ALL),
                         in("absence", 0, "", AbsenceMutantsTest.mutants()),
                         in("link", 0, "", LinkMutants.ALL),
+                        in("standby", 0, "", LinkMutants.OF_OFFSETS),
                         in("balancing", 0, "", BalancingMutants.ALL),
                         in("trash", 0, "", TrashMutants.ALL),
                         in("space", 0, "", SpaceMutants.ALL),

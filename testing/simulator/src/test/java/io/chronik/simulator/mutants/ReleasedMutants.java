@@ -44,5 +44,23 @@ final class ReleasedMutants {
                     "ClusterClock",
                     "Math.clamp(ownOffsetMs, lowMs, highMs)",
                     "ownOffsetMs",
-                    4L));
+                    4L),
+            mutant(
+                    "released: an offset is copied before the records that its group wrote",
+                    "OffsetPlan",
+                    "now.reached.get(key)",
+                    "there",
+                    32L),
+            mutant(
+                    "released: a standby keeps a deleted offset",
+                    "OffsetPlan",
+                    "deletions.add(key)",
+                    "copied.remove(key)",
+                    79L),
+            mutant(
+                    "released: a forgotten copy of an offset never moves back",
+                    "OffsetCopy",
+                    "\n        return isPromoted ? KEEP : COMMIT;",
+                    "\n        return !isPromoted && target > local.offset() ? COMMIT : KEEP;",
+                    965L));
 }

@@ -15,6 +15,7 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
+
 /// Reads a partition as a `read_committed` consumer does, also from the object store.
 
 public final class ConsumedRecords {

@@ -11,13 +11,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
-/// Everything that a cluster has committed, with its time: the model of a copy that is taken later.
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
 
+/// Everything that a cluster has committed, with its time: the model of a copy that is taken later.
 public final class History {
     public static final long OPEN = Long.MAX_VALUE;
 
@@ -34,6 +35,10 @@ public final class History {
 
         public Optional<SimulatedTransaction> transaction() {
             return Optional.ofNullable(of);
+        }
+
+        public Set<Long> offsets() {
+            return records.keySet();
         }
 
         /// Of its commit marker. An aborted transaction stays [#OPEN].
@@ -102,6 +107,15 @@ public final class History {
 
     public List<Part> parts(int index) {
         return partitions.get(index).parts;
+    }
+
+    /// By group, as they are committed now.
+    public Map<String, Long> groupOffsets() {
+        Map<String, Long> offsets = new TreeMap<>();
+        for (int i = 0; i < cluster.topics().offsetsCount(); i++)
+            offsets.putAll(offsetsIn(
+                    visibleBelow(cluster.topics().dataCount() + i, OPEN).values()));
+        return offsets;
     }
 
     /// By group, the last offset that these records of `__consumer_offsets` leave. Groups read only one partition.

@@ -5,6 +5,7 @@ import io.chronik.simulator.ClientApis;
 import io.chronik.tiers.collect.BackupRoots;
 import io.chronik.tiers.copy.Copier;
 import io.chronik.tiers.store.WriteAccess;
+
 /// The backup, as the simulated tiers see it.
 
 public interface StoreUser {
