@@ -43,7 +43,7 @@ public enum Feature {
     UPGRADE(30, Upgrade::new),
     BAD_MACHINE(25, Cluster::badMachine),
     BACKUPS(40, SimulatedBackups::new),
-    STANDBY(5, SimulatedStandby::new),
+    STANDBY(3, SimulatedStandby::new),
     RECOVERY(6, LostMajority::new);
 
     /// Of the free seeds.
@@ -74,7 +74,8 @@ public enum Feature {
                         UNCLEAN_ELECTIONS,
                         FULL_DISKS);
             case STANDBY -> List.of(TIERS, LINK, GROWTH, TRASH, UNCLEAN_ELECTIONS, CALENDAR);
-            case RECOVERY -> List.of(TIERS, LINK, STANDBY, TRASH, UNCLEAN_ELECTIONS, FULL_DISKS, CALENDAR, BAD_MACHINE);
+            case RECOVERY ->
+                List.of(BACKUPS, LINK, STANDBY, TRASH, UNCLEAN_ELECTIONS, FULL_DISKS, CALENDAR, BAD_MACHINE);
             default -> List.of();
         };
     }

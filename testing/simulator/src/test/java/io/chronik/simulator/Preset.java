@@ -29,6 +29,7 @@ public enum Preset {
     UNCLEAN(3_000, 60),
     SPACE(4_000, 60),
     RECOVERY(1_500, 50),
+    TIERED_RECOVERY(1_500, 60),
     BACKUP(2_500, 60),
     STANDBY(2_000, 40);
 
@@ -97,6 +98,7 @@ public enum Preset {
             case SPACE ->
                 Map.of(Feature.FULL_DISKS, 100, COMPACTION, 70, TRANSACTIONS, 25, Feature.TIERS, 15, ABSENCES, 30);
             case RECOVERY -> Map.of(Feature.RECOVERY, 100, GROUPS, 20, TRANSACTIONS, 20);
+            case TIERED_RECOVERY -> Map.of(Feature.RECOVERY, 100, Feature.TIERS, 100, GROUPS, 20, TRANSACTIONS, 20);
             case STANDBY -> Map.of(Feature.STANDBY, 100, TRANSACTIONS, 85, GROUPS, 20, COMPACTION, 25);
             case BACKUP ->
                 Map.of(

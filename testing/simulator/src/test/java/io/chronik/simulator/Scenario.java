@@ -30,14 +30,15 @@ public record Scenario(Preset preset, long seed, Set<Feature> features) {
         // A new replica needs a history to copy, and time to lead.
         if (hasAny(Feature.NEW_REPLICAS) && hasAny(Feature.COMPACTION) && !hasAny(Feature.RECOVERY)) return 3_500;
         return hasAny(Feature.RECOVERY)
-                ? (int) chance(Feature.RECOVERY).between(600, preset.faultsMs)
+                ? (int) chance(Feature.RECOVERY).between(600, preset.faultsMs) + (hasAny(Feature.TIERS) ? 1_000 : 0)
                 : preset.faultsMs;
     }
 
     /// Half of these seeds have few faults, so that long chains of actions complete.
     Faults faults() {
-        boolean isMild = EnumSet.of(Preset.FREE, Preset.BACKUP, Preset.STANDBY).contains(preset)
-                && new SeededRandom(seed, "rarity").percent(50);
+        boolean hasLongChains = EnumSet.of(Preset.FREE, Preset.TIERED_RECOVERY, Preset.BACKUP, Preset.STANDBY)
+                .contains(preset);
+        boolean isMild = hasLongChains && new SeededRandom(seed, "rarity").percent(50);
         return Faults.of(
                 new SeededRandom(seed, "faults"),
                 isMild || hasAny(Feature.CALENDAR) ? RARE : 1,

@@ -52,6 +52,8 @@ class SimulationTest {
                         RecoveredPartition.Status.BEHIND,
                         RecoveredPartition.Status.NO_REPLICA,
                         Milestone.RECOVERY_ENDED_TRANSACTION);
+            case TIERED_RECOVERY ->
+                List.of(RecoveredPartition.Status.FROM_STORE, Milestone.RECOVERED_WITH_A_DELETED_MANIFEST);
         };
     }
 

@@ -10,6 +10,7 @@ import io.chronik.simulator.ClientApis;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.tiers.SimulatedTiers;
+import io.chronik.simulator.tiers.StoreSnapshot;
 import io.chronik.simulator.tiers.StoreUser;
 import io.chronik.tiers.backup.BackupSettings;
 import io.chronik.tiers.backup.point.BackupPoint;

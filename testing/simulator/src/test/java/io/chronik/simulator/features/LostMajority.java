@@ -24,12 +24,14 @@ import io.chronik.simulator.client.TransactionalId;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.oracle.Oracle;
 import io.chronik.simulator.oracle.RecoveryOracle;
+import io.chronik.simulator.tiers.RecoveredTiers;
 import io.chronik.transactions.coordinator.StoredTransactions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.apache.kafka.common.Uuid;
 
@@ -47,6 +49,7 @@ public final class LostMajority implements Activity {
     private final SeededRandom chance;
     private final Cluster old;
     private final Cluster next;
+    private final Optional<RecoveredTiers> tiers;
     private final List<Integer> survivors = new ArrayList<>();
 
     public LostMajority(Cluster cluster) {
@@ -54,6 +57,7 @@ public final class LostMajority implements Activity {
         this.chance = cluster.chance("survivors");
         this.old = cluster;
         this.next = new Cluster(cluster.scenario());
+        this.tiers = cluster.has(Feature.TIERS) ? Optional.of(new RecoveredTiers(old, next)) : Optional.empty();
     }
 
     @Override
@@ -71,7 +75,8 @@ public final class LostMajority implements Activity {
                 .map(old::node)
                 .max(Comparator.comparingInt(SimulatedNode::storedEntries))
                 .orElseThrow();
-        ClusterImage metadata = old.quorum().imageAfter(Math.max(1, newest.storedEntries()));
+        ClusterImage known = old.quorum().imageAfter(Math.max(1, newest.storedEntries()));
+        ClusterImage metadata = tiers.map(store -> store.survey(known)).orElse(known);
         RecoveryOracle oracle = new RecoveryOracle(old, survivors, metadata);
 
         Recovered first = recover(metadata);
@@ -81,6 +86,11 @@ public final class LostMajority implements Activity {
         oracle.onRepeated(first.repairs(), second.repairs());
         RecoveryPlan plan = second.plan();
         for (RecoveredPartition partition : plan.partitions()) {
+            if (partition.status() == RecoveredPartition.Status.FROM_STORE) {
+                oracle.onTakenFromStore(partition);
+                next.oracle().inheritCopy(partition.id());
+                continue;
+            }
             SurvivorLogs logs = open(partition.leader());
             try (PartitionLog log = logs.store()
                     .openOrCreate(
@@ -93,8 +103,10 @@ public final class LostMajority implements Activity {
         }
 
         serve(plan.image(), newest.id());
+        tiers.ifPresent(store -> store.claimStore(newest.id()));
         oldNodesReturn();
         regrow(metadata);
+        tiers.ifPresent(store -> store.checkRecords(known));
         first.plan().partitions().forEach(partition -> old.reached().add(partition.status()));
         if (!first.repairs().transactions().isEmpty()) old.reached().add(Milestone.RECOVERY_ENDED_TRANSACTION);
     }
@@ -108,8 +120,12 @@ public final class LostMajority implements Activity {
         }
         if (survivors.isEmpty() || chance.percent(80)) survivors.addFirst(voter);
         long endMs = old.scenario().faultsMs();
+        // With tiers, long enough for the others to replace a manifest and delete it.
+        boolean areAllAway = tiers.isPresent() && chance.percent(60);
         for (int survivor : survivors) {
-            if (chance.percent(50)) old.time().afterMs(endMs - chance.between(0, 500), () -> old.isolate(survivor));
+            if (areAllAway) old.time().afterMs(chance.between(endMs / 3, endMs * 2 / 3), () -> old.isolate(survivor));
+            else if (chance.percent(50))
+                old.time().afterMs(endMs - chance.between(0, 500), () -> old.isolate(survivor));
         }
     }
 
@@ -120,7 +136,9 @@ public final class LostMajority implements Activity {
         List<SurvivorLogs> logs = survivors.stream().map(this::open).toList();
         List<Survivor> found =
                 logs.stream().map(one -> LogSurvey.of(one, metadata)).toList();
-        RecoveryPlan plan = RecoveryPlanner.plan(metadata, found, new RecoveryPlanner.Options(1, 0, Integer.MAX_VALUE));
+        // Simulated nodes download no backup.
+        RecoveryPlan plan =
+                RecoveryPlanner.plan(metadata, found, new RecoveryPlanner.Options(1, 0, Integer.MAX_VALUE, false));
         LogRepair.Result repairs = LogRepair.run(plan, logs, FORMATS);
         survivors.forEach(id -> old.node(id).powerCut());
         return new Recovered(plan, repairs);

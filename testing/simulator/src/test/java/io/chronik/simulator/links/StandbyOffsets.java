@@ -6,7 +6,6 @@ import io.chronik.links.offsets.OffsetPlan;
 import io.chronik.links.offsets.OffsetPlan.Extra;
 import io.chronik.links.offsets.SourceOffsets;
 import io.chronik.metadata.link.CopiedOffset;
-import io.chronik.metadata.link.CopiedOffset.Key;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.client.GroupAdmin;
 import io.chronik.simulator.environment.SeededRandom;
@@ -38,7 +37,7 @@ final class StandbyOffsets {
     private final VirtualTime time;
     private final TopicPartition input;
     private final Map<String, GroupAdmin> admins = new HashMap<>();
-    private Map<Key, CopiedOffset> copied = Map.of();
+    private Map<CopiedOffset.Key, CopiedOffset> copied = Map.of();
     private OffsetCuts cuts = new OffsetCuts();
     private SourceOffsets newest = SourceOffsets.UNKNOWN;
     private boolean isSourceLost;
@@ -116,36 +115,36 @@ final class StandbyOffsets {
 
     private void apply(
             Map<TopicPartition, MirroredRange> ranges,
-            Map<Key, OffsetAndMetadata> reached,
+            Map<CopiedOffset.Key, OffsetAndMetadata> reached,
             Set<Extra> extras,
             Runnable then) {
         var local = byKey(standby.history().groupOffsets());
         var plan = new OffsetPlan(new OffsetPlan.Situation(newest, reached, ranges, local, Map.of(), copied, extras));
         copied = plan.copied;
-        List<Key> keys = Stream.concat(plan.commits.keySet().stream(), plan.deletions.stream())
-                .sorted(Comparator.comparing(Key::group))
+        List<CopiedOffset.Key> keys = Stream.concat(plan.commits.keySet().stream(), plan.deletions.stream())
+                .sorted(Comparator.comparing(CopiedOffset.Key::group))
                 .toList();
         change(plan, keys.iterator(), then);
     }
 
-    private void change(OffsetPlan plan, Iterator<Key> keys, Runnable then) {
+    private void change(OffsetPlan plan, Iterator<CopiedOffset.Key> keys, Runnable then) {
         if (!keys.hasNext()) {
             then.run();
             return;
         }
-        Key key = keys.next();
+        CopiedOffset.Key key = keys.next();
         OffsetAndMetadata next = plan.commits.get(key);
-        standby.cluster().trace("link: %s gets %s", key.group(), next);
+        standby.cluster().trace("link: %s gets %s", key.group(), next == null ? "no offset" : next);
         GroupAdmin admin =
                 admins.computeIfAbsent(key.group(), group -> new GroupAdmin(standby.cluster(), chance, group));
         if (next == null) admin.delete(() -> change(plan, keys, then));
         else admin.commit(next.offset(), () -> change(plan, keys, then));
     }
 
-    private Map<Key, OffsetAndMetadata> byKey(Map<String, Long> byGroup) {
-        Map<Key, OffsetAndMetadata> byKey = new HashMap<>();
-        byGroup.forEach((group, offset) ->
-                byKey.put(new Key(group, input.topic(), input.partition()), new OffsetAndMetadata(offset)));
+    private Map<CopiedOffset.Key, OffsetAndMetadata> byKey(Map<String, Long> byGroup) {
+        Map<CopiedOffset.Key, OffsetAndMetadata> byKey = new HashMap<>();
+        byGroup.forEach((group, offset) -> byKey.put(
+                new CopiedOffset.Key(group, input.topic(), input.partition()), new OffsetAndMetadata(offset)));
         return byKey;
     }
 }

@@ -30,6 +30,8 @@ class MutantsTest {
     static Stream<Search> searches() {
         return Stream.of(
                         in("free", 0, "", ReleasedMutants.ALL),
+                        in("backup", 0, "N2:", ReleasedMutants.OF_BACKUPS),
+                        in("tiered_recovery", 0, "R9:", ReleasedMutants.OF_RECOVERIES),
                         in("cluster", 0, "", Mutants.general()),
                         in("cluster", 0, "", TransactionMutants.ALL),
                         in("cluster", BadMachine.FIRST_SEED, "C1:", ClockMutants.ALL),

@@ -4,9 +4,32 @@ import static io.chronik.simulator.mutants.Mutant.mutant;
 
 import java.util.List;
 
-/// Faults that releases have had. Free seeds, which aim at none of them, must detect them.
+/// Faults that releases have had. Seeds that aim at none of them must detect them: free ones, unless a
+/// fault needs so many features that only their preset reaches it in time.
 final class ReleasedMutants {
     private ReleasedMutants() {}
+
+    static final List<Mutant> OF_BACKUPS = List.of(mutant(
+            "released: a cut overlooks that compaction has used an open transaction",
+            "CutMarks",
+            "local.compactionCount() != compactionCount",
+            "false",
+            297L));
+
+    static final List<Mutant> OF_RECOVERIES = List.of(
+            mutant(
+                    "released: a recovery ignores the store's newer copies",
+                    "NewerCopies",
+                    "for (Command change : changes) image = image.apply(change);",
+                    "",
+                    112L),
+            mutant(
+                    "released: a manifest that was cleaned up stays lost",
+                    "ObjectCheck",
+                    "cached.isPresent() || !context.log().mode().isServed()",
+                    "true",
+                    157L,
+                    169L));
 
     static final List<Mutant> ALL = List.of(
             mutant(
@@ -50,7 +73,7 @@ final class ReleasedMutants {
                     "OffsetPlan",
                     "now.reached.get(key)",
                     "there",
-                    32L),
+                    188L),
             mutant(
                     "released: a standby keeps a deleted offset",
                     "OffsetPlan",

@@ -28,6 +28,10 @@ public final class ConsumedRecords {
         return records;
     }
 
+    public void seek(long offset) {
+        position = offset;
+    }
+
     /// Reads on to the last stable offset. False if it has to wait for the store.
     public boolean readOn(PartitionView view) {
         position = Math.max(position, view.startOffset());

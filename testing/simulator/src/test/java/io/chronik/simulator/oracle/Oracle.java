@@ -210,6 +210,13 @@ public final class Oracle {
         hasLosses = true;
     }
 
+    /// The same for a partition that goes on from its copy in the object store, as after an unclean election.
+    public void inheritCopy(TopicIdPartition id) {
+        allowsUnclean = true;
+        hasLosses = true;
+        of(cluster.topics().index(id)).isUnclean = true;
+    }
+
     // ---- After events ----
 
     public void onOpened(TopicIdPartition id, long highWatermark) {

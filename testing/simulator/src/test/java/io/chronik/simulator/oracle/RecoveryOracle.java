@@ -73,6 +73,16 @@ public final class RecoveryOracle {
         check(isDone, "R5: %s after %s", second, first);
     }
 
+    /// The copy replaces the survivors' logs. R9 checks its records.
+    public void onTakenFromStore(RecoveredPartition partition) {
+        for (Batch batch : requireNonNull(surviving.get(old.topics().index(partition.id()))))
+            check(
+                    batch.endOffset() <= partition.log().endOffset(),
+                    "R1: %s lacks %s, which a survivor has",
+                    partition,
+                    batch);
+    }
+
     /// `log` is the partition's after the recovery by `plan`.
     public void onRecovered(RecoveryPlan plan, TopicIdPartition id, LogView log, LogRepair.Result repairs) {
         int index = old.topics().index(id);

@@ -34,9 +34,9 @@ final class SimulatedBucket {
 
     /// Is told of each change just before it takes effect.
     interface Listener {
-        void onPut(int node, String key, byte[] bytes);
+        default void onPut(int node, String key, byte[] bytes) {}
 
-        void onDelete(String key);
+        default void onDelete(String key) {}
     }
 
     private final Cluster cluster;
@@ -91,6 +91,10 @@ final class SimulatedBucket {
 
     NavigableMap<String, byte[]> objects() {
         return Collections.unmodifiableNavigableMap(objects);
+    }
+
+    void fill(Map<String, byte[]> stored) {
+        objects.putAll(stored);
     }
 
     /// Whether no request that has failed is still going to take effect.

@@ -88,7 +88,7 @@ public final class SimulatedTiers implements Activity {
         return Map.of(ApiKeys.DESCRIBE_CLUSTER, process::onForwarded);
     }
 
-    private LogSettings logSettings(ClusterImage image, int index, LogSettings plain) {
+    LogSettings logSettings(ClusterImage image, int index, LogSettings plain) {
         TopicRules rules = models.get(index).rules();
         boolean enabled = TierOperator.isEnabled(image, cluster.topics().name(index));
         return plain.withRetention(new LogSettings.RetentionSettings(true, rules.retentionMs(), rules.retentionBytes()))
@@ -111,7 +111,8 @@ public final class SimulatedTiers implements Activity {
         cluster.trace("%s %s", sizes, models.stream().map(PartitionModel::rules).toList());
         bucket.start();
         if (chance.percent(UNCLEAN_PERCENT)
-                && !cluster.scenario().hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH, Feature.BACKUPS))
+                && !cluster.scenario()
+                        .hasAny(Feature.QUEUE, Feature.COMPACTION, Feature.TRASH, Feature.BACKUPS, Feature.RECOVERY))
             new UncleanElections(cluster, chance).startOne();
         operator.start();
         if (ofMove.percent(30)) cluster.time().afterMs(ofMove.between(600, 1_400), operator::moveToNewLeader);
@@ -207,6 +208,10 @@ public final class SimulatedTiers implements Activity {
     /// The records of a data partition below this offset have expired, or the operator has given them up.
     public long releasedEndOffset(int index) {
         return models.get(index).releasedEndOffset(cluster.time().nowMs());
+    }
+
+    TierSizes sizes() {
+        return sizes;
     }
 
     TierOracle oracle() {

@@ -107,6 +107,10 @@ final class TierProcess implements RemoteStorage, Stores, CopyConfig {
         else ClaimChanges.DECISION.onForwarded(node.metadata(), request);
     }
 
+    CompletableFuture<Long> takeOver(long holdMs) {
+        return ownership.takeOver(cluster.time().nowMs(), holdMs);
+    }
+
     void setDiskPercent(int used) {
         diskPercent = used;
         cluster.node(node.nodeId()).takePercent(used);

@@ -1,15 +1,14 @@
-package io.chronik.simulator.backups;
+package io.chronik.simulator.tiers;
 
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.ObjectStore;
-import io.chronik.simulator.tiers.SimulatedTiers;
 import io.chronik.tiers.store.Stores;
 import java.util.Map;
 import java.util.Optional;
 
 /// The objects of the store at one moment, without faults or delays.
-record StoreSnapshot(MemoryStore store) implements Stores {
-    static StoreSnapshot of(Map<String, byte[]> objects) {
+public record StoreSnapshot(MemoryStore store) implements Stores {
+    public static StoreSnapshot of(Map<String, byte[]> objects) {
         MemoryStore store = new MemoryStore(SimulatedTiers.URL);
         store.objects().putAll(objects);
         return new StoreSnapshot(store);
