@@ -9,7 +9,8 @@ nightly_stage() {
   case $1 in
     ecosystem) testing/integration-tests/run.sh ecosystem ;;
     upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 &&
-      one_test testing/integration-tests/upgrade.sh e0a2483 && one_test testing/integration-tests/upgrade.sh 1145487 ;;
+      one_test testing/integration-tests/upgrade.sh e0a2483 && one_test testing/integration-tests/upgrade.sh 1145487 &&
+      soak ReleasedLinkTest ;;
     years) one_test testing/integration-tests/years.sh "$(scaled 12)" ;;
     simulations) nightly_simulations ;;
     fuzz)

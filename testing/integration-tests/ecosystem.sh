@@ -7,6 +7,7 @@
 #                                            mirrormaker spring share-consumers share-tools debezium public-data spark
 #                                            engines
 #   testing/integration-tests/ecosystem.sh migration moves from three Kafka brokers through a link, under load and with kill -9
+#   testing/integration-tests/ecosystem.sh drill     follows the manual through a failover, a failback and a restore
 #
 # Extra options for the test JVM: IT_OPTS="-Dit.keep=1".
 set -euo pipefail
@@ -30,6 +31,7 @@ for name in "$@"; do
     connect) tests+=(io.chronik.it.connect.ConnectTest) ;;
     mirrormaker) tests+=(io.chronik.it.connect.MirrorMakerTest) ;;
     migration) tests+=(io.chronik.it.link.MigrationUnderLoadTest) ;;
+    drill) tests+=(io.chronik.it.link.DrillTest) ;;
     debezium) tests+=(io.chronik.it.sql.DebeziumTest) ;;
     public-data) tests+=(io.chronik.it.sql.PublicDataTest) ;;
     spark) tests+=(io.chronik.it.iceberg.SparkTest) ;;

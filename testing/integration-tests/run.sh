@@ -36,7 +36,7 @@ for arg in "$@"; do
     others) excluded+=" | $safety | history" ;;
     node | tools | files | fault | crash | cluster | chaos | history) tags+=" | $arg" ;;
     ecosystem) tags+=" | $arg" excluded=nightly ;;
-    nightly) tags+=" | $arg" excluded=$integration_tags ;;
+    nightly) tags+=" | $arg" excluded="$integration_tags | upgrade" ;;
     *Test)
       classes+=("$(grep "\.$arg\$" <<<"$plan")") || { echo "run.sh: there is no class $arg" >&2 && exit 2; }
       ;;

@@ -222,6 +222,7 @@ class DisasterRecoveryTest {
         produce(primary, PAYMENTS, "never copied");
         page.replace("5210", "5").run("chronik consume payments");
         assertThat(Files.readString(directory.resolve("lost-payments.json"))).contains("never copied");
+        Files.writeString(directory.resolve("standby.properties"), "");
 
         // When
         page.run("chronik link create standby");
@@ -233,7 +234,10 @@ class DisasterRecoveryTest {
         assertThat(values(primary, PAYMENTS)).containsExactly("paid", "after the failover", "after the failback");
         billing.consume(primary, () -> billing.count() >= 3);
         assertThat(billing.received()).map(TopicContents.Entry::value).isEqualTo(values(primary, PAYMENTS));
-        page.exempt(" old", "KafkaMigrationTest runs it").assertEveryCommandCovered();
+        page.exempt(" old", "KafkaMigrationTest runs it")
+                .exempt("chronik schema export", "DrillTest runs it")
+                .exempt(" payroll ", "DrillTest runs it")
+                .assertEveryCommandCovered();
     }
 
     private void assertRejected(String source, String properties, String cause) throws IOException {
