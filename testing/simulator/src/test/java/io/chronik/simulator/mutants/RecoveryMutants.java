@@ -30,7 +30,7 @@ final class RecoveryMutants {
                     "RecoveryPlanner",
                     "inSync ? Status.IN_SYNC : Status.BEHIND",
                     "Status.IN_SYNC",
-                    4L),
+                    1L),
             mutant("topics do not regrow", "RecoveryPlanner", "fewestLeft < factor", "fewestLeft < 0"),
             mutant("open transactions stay open", "LogRepair", "!partition.log().open().isEmpty() &&", "false &&"),
             mutant("every open transaction is committed", "LogRepair", "outcomes.commits(open, partition)", "true"),

@@ -37,7 +37,7 @@ final class ReleasedMutants {
                     "KeptHeaders",
                     "return hasOneOf(epochOffsets, batch);",
                     "return false;",
-                    279L),
+                    491L),
             mutant(
                     "released: missed tombstones go unnoticed",
                     "LogCompaction",
