@@ -75,7 +75,7 @@ class ConfigApisTest {
 
         // Then
         assertThat(result.errorCode()).isEqualTo(Errors.NONE.code());
-        assertThat(result.configs()).hasSize(40).allSatisfy(setting -> {
+        assertThat(result.configs()).hasSize(41).allSatisfy(setting -> {
             assertThat(setting.readOnly()).isEqualTo(setting.name().equals("chronik.apply.owner"));
             assertThat(setting.isSensitive()).isFalse();
             if (version >= 3) {
