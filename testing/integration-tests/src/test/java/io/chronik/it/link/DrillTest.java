@@ -274,12 +274,13 @@ class DrillTest {
         report("the primary is restored");
     }
 
-    private ManualPage migrationPage(SecuredCluster primary, SecuredCluster standby) {
+    /// The page calls `first` the primary, and `second` the standby.
+    private ManualPage migrationPage(SecuredCluster first, SecuredCluster second) {
         return page("migration.md", directory)
-                .replace("-b primary-1:9092", primary.options())
-                .replace("-b standby-1:9092", standby.options())
-                .replace("primary-1:9092", primary.bootstrap())
-                .replace("standby-1:9092", standby.bootstrap())
+                .replace("-b primary-1:9092", first.options())
+                .replace("-b standby-1:9092", second.options())
+                .replace("primary-1:9092", first.bootstrap())
+                .replace("standby-1:9092", second.bootstrap())
                 .replace("group delete billing", "group delete " + ALL_GROUPS)
                 .replace("topic delete payments", "topic delete " + ALL_TOPICS);
     }
