@@ -66,34 +66,34 @@
     <project.build.outputTimestamp>2026-11-01T00:00:00Z</project.build.outputTimestamp>
 
     <kafka.version>4.4.0</kafka.version>
-    <netty.version>4.2.18.Final</netty.version>
-    <tcnative.version>2.0.84.Final</tcnative.version>
-    <bouncycastle.version>1.82</bouncycastle.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <tcnative.version>2.0.87.Final</tcnative.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.6</logback.version>
+    <logback.version>1.6.10</logback.version>
     <iceberg.version>1.12.0</iceberg.version>
     <parquet.version>1.18.2</parquet.version>
-    <jackson.version>2.21.7</jackson.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jackson.version>2.23.1</jackson.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <picocli.version>4.7.7</picocli.version>
-    <snakeyaml-engine.version>2.10</snakeyaml-engine.version>
+    <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <prometheus.version>1.10.0</prometheus.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <duckdb.version>2.0.0.1</duckdb.version>
-    <lucene.version>10.6.0</lucene.version>
-    <jline.version>4.7.0</jline.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <lucene.version>10.6.1</lucene.version>
+    <jline.version>4.7.1</jline.version>
     <pgjdbc.version>42.7.15</pgjdbc.version>
     <tpch.version>1.4</tpch.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>6.1.3</junit.version>
-    <spring.version>7.0.2</spring.version>
-    <spring-kafka.version>4.0.1</spring-kafka.version>
+    <spring.version>7.1.1</spring.version>
+    <spring-kafka.version>4.2.1</spring-kafka.version>
     <assertj.version>3.27.7</assertj.version>
-    <aws.version>2.59.7</aws.version>
-    <awaitility.version>4.3.0</awaitility.version>
-    <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <aws.version>2.61.10</aws.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <!-- Most tests are over before the optimizing compiler (level 4) has paid for itself. -->
     <test.compiler.level>1</test.compiler.level>
     <test.jvm.args/>
@@ -151,7 +151,7 @@
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-junit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.chronik</groupId><artifactId>chronik-cli</artifactId><version>${project.version}</version></dependency>
       <!-- Their versions are in the paths of `Assets`, too. -->
-      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.27.2</version></dependency>
+      <dependency><groupId>org.webjars.npm</groupId><artifactId>preact</artifactId><version>10.28.0</version></dependency>
       <dependency><groupId>org.webjars.npm</groupId><artifactId>uplot</artifactId><version>1.6.30</version></dependency>
 
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version></dependency>
@@ -178,11 +178,11 @@
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.version}</version></dependency>
       <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version></dependency>
       <!-- The patterns of ListTransactions, as Kafka reads them; comes with its coordinators at run time anyway. -->
-      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.8</version></dependency>
+      <dependency><groupId>com.google.re2j</groupId><artifactId>re2j</artifactId><version>1.9</version></dependency>
       <!-- In the constructor of Kafka's group metrics; comes with its modules at run time anyway. -->
-      <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.22.0</version></dependency>
+      <dependency><groupId>com.dynatrace.hash4j</groupId><artifactId>hash4j</artifactId><version>0.32.0</version></dependency>
       <dependency><groupId>com.yammer.metrics</groupId><artifactId>metrics-core</artifactId><version>2.2.0</version></dependency>
-      <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>4.0.2</version></dependency>
+      <dependency><groupId>org.pcollections</groupId><artifactId>pcollections</artifactId><version>5.0.0</version></dependency>
 
       <dependency><groupId>io.netty</groupId><artifactId>netty-handler</artifactId><version>${netty.version}</version></dependency>
       <dependency>
@@ -250,7 +250,7 @@
           <exclusion><groupId>com.squareup</groupId><artifactId>kotlinpoet</artifactId></exclusion>
         </exclusions>
       </dependency>
-      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>4.36.2</version></dependency>
+      <dependency><groupId>com.google.protobuf</groupId><artifactId>protobuf-java</artifactId><version>4.37.1</version></dependency>
       <dependency>
         <groupId>com.networknt</groupId><artifactId>json-schema-validator</artifactId><version>2.0.8</version>
         <!-- Schemas and payloads are never YAML. -->
@@ -332,15 +332,15 @@
     <pluginManagement>
       <plugins>
         <plugin><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.4.0</version></plugin>
-        <plugin><artifactId>maven-install-plugin</artifactId><version>3.1.4</version></plugin>
-        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.0</version></plugin>
-        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.9.0</version></plugin>
+        <plugin><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
+        <plugin><artifactId>maven-install-plugin</artifactId><version>3.2.0</version></plugin>
+        <plugin><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
         <plugin><artifactId>maven-assembly-plugin</artifactId><version>3.8.0</version></plugin>
-        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
+        <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.8.1</version></plugin>
         <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
-          <version>3.6.1</version>
+          <version>3.7.0</version>
           <configuration>
             <argLine>@../../.ci/test-jvm.args -XX:TieredStopAtLevel=${test.compiler.level} ${test.jvm.args}</argLine>
             <trimStackTrace>false</trimStackTrace>
@@ -352,7 +352,7 @@
       <!-- Finds a JDK 25 in the usual places, whatever `java` Maven itself runs on. -->
       <plugin>
         <artifactId>maven-toolchains-plugin</artifactId>
-        <version>3.2.0</version>
+        <version>3.3.0</version>
         <executions>
           <execution>
             <!-- Maven prints the id when there is no such JDK: it says what to do. -->
@@ -364,14 +364,14 @@
       </plugin>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>rules</id>
             <goals><goal>enforce</goal></goals>
             <configuration>
               <rules>
-                <requireMavenVersion><version>3.8.7</version></requireMavenVersion>
+                <requireMavenVersion><version>3.10.0</version></requireMavenVersion>
                 <bannedDependencies>
                   <excludes>
                     <exclude>org.apache.kafka:kafka_2.13:*:*:compile</exclude>
@@ -405,7 +405,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
-        <version>1.7.3</version>
+        <version>1.10.2</version>
         <configuration>
           <flattenMode>resolveCiFriendliesOnly</flattenMode>
           <updatePomFile>true</updatePomFile>
@@ -492,7 +492,7 @@
           <plugin>
             <groupId>com.diffplug.spotless</groupId>
             <artifactId>spotless-maven-plugin</artifactId>
-            <version>3.11.0</version>
+            <version>3.12.0</version>
             <configuration>
               <java>
                 <palantirJavaFormat><version>2.103.0</version></palantirJavaFormat>

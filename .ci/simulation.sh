@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Sourced by ./check: --simulate, and the nightly stage of the simulation (docs/contributing/simulation.md).
 # shellcheck disable=SC2154 # The variables are from check.
-jacoco_version=0.8.14
+jacoco_version=0.8.16
 covered_modules=(core/log core/replication node/partitions broker/tiers)
 
 # simulate --simulate[-PRESET] SEED [COUNT | normal]

@@ -27,7 +27,7 @@
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency>
-      <groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.10.1</version><scope>test</scope>
+      <groupId>commons-validator</groupId><artifactId>commons-validator</artifactId><version>1.11.0</version><scope>test</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><scope>test</scope></dependency>

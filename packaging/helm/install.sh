@@ -5,7 +5,7 @@ set -euo pipefail
 here=$(cd "$(dirname "${BASH_SOURCE[0]}")" && pwd)
 programs=(kubernetes-helm=4.2.0)
 [ "${1:-}" != --api-server ] || programs+=(kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd=3.4.16)
-libraries=(kubernetes-validate==1.37.0 pyyaml==6.0.3 py-rattler==0.28.0)
+libraries=(kubernetes-validate==1.37.0 pyyaml==6.0.5 py-rattler==0.30.2)
 home=${CHRONIK_CACHE:-$HOME/.cache/chronik}/helm-$(cksum <<<"${programs[*]} ${libraries[*]}" | cut -d' ' -f1)
 
 if [ ! -e "$home/installed" ]; then

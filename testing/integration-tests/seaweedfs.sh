@@ -12,7 +12,7 @@ if [ ! -e "$home/installed" ]; then
     micromamba create -q -y -p "$home/conda" --override-channels -c conda-forge "seaweedfs=$version"
   else
     python3 -m venv "$home"
-    "$home/bin/pip" -q install py-rattler==0.28.0
+    "$home/bin/pip" -q install py-rattler==0.30.2
     "$home/bin/python" "$here/../../packaging/helm/conda_install.py" "$home/conda" "seaweedfs=$version"
   fi
   touch "$home/installed"

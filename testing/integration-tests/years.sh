@@ -18,7 +18,7 @@ export JAVA_HOME CHRONIK_CLASS_ARCHIVE=off
 
 clock=$(mktemp -d)
 trap 'rm -rf "$clock"' EXIT
-cc -O2 -Wall -shared -fPIC -o "$clock/clock.so" src/test/resources/clock.c -ldl
+cc -std=gnu23 -O2 -Wall -shared -fPIC -o "$clock/clock.so" src/test/resources/clock.c -ldl
 truncate -s 1M "$clock/clock.so.steps"
 
 # shellcheck disable=SC2086 # IT_OPTS has several options.

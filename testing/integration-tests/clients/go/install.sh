@@ -5,7 +5,7 @@ set -euo pipefail
 cache=${CHRONIK_CACHE:-$HOME/.cache/chronik}/go
 here=$(cd "$(dirname "$0")" && pwd)
 example=$here/../../../../examples/go
-version=go1.26.8
+version=go1.27.5
 mkdir -p "$cache"
 [ -x "$cache/orders" ] && [ -x "$cache/example" ] &&
   [ -z "$(find "$here" "$example" -newer "$cache/example" \( -name '*.go' -o -name go.mod \))" ] && exit 0
@@ -14,8 +14,8 @@ mkdir -p "$cache"
 use_own_go() {
   local platform sha256 name zip=$cache/toolchain.zip
   case $(uname -sm) in
-    'Linux x86_64') platform=linux-amd64 sha256=30c2b1bf7dcc88d3eb0a1364e47ddd9128edb3110a30e8a0ef61cd5856b31de7 ;;
-    'Linux aarch64') platform=linux-arm64 sha256=02b36b6787b3ac767668f630e2998df45a3b1f9ffee08d1bf3ef6487cd658d99 ;;
+    'Linux x86_64') platform=linux-amd64 sha256=4759eb3a2fe575e774414e1d470f4ba6306dabcd41721064d788ef09836a1476 ;;
+    'Linux aarch64') platform=linux-arm64 sha256=925e6c32e83fc4081e5728484cfb43feefb530e39d38ee355a9753dba7d0993e ;;
     *) echo "needs $version or newer: https://go.dev/dl" >&2 && exit 1 ;;
   esac
   name=v0.0.1-$version.$platform

@@ -12,7 +12,7 @@ python3 -m venv "$cache/venv"
 if command -v micromamba >/dev/null; then
   micromamba create -q -y -p "$cache/conda" --override-channels -c conda-forge openjdk=21
 else
-  "$cache/venv/bin/pip" -q install py-rattler==0.28.0
+  "$cache/venv/bin/pip" -q install py-rattler==0.30.2
   "$cache/venv/bin/python" "$here/../../../../packaging/helm/conda_install.py" "$cache/conda" openjdk=21
 fi
 cp "$0" "$cache/"

@@ -29,9 +29,9 @@ final class Assets {
     private static final String WEB_JARS = "/META-INF/resources/webjars/";
     private static final Map<String, String> LIBRARIES = Map.of(
             "lib/preact.js",
-            WEB_JARS + "preact/10.27.2/dist/preact.umd.js",
+            WEB_JARS + "preact/10.28.0/dist/preact.umd.js",
             "lib/hooks.js",
-            WEB_JARS + "preact/10.27.2/hooks/dist/hooks.umd.js",
+            WEB_JARS + "preact/10.28.0/hooks/dist/hooks.umd.js",
             "lib/uplot.js",
             WEB_JARS + "uplot/1.6.30/dist/uPlot.iife.min.js",
             "lib/uplot.css",

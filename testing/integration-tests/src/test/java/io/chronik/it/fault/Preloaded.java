@@ -28,7 +28,16 @@ public final class Preloaded {
         }
         Command.run(
                         Duration.ofSeconds(60),
-                        List.of("cc", "-shared", "-fPIC", "-O1", "-o", library.toString(), source.toString(), "-ldl"))
+                        List.of(
+                                "cc",
+                                "-std=gnu23",
+                                "-shared",
+                                "-fPIC",
+                                "-O1",
+                                "-o",
+                                library.toString(),
+                                source.toString(),
+                                "-ldl"))
                 .expectSuccess();
         return library;
     }
