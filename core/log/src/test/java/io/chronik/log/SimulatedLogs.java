@@ -48,6 +48,7 @@ public final class SimulatedLogs {
     private final CommitJournal journal;
     private final LogServices services;
     private final HighWatermarks highWatermarks;
+    private Runnable afterSyncFailure = () -> {};
     private final ClosedPartitions closed;
     private final CleanShutdown cleanShutdown;
     private final AtomicReference<Throwable> failure = new AtomicReference<>();
@@ -135,6 +136,11 @@ public final class SimulatedLogs {
     public void onSyncFailed(Throwable cause) {
         if (Invariant.violationIn(cause).isPresent()) throw new AssertionError(cause);
         failure.compareAndSet(null, cause);
+        afterSyncFailure.run();
+    }
+
+    public void whenSyncFails(Runnable action) {
+        afterSyncFailure = action;
     }
 
     public PartitionLog openOrCreate(TopicIdPartition id, LogSettings settings, long nowMs) {

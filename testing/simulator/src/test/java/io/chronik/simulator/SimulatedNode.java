@@ -289,6 +289,13 @@ public final class SimulatedNode {
         });
     }
 
+    /// A node exits after an fsync failure, and its supervisor starts it again.
+    private void exit(RunningNode failed) {
+        if (!failed.equals(running)) return;
+        kill();
+        cluster.time().afterMs(100, this::start);
+    }
+
     private void end() {
         RunningNode last = running;
         running = null;
@@ -333,6 +340,7 @@ public final class SimulatedNode {
             SimulatedLogs logs =
                     SimulatedLogs.open(disk, DATA, options(), new LogBackground(), chance.random()::nextLong);
             if (id % 2 == 1) logs.useNewestFormats();
+            logs.whenSyncFails(() -> cluster.time().afterMs(0, () -> exit(this)));
             VirtualSyncer syncer = new VirtualSyncer(process, chance, logs, cluster.faults());
             this.store = new SimulatedStore(logs, syncer, directoryId, cluster.oracle()::onOpened);
             this.image = new AppliedImage(process.quietLane()::execute);
