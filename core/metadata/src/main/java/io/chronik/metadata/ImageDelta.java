@@ -53,7 +53,7 @@ public record ImageDelta(
                 || before.links().mirrors() != after.links().mirrors();
     }
 
-    /// The changed partitions of one of `topics` that exist after the change, in order.
+    /// The changed partitions of a changed topic that exist after the change, in order.
     public Collection<Integer> partitionsOf(Uuid topic) {
         SortedSet<Integer> known = partitions.get(topic);
         if (known != null) return known;

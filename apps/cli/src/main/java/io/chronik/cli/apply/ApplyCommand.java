@@ -214,7 +214,7 @@ public final class ApplyCommand extends AdministratorCommand {
     }
 
     private List<String> unlisted(StateReader reader, Set<String> listed, Plan plan) {
-        if (pruned.isEmpty()) return List.of();
+        if (pruned.isEmpty()) return new ArrayList<>();
         Optional<String> why = reader.whyNoTrash();
         if (why.isPresent()) throw new Failure("--prune needs the trash. " + why.get());
         List<String> patterns = pruned.stream()

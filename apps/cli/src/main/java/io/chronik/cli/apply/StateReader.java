@@ -71,7 +71,7 @@ final class StateReader {
 
     /// Those of `names` that exist.
     Map<String, TopicState> topics(Collection<String> names) {
-        if (names.isEmpty()) return Map.of();
+        if (names.isEmpty()) return new HashMap<>();
         var moving = admin.listPartitionReassignments().reassignments();
         var described = admin.describeTopics(names).topicNameValues();
         Map<String, Integer> targets = ifAvailable(() -> clients.extensions()

@@ -129,7 +129,7 @@ public final class ReplicateCommand extends ClientCommand {
             config = AdminResults.await(AdminResults.resultFor(
                     resource, admin.describeConfigs(List.of(resource)).values()));
         } catch (Failure denied) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<String> notes = new ArrayList<>();
         for (String name : DEFAULTS) {

@@ -55,7 +55,7 @@ final class CopiedSchemas {
             return settings;
         } catch (Failure e) {
             if (RegistryError.isOutage(e)) throw e;
-            return Map.of();
+            return new HashMap<>();
         }
     }
 

@@ -121,7 +121,7 @@ public record TopicListRoutes(ClientPool clients, Supplier<ServingContext> local
                 .filter(row -> row.usage.records() == null)
                 .map(row -> row.topic.name())
                 .toList();
-        if (names.isEmpty()) return Map.of();
+        if (names.isEmpty()) return new HashMap<>();
         Offsets offsets = new Offsets(admin, IsolationLevel.READ_UNCOMMITTED);
         Map<TopicPartition, Long> starts =
                 offsets.lookUpEach(Topics.leaders(Topics.existing(admin, names)).keySet(), OffsetSpec.earliest());

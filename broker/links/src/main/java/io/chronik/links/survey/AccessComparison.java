@@ -46,7 +46,7 @@ final class AccessComparison {
         Link.Synced part = kind == StateKind.QUOTAS ? Link.Synced.QUOTAS : Link.Synced.ACLS;
         String unread = reading.unread().get(part);
         if (unread != null) throw new SourceProblem(SourceProblem.Kind.OTHER, unread);
-        if (!reading.access().parts().contains(part)) return List.of();
+        if (!reading.access().parts().contains(part)) return new ArrayList<>();
         Set<AccessEntry> there = reading.access().entries().keySet();
         // What the link leaves out on purpose is among its problems.
         boolean follows = link.state() == Link.State.ACTIVE && link.synced().contains(part);

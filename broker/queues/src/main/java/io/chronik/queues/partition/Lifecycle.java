@@ -165,7 +165,7 @@ final class Lifecycle {
     }
 
     List<DeadLetterRange> takeDeadLetters() {
-        if (pendingLetters.isEmpty()) return List.of();
+        if (pendingLetters.isEmpty()) return new ArrayList<>();
         List<DeadLetterRange> ranges = new ArrayList<>();
         while (!pendingLetters.isEmpty()
                 && journal.isDurable(pendingLetters.element().ticket())) {

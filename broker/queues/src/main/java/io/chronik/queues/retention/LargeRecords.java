@@ -25,7 +25,7 @@ final class LargeRecords {
 
     /// The records at `offsets`, with the start of their keys, no values, and only the named headers.
     static List<Record> withoutValues(RecordBatch batch, List<Long> offsets, List<String> headerNames) {
-        if (offsets.isEmpty()) return List.of();
+        if (offsets.isEmpty()) return new ArrayList<>();
         ByteBuffer bytes = ByteBuffer.allocate(batch.sizeInBytes());
         batch.writeTo(bytes);
         List<ByteBuffer> names = headerNames.stream()

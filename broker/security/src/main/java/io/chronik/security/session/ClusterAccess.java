@@ -54,7 +54,7 @@ record ClusterAccess(String id, List<SaslEndpoint> endpoints, String authorities
                 node.config().settings().ofListener(listener.name()), protocol.equals("SASL_SSL"));
         Optional<String> mechanism =
                 PREFERRED.stream().filter(offered::contains).findFirst();
-        if (mechanism.isEmpty()) return List.of();
+        if (mechanism.isEmpty()) return new ArrayList<>();
         List<SaslEndpoint> endpoints = new ArrayList<>();
         node.image().nodes().forEach((id, member) -> {
             for (NodeImage.Endpoint each : member.endpoints()) {

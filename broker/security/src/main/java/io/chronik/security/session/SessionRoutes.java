@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Logging in and out. A token is valid for the routes of all features.
 public record SessionRoutes(Router router, Supplier<ServingContext> node) {
-    /// @param login `required`; `offered` if authorization is enabled and anonymous access is allowed; or `none`
+    /// @param login "required"; "offered" if authorization is enabled and anonymous access is allowed; or "none"
     /// @param sso whether single sign-on is configured
     private record SessionState(
             @Nullable String user,

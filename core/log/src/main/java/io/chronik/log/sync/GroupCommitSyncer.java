@@ -118,7 +118,7 @@ public final class GroupCommitSyncer implements DiskSyncer {
     /// group.
     private List<Client> takeWaiting() {
         synchronized (waiting) {
-            if (waiting.isEmpty()) return List.of();
+            if (waiting.isEmpty()) return new ArrayList<>();
             List<Client> clients = new ArrayList<>(waiting);
             for (Client client : clients) waiting.remove(client); // `clear` would visit the whole table.
             return clients;

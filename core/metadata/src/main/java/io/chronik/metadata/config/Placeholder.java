@@ -28,7 +28,7 @@ public record Placeholder(String provider, String path, String key, int start, i
             else if (SHELL_VARIABLE.matcher(key).matches() && !name.endsWith(PRINCIPAL_RULES))
                 found.add(new Placeholder("", "", key, braces.start(), braces.end()));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     @Override

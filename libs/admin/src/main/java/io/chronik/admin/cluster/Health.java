@@ -7,7 +7,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Node;
 
-/// A cluster's health. `status` is `unhealthy` if there are `problems`, which mean that something is unavailable.
+/// A cluster's health. `status` is "unhealthy" if there are `problems`, which mean that something is unavailable.
 /// It is `degraded` if there are only `warnings`, which mean less redundancy or headroom, and `healthy` otherwise.
 /// `notes` are for the operator's information, and do not affect the status.
 public record Health(

@@ -79,7 +79,7 @@ public record ClusterLogs(ServiceCluster cluster) {
     private List<LeaderState> local(DescribeLogs request) {
         ClusterImage image = cluster.metadata().image();
         String name = image.topic(request.topicId()).map(TopicImage::name).orElse(null);
-        if (name == null) return List.of();
+        if (name == null) return new ArrayList<>();
         boolean isCompacted = TopicSettings.logSettings(
                         image, name, cluster.node().config())
                 .compaction()

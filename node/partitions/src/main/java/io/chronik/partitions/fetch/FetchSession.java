@@ -105,7 +105,7 @@ final class FetchSession {
 
     /// The partitions that have records, an error or new offsets, in read order and without their records.
     synchronized List<FetchedPartition> examine(Turn turn, FetchTerms terms) {
-        if (!isCurrent(turn)) return List.of();
+        if (!isCurrent(turn)) return new ArrayList<>();
         adopt(terms.client(), check.image());
         List<FetchedPartition> found = new ArrayList<>();
         partitions.examine(partition -> {

@@ -21,7 +21,7 @@ final class ElectionOrder {
 
     /// The candidates to succeed `leader`, in order. Empty if it is too early to try again.
     synchronized List<Integer> next(Leader leader, int self, List<Integer> voters, long nowMs) {
-        if (leader.equals(gone) && nowMs < notBeforeMs) return List.of();
+        if (leader.equals(gone) && nowMs < notBeforeMs) return new ArrayList<>();
         attempts = leader.equals(gone) ? attempts + 1 : 0;
         gone = leader;
         notBeforeMs = nowMs + PAUSE_MS;

@@ -47,7 +47,7 @@ final class ParquetText {
                 + files(paths, fields) + " r";
     }
 
-    /// Selects `file` and `pos` of the deleted rows, where `file` is an index in `files`.
+    /// Selects the columns "file" and "pos" of the deleted rows, where the first is an index in `files`.
     static String deleted(List<StoredFile> files, Function<StoredFile, Path> local) {
         List<Path> paths = files.stream()
                 .flatMap(file -> file.deletes().stream())

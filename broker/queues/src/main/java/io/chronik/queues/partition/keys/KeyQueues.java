@@ -148,7 +148,7 @@ public final class KeyQueues {
 
     /// The backlogs that have changed since the last call, by ascending key hash.
     public List<StoredBacklog> takeChanges() {
-        if (changedKeys.isEmpty()) return List.of();
+        if (changedKeys.isEmpty()) return new ArrayList<>();
         List<StoredBacklog> changes = new ArrayList<>(changedKeys.size());
         for (long keyHash : changedKeys) {
             Backlog backlog = backlogs.get(keyHash);

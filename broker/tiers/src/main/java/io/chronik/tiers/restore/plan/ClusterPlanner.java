@@ -75,7 +75,7 @@ public final class ClusterPlanner {
         List<Command> commands = new ArrayList<>();
         Optional<ClusterRestore> recorded = image.tiers().restores().cluster();
         if (recorded.isEmpty()) commands.add(new TierCommand.SetClusterRestore(record(settings.brokerProperties())));
-        else if (recorded.get().isComplete()) return List.of();
+        else if (recorded.get().isComplete()) return new ArrayList<>();
         else if (!recorded.get().pointKey().equals(source.point().id().key())) {
             throw new NotControllerException("another controller has begun with another backup point");
         }

@@ -69,7 +69,7 @@ public final class BalancingDecisions {
     /// Ends the rebalance and all changes of replication factors, and reverts the moves in progress.
     public List<Command> cancel() {
         BalancingImage balancing = image.balancing();
-        if (!balancing.isActive() && !balancing.rebalance().joinPending()) return List.of();
+        if (!balancing.isActive() && !balancing.rebalance().joinPending()) return new ArrayList<>();
         RunningMoves moves = new RunningMoves(image);
         moves.revert(_ -> true);
         List<Command> commands = new ArrayList<>(moves.commands());

@@ -28,7 +28,7 @@ public final class BalancingTriggers {
     /// once they are switched on.
     public static List<Command> onUpgrade(ClusterImage image, short level) {
         if (level < MetadataVersions.BALANCING || MetadataVersions.finalized(image) >= MetadataVersions.BALANCING) {
-            return List.of();
+            return new ArrayList<>();
         }
         List<Command> commands = new ArrayList<>();
         commands.add(new Command.SetConfig(

@@ -60,7 +60,7 @@ public final class LinkDefinitions {
 
     /// Deleting a link would make its mirrors writable, so that takes a promotion or their deletion first.
     public static List<Command> delete(ClusterImage image, String name, Uuid id) {
-        if (image.links().link(name).filter(link -> link.id().equals(id)).isEmpty()) return List.of();
+        if (image.links().link(name).filter(link -> link.id().equals(id)).isEmpty()) return new ArrayList<>();
         List<String> readOnly = MirrorTransitions.liveMirrors(image, name).stream()
                 .filter(Mirror::isReadOnly)
                 .map(Mirror::topic)

@@ -104,7 +104,7 @@ public final class MirrorTransitions {
         Optional<List<String>> recorded = Optional.of(differences)
                 .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.MIRROR_COMPARISON);
         MirrorState state = image.links().mirror(topicId).map(Mirror::state).orElse(null);
-        if (!(state instanceof Promoting(boolean forced, boolean _))) return List.of();
+        if (!(state instanceof Promoting(boolean forced, boolean _))) return new ArrayList<>();
         List<Command> commands = new ArrayList<>(GroupWaits.beginAfterMirroring(image, topicId, nowMs));
         commands.addAll(move(image, topicId, _ -> true, new Promoted(nowMs, forced, partitions, recorded)));
         return commands;

@@ -29,7 +29,7 @@ public record DirectoryChange(int nodeId, ClusterImage before, ClusterImage afte
     /// Records the directory that the node had, and makes the one that it has a candidate again where it was one.
     /// `previousIndex` is the last metadata index in that directory.
     public List<Command> onOtherDirectory(long previousIndex) {
-        if (MetadataVersions.finalized(before) < MetadataVersions.FORMER_DIRECTORIES) return List.of();
+        if (MetadataVersions.finalized(before) < MetadataVersions.FORMER_DIRECTORIES) return new ArrayList<>();
         Uuid directoryId = after.node(nodeId).orElseThrow().directoryId();
         List<Command> commands = new ArrayList<>();
         for (FormerDirectory former : new TreeMap<>(before.formerDirectories()).values()) {

@@ -36,7 +36,7 @@ public final class Reassignments {
     /// Completes at most `limit` reassignments whose target replicas have entered the ISR by an election, or could not
     /// lead when they did. An ISR proposal completes the others.
     public static List<Command> completeReady(ClusterImage image, int limit) {
-        if (image.nodes().size() < 2) return List.of();
+        if (image.nodes().size() < 2) return new ArrayList<>();
         IntPredicate mayLead = new PartitionElections(image, _ -> false)::mayLead;
         List<Command> commands = new ArrayList<>();
         for (TopicImage topic : image.topicsById().values()) {

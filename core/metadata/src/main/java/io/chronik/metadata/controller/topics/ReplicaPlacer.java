@@ -72,7 +72,7 @@ final class ReplicaPlacer {
     }
 
     private List<Member> neededAbsent(int replicationFactor) {
-        if (replicationFactor > live.size()) return absent;
+        if (replicationFactor > live.size()) return List.copyOf(absent);
         Set<String> racks = live.stream().map(Member::rack).collect(Collectors.toSet());
         if (replicationFactor <= racks.size()) return List.of();
         return absent.stream()

@@ -14,7 +14,7 @@ final class FormatArguments {
     /// Options without a counterpart go to `notices`, without their values: `--add-scram` has a password.
     static List<RawSetting> of(Map<String, String> environment, List<String> notices) {
         String text = environment.getOrDefault(VARIABLE, "").strip();
-        if (text.isEmpty()) return List.of();
+        if (text.isEmpty()) return new ArrayList<>();
         List<RawSetting> settings = new ArrayList<>();
         for (String argument : text.split("\\s+(?=--[a-z]|-[A-Za-z]\\b)", -1)) {
             String[] parts = argument.split("[=\\s]+", 2);

@@ -49,7 +49,7 @@ final class UnusedSecuritySettings {
         List<String> names = config.settings().set().keySet().stream()
                 .filter(name -> name.contains("ssl.") || name.contains("sasl.") || name.startsWith(OIDC))
                 .toList();
-        if (names.isEmpty()) return List.of();
+        if (names.isEmpty()) return new ArrayList<>();
         UnusedSecuritySettings unused = new UnusedSecuritySettings(config);
         List<String> notices = new ArrayList<>();
         for (String name : names) {

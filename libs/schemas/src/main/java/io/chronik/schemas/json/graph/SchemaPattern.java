@@ -3,6 +3,7 @@ package io.chronik.schemas.json.graph;
 import com.google.re2j.Pattern;
 import com.google.re2j.PatternSyntaxException;
 import io.chronik.base.PatternSize;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -106,6 +107,6 @@ public final class SchemaPattern {
 
     private String literalPrefix() {
         var matcher = LITERAL_PREFIX.matcher(text);
-        return matcher.matches() ? matcher.group(1) : "";
+        return matcher.matches() ? Objects.requireNonNull(matcher.group(1)) : "";
     }
 }

@@ -39,7 +39,7 @@ final class OptionPrinter {
     }
 
     List<String> print(String scope, Message options) {
-        if (options.getSerializedSize() == 0) return List.of();
+        if (options.getSerializedSize() == 0) return new ArrayList<>();
         List<String> lines = new ArrayList<>();
         withExtensions(options).getAllFields().forEach((field, value) -> {
             if (field.getNumber() == UNINTERPRETED_OPTION) return;

@@ -12,6 +12,7 @@ import io.chronik.partitions.api.AuthorizedOperations;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -84,7 +85,7 @@ public final class MetadataHandler implements ApiHandler {
 
     private Set<String> missing(RequestedTopics requested) {
         if (!creation.automatic() || !(requested instanceof RequestedTopics.ByName(Set<String> wanted)))
-            return Set.of();
+            return new HashSet<>();
         ClusterImage image = metadata.image();
         Set<String> names = new LinkedHashSet<>();
         for (String name : wanted) {

@@ -54,7 +54,7 @@ final class AggregationContext {
             ValueType fallback = options.get("missing").isNumber() ? ValueType.LONG : ValueType.KEYWORD;
             ValueType type = types.isEmpty() ? fallback : types.getFirst();
             scope.onType(field, type);
-            return List.of(column(field, type, options));
+            return new ArrayList<>(List.of(column(field, type, options)));
         }
         // Once a field has other strings, those that look like dates are keywords too.
         boolean datesAreKeywords = types.contains(ValueType.KEYWORD)

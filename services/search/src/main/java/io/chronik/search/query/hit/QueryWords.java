@@ -78,7 +78,7 @@ final class QueryWords {
     /// @param requiresField whether only the clauses for this field count
     List<Span> find(String path, boolean requiresField, String text) throws IOException {
         Wanted wanted = requiresField ? byPath.get(path) : inAnyField;
-        if (wanted == null) return List.of();
+        if (wanted == null) return new ArrayList<>();
         NavigableMap<Integer, Word> words = analyze(text.substring(0, Math.min(text.length(), MAX_CHARS)));
         NavigableMap<Integer, Span> found = new TreeMap<>();
         words.forEach((position, word) -> {
@@ -87,7 +87,7 @@ final class QueryWords {
             for (PhraseQuery phrase : wanted.phrases) findPhrase(phrase, position, words, found);
         });
         if (found.isEmpty() && !text.isEmpty() && accepts(wanted.wholeValues, new BytesRef(text)))
-            return List.of(new Span(0, text.length()));
+            return new ArrayList<>(List.of(new Span(0, text.length())));
         List<Span> spans = new ArrayList<>();
         for (Span span : found.values()) {
             // The pairs of characters of the CJK analyzer overlap.
