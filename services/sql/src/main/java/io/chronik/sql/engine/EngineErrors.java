@@ -72,7 +72,8 @@ final class EngineErrors {
     }
 
     boolean rejectsNanoseconds() {
-        return type.equals("Binder") && message.contains("_NS");
+        return (type.equals("Binder") && message.contains("_NS"))
+                || (type.equals("Conversion") && message.contains("Timestamp to higher precision"));
     }
 
     /// Whether a damaged Parquet file could be the cause.

@@ -268,7 +268,9 @@ class ExactAnswersTest {
         TestEngine.Result late = engine.run("SELECT max(v) FROM t WHERE t.v < now() AND v > _timestamp");
 
         assertThat(late.lines()).containsExactly("2024-03-04 11:00:00.123456789+00");
-        assertThat(late.last().stats().topics().getFirst().notes()).anyMatch(note -> note.contains("microseconds"));
+        TestEngine.Result far = engine.run("SELECT count(*) FROM t WHERE v < TIMESTAMPTZ '9999-12-31 00:00:00Z'");
+        assertThat(far.lines()).containsExactly("2");
+        assertThat(far.last().stats().topics().getFirst().notes()).anyMatch(note -> note.contains("microseconds"));
         assertThat(engine.lines("SELECT count(*) FROM t WHERE v = '2024-03-04 11:00:00.123456789Z'"))
                 .containsExactly("1");
         assertThat(
