@@ -38,12 +38,10 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Finds the copies that the lost nodes have made after the survivors' metadata was written. The store may no longer
-/// have
-/// those that this metadata names. It only reads, blocks, and throws [StoreFailure] or [BackupFailure].
+/// have those that this metadata names. It only reads, blocks, and throws [StoreFailure] or [BackupFailure].
 ///
 /// A backup point comes first, because it is a consistent cut. A tiered partition then goes on to its last upload,
-/// unless
-/// that could split a transaction which the point has whole.
+/// unless that could split a transaction which the point has whole.
 public final class NewerCopies {
     private static final int PARALLEL_READS = 8;
 
@@ -190,8 +188,9 @@ public final class NewerCopies {
 
     private RemoteLog lastUpload(PartitionKey key, RemoteLog log) {
         int endEpoch = key.in(known).orElseThrow().leaderEpoch() + RecoveryPlanner.EPOCH_SKIP;
-        return BackupPoints.await(
-                        NewestManifest.find(stores, ObjectKey.directory(key.topicId(), key.index()), endEpoch))
+        // Earlier owners of the store, and recovered or restored clusters, have other histories.
+Predicate<ObjectKey> isOwn = manifest -> manifest.leaderEpoch() < endEpoch && manifest.generation() >= known.tiers().generation();
+return BackupPoints.await(NewestManifest.find(stores, ObjectKey.directory(key.topicId(), key.index()), isOwn))
                 .filter(last -> last.endOffset() >= log.endOffset() && last.endOffset() > log.startOffset())
                 .map(last -> copyOf(last, log))
                 .orElse(log);

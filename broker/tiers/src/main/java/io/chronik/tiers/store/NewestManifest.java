@@ -1,5 +1,7 @@
 package io.chronik.tiers.store;
 
+import java.util.stream.Stream;
+import java.util.TreeSet;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.tiers.format.Manifest;
@@ -23,25 +25,57 @@ public record NewestManifest(ObjectKey key, Manifest manifest, long startOffset)
             .thenComparingLong(ObjectKey::generation);
 
     /// Lists `directory` in the cluster's own store, and does not block.
-    ///
-    /// @param endEpoch leader epochs from here on are those of a recovered or restored cluster
-    public static CompletableFuture<Optional<NewestManifest>> find(Stores stores, String directory, int endEpoch) {
-        ObjectStore store = stores.of("");
-        return store.listAll(directory + "/").thenCompose(entries -> {
-            List<ObjectKey> keys = entries.stream()
-                    .flatMap(entry -> ObjectKey.parse(entry.key()).stream())
-                    .toList();
-            Set<Long> listed = keys.stream().map(ObjectKey::id).collect(Collectors.toSet());
-            Predicate<RemoteSegment> isStored = segment ->
-                    listed.contains(segment.id()) || !segment.location().url().equals(store.url());
-            return keys.stream()
-                    .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST && key.leaderEpoch() < endEpoch)
-                    .max(ORDER)
-                    .map(key -> new Manifests(stores)
-                            .read(new ObjectAddress("", key.toString()))
-                            .thenApply(read -> of(key, read, isStored)))
-                    .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+    public static CompletableFuture<Optional<NewestManifest>> find(Stores stores, String directory, Predicate<ObjectKey> isCandidate) {
+        return keysIn(stores, directory).thenCompose(keys -> keys.stream()
+                .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST && isCandidate.test(key))
+                .max(ORDER)
+                .map(key -> read(stores, key, keys))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+    }
+
+    /// The newest manifest of another topic that continues the segments in `directory`, as one does that was undeleted
+    /// under another name. It lists the whole store, and does not block.
+    public static CompletableFuture<Optional<NewestManifest>> findSuccessor(Stores stores, String directory) {
+        String partition = directory.substring(directory.lastIndexOf('/'));
+        Predicate<NewestManifest> continues = found -> found.manifest.segments().stream().anyMatch(segment -> segment.location().directory().equals(directory));
+        return directories(stores.of(""), partition, "", new TreeSet<>()).thenCompose(others -> {
+            CompletableFuture<Optional<NewestManifest>> result = CompletableFuture.completedFuture(Optional.empty());
+            for (String other : others)
+                result = result.thenCompose(before -> find(stores, other, _ -> true).thenApply(found -> Stream.concat(before.stream(), found.filter(continues).stream()).max(Comparator.comparingLong(NewestManifest::endOffset))));
+            return result;
         });
+    }
+
+    private static CompletableFuture<Set<String>> directories(ObjectStore store, String suffix, String continuation, Set<String> found) {
+        return store.list(ObjectKey.PREFIX, continuation).thenCompose(page -> {
+            keysOf(page.entries()).stream().map(ObjectKey::directory).filter(name -> name.endsWith(suffix)).forEach(found::add);
+            return page.hasMore() ? directories(store, suffix, page.next(), found) : CompletableFuture.completedFuture(found);
+        });
+    }
+
+    /// The segments of an undeleted topic stay in the directories of its former ids.
+    private static CompletableFuture<Optional<NewestManifest>> read(Stores stores, ObjectKey key, List<ObjectKey> beside) {
+        String url = stores.of("").url();
+        return new Manifests(stores).read(new ObjectAddress("", key.toString())).thenCompose(manifest -> {
+            var listings = manifest.segments().stream()
+                    .map(RemoteSegment::location)
+                    .filter(location -> location.url().equals(url))
+                    .distinct()
+                    .map(location -> location.directory().equals(key.directory()) ? CompletableFuture.completedFuture(beside) : keysIn(stores, location.directory()))
+                    .toList();
+            return CompletableFuture.allOf(listings.toArray(CompletableFuture[]::new)).thenApply(_ -> {
+                Set<Long> listed = listings.stream().flatMap(keys -> keys.resultNow().stream()).map(ObjectKey::id).collect(Collectors.toSet());
+                return of(key, manifest, segment -> listed.contains(segment.id()) || !segment.location().url().equals(url));
+            });
+        });
+    }
+
+    private static CompletableFuture<List<ObjectKey>> keysIn(Stores stores, String directory) {
+        return stores.of("").listAll(directory + "/").thenApply(NewestManifest::keysOf);
+    }
+
+    private static List<ObjectKey> keysOf(List<ObjectStore.Entry> entries) {
+        return entries.stream().flatMap(entry -> ObjectKey.parse(entry.key()).stream()).toList();
     }
 
     /// A manifest still lists the segments that retention has deleted since.

@@ -1,5 +1,10 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.metadata.TierCommand;
+import io.chronik.metadata.tier.StoreClaim;
+import org.apache.kafka.common.Uuid;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -88,8 +93,21 @@ class OutdatedMetadataTest extends CopyingNode {
     }
 
     @Test
-    void withoutThatALeaderRebuildsItsManifestAndContinuesIt() {
+    void aRecoveryIgnoresTheUploadsOfTheStoresFormerOwner() {
+        outdated = outdated.apply(new TierCommand.SetStoreClaim(new StoreClaim(store.url(), outdated.tiers().generation() + 9, new Uuid(1, 1), new Uuid(1, 2))));
+
+        assertThat(adopted()).isEqualTo(known);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void withoutThatALeaderRebuildsItsManifestAndContinuesIt(boolean wasRenamed) {
         // Given
+        if (wasRenamed) {
+            String key = remote().manifest().orElseThrow().key();
+            store.objects().put(key.replace(partition().id().topicId().toString(), new Uuid(9, 9).toString()), store.objects().get(key));
+            store.objects().keySet().removeIf(other -> other.endsWith(".manifest") && other.contains(partition().id().topicId().toString()));
+        }
         mayWrite = false;
         setRemote(known);
         restartCopier();

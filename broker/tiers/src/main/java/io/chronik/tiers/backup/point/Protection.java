@@ -15,13 +15,14 @@ public enum Protection {
     /// The two halves of [#DENY_BY_DEFAULT], which earlier releases do not record.
     ACL_REQUIRED("denial without an ACL (no allow.everyone.if.no.acl.found)"),
     NO_ANONYMOUS_SUPER_USER("named super users (no User:ANONYMOUS in super.users)"),
+    SQL_GRANT("a grant for SQL queries (chronik.sql.grant.required)"),
     CLIENT_AUTHENTICATION("authentication on all client listeners"),
     CLIENT_TLS("TLS on all client listeners"),
     INTERNAL_TLS("TLS on the internal listener"),
     HTTP_TLS("https:// in chronik.http.listener");
 
     /// Those that mean nothing without an authorizer, and that a certificate does not bring.
-    public static final Set<Protection> OF_DENIAL = Set.of(DENY_BY_DEFAULT, ACL_REQUIRED, NO_ANONYMOUS_SUPER_USER);
+    public static final Set<Protection> OF_DENIAL = Set.of(DENY_BY_DEFAULT, ACL_REQUIRED, NO_ANONYMOUS_SUPER_USER, SQL_GRANT);
 
     private final String description;
 
@@ -39,7 +40,8 @@ public enum Protection {
         Set<Protection> all = EnumSet.noneOf(Protection.class);
         if (!settings.text("authorizer.class.name").orElse("").isBlank()) all.add(AUTHORIZATION);
         if (!settings.flag("allow.everyone.if.no.acl.found")) all.add(ACL_REQUIRED);
-        if (!hasAnonymousSuperUser(settings)) all.add(NO_ANONYMOUS_SUPER_USER);
+        if (Boolean.parseBoolean(settings.set().getOrDefault("chronik.sql.grant.required", "").strip())) all.add(SQL_GRANT);
+if (!hasAnonymousSuperUser(settings)) all.add(NO_ANONYMOUS_SUPER_USER);
         if (all.contains(ACL_REQUIRED) && all.contains(NO_ANONYMOUS_SUPER_USER)) all.add(DENY_BY_DEFAULT);
         if (clients.stream().allMatch(listener -> authenticates(listener, settings))) all.add(CLIENT_AUTHENTICATION);
         if (clients.stream().allMatch(Protection::encrypts)) all.add(CLIENT_TLS);
