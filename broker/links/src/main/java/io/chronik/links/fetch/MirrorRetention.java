@@ -3,12 +3,14 @@ package io.chronik.links.fetch;
 import io.chronik.links.mirror.MirrorInvariants;
 import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinksImage;
 import io.chronik.partitions.holds.Holds;
 import io.chronik.replication.ReplicaMirror;
 import io.chronik.replication.holds.Deleter;
 import io.chronik.replication.holds.Deletion;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -59,14 +61,20 @@ final class MirrorRetention {
         TopicIdPartition id = partition.id();
         if (!PartitionMirror.isRepartition(id.topic())) return Long.MAX_VALUE;
         LinksImage links = images.get().links();
-        return links.linkOf(id.topicId()).flatMap(links::link).stream()
+        Map<CopiedOffset.Key, CopiedOffset> copied = links.linkOf(id.topicId())
+                .flatMap(links::link)
                 .filter(link -> link.synced().contains(Link.Synced.GROUPS))
-                .flatMap(link -> links.syncOf(link.name()).offsets().entrySet().stream())
-                .filter(copied -> copied.getKey().partition() == id.partition()
-                        && copied.getKey().topic().equals(id.topic()))
-                .mapToLong(copied ->
-                        Math.min(copied.getValue().offset(), copied.getValue().previous()))
+                .<Map<CopiedOffset.Key, CopiedOffset>>map(
+                        link -> links.syncOf(link.name()).offsets())
+                .orElse(Map.of());
+        // The topic's name begins with that of its group, whose first offset here may still be waiting.
+        boolean isAwaited = copied.keySet().stream().anyMatch(key -> id.topic().startsWith(key.group() + "-"));
+        return copied.entrySet().stream()
+                .filter(entry -> entry.getKey().partition() == id.partition()
+                        && entry.getKey().topic().equals(id.topic()))
+                .mapToLong(entry ->
+                        Math.min(entry.getValue().offset(), entry.getValue().previous()))
                 .min()
-                .orElse(Long.MAX_VALUE);
+                .orElse(isAwaited ? 0 : Long.MAX_VALUE);
     }
 }

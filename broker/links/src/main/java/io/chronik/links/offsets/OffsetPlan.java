@@ -63,7 +63,15 @@ public final class OffsetPlan {
         if (usage == Usage.NOW) copied.remove(key);
         if (there == null) {
             if (!now.source.lacks(key)) {
-                if (here != null && isCopy) set(key, inRange(key, here, mirror), here, usage);
+                if (here != null && isCopy)
+                    set(
+                            key,
+                            inRange(
+                                    key,
+                                    here.offset() > mirror.endOffset() ? atMost(here, mirror.endOffset()) : here,
+                                    mirror),
+                            here,
+                            usage);
             } else if (isCopy && !mirror.isPromoted()) deletions.add(key);
             else copied.remove(key);
             return;

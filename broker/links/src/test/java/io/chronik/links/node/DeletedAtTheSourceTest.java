@@ -18,6 +18,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The source deletes records that the mirror, or a group after a failover, still needs.
 @Tag("slow")
@@ -49,8 +51,9 @@ class DeletedAtTheSourceTest {
         }
     }
 
-    @Test
-    void aRepartitionTopicKeepsTheRecordsWhoseResultsAreNotCopiedYet(@TempDir Path directory) {
+    @ParameterizedTest
+    @ValueSource(strings = {"job-repartition", "plain"})
+    void aRepartitionTopicKeepsTheRecordsWhoseResultsAreNotCopiedYet(String readFirst, @TempDir Path directory) {
         String topic = "job-repartition";
         try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
                 LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
@@ -60,9 +63,9 @@ class DeletedAtTheSourceTest {
                 source.createTopic(each, 1, Map.of());
                 source.produce(each, 10);
             }
-            source.commit("job", topic, new OffsetAndMetadata(2));
+            source.commit("job", readFirst, new OffsetAndMetadata(2));
             target.links.create("dr", LinkSpec.of(source.address(), Map.of()));
-            eventually(() -> assertThat(target.committed("job", topic)).isEqualTo(new OffsetAndMetadata(2)));
+            eventually(() -> assertThat(target.committed("job", readFirst)).isEqualTo(new OffsetAndMetadata(2)));
 
             // When
             try (var job = source.producer(Map.of("transactional.id", "job"))) {
@@ -75,7 +78,7 @@ class DeletedAtTheSourceTest {
                 // Then
                 eventually(() -> assertThat(startOffset(target, "plain")).isEqualTo(8));
                 assertThat(startOffset(target, topic)).isLessThanOrEqualTo(2);
-                assertThat(target.committed("job", topic)).isEqualTo(new OffsetAndMetadata(2));
+                assertThat(target.committed("job", readFirst)).isEqualTo(new OffsetAndMetadata(2));
                 job.commitTransaction();
             }
             eventually(() -> assertThat(startOffset(target, topic)).isEqualTo(8));

@@ -45,7 +45,7 @@ final class AccessOwners {
         for (String other : sourcesOf(image.links()))
             if (!other.equals(sourceId))
                 ofOtherLinks.addAll(copiesOf(image.links(), other).keySet());
-        this.before = adopting(succeeding(SharedAccess.of(image.links(), sourceId), link));
+        this.before = adopting(succeeding(SharedAccess.of(image.links(), sourceId), link, clusterId));
         source.entries().forEach((entry, origin) -> {
             // It would come back from there after its origin has removed it.
             boolean isEcho = origin.equals(clusterId)
@@ -73,8 +73,8 @@ final class AccessOwners {
     }
 
     /// After a promotion, this cluster's clients rely on the copies. A new link does not remove those that the source
-    /// has dropped in between.
-    private SharedAccess succeeding(SharedAccess known, Link link) {
+    /// has dropped in between, or copies from here.
+    private SharedAccess succeeding(SharedAccess known, Link link, String clusterId) {
         boolean isFollowed = image.links().linksFrom(sourceId).stream()
                 .anyMatch(other -> other.id().equals(known.term().linkId())
                         && !known.term().wasPromoted());
@@ -84,7 +84,8 @@ final class AccessOwners {
         if (!known.term().wasPromoted()) return next;
         return next.with(
                 known.entries().keySet().stream()
-                        .filter(entry -> !source.entries().containsKey(entry))
+                        .filter(entry ->
+                                source.entries().getOrDefault(entry, clusterId).equals(clusterId))
                         .toList(),
                 AccessOrigin.OWN);
     }

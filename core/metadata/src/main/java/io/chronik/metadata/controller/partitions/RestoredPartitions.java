@@ -32,7 +32,7 @@ public final class RestoredPartitions {
 
     /// Makes `node` last known in the trashed partitions, so that its logs are compared after a restore.
     public static List<Command> onUncleanStart(ClusterImage image, int node) {
-        if (!ElrPolicy.isEnabled(image)) return List.of();
+        if (!ElrPolicy.isEnabled(image)) return new ArrayList<>();
         List<Command> commands = new ArrayList<>();
         for (TrashedTopic topic : image.trash().oldestFirst()) {
             List<PartitionImage> doubted = topic.partitions().stream()

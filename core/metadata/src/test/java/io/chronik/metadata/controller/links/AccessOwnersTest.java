@@ -147,6 +147,20 @@ class AccessOwnersTest {
     }
 
     @Test
+    void aFailbackKeepsTheEntriesOfClustersThatFollowEachOther() {
+        one.add(ANN, NO_TEMPS);
+        two.follow(one);
+        one.follow(two);
+        two.takeOverFrom(one);
+        one.follow(two);
+
+        two.follow(one);
+        one.follow(two);
+
+        assertThat(one.entries()).isEqualTo(two.entries()).containsExactlyInAnyOrder(ANN, NO_TEMPS);
+    }
+
+    @Test
     void aFailbackDoesNotReviveWhatThePrimaryRemovedAfterTheLastCopy() {
         one.add(ANN);
         two.follow(one);

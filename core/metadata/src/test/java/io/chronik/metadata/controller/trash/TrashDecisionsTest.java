@@ -23,6 +23,7 @@ import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
 import io.chronik.metadata.controller.configs.TrashSettings;
 import io.chronik.metadata.controller.nodes.UnregisterNode;
+import io.chronik.metadata.controller.partitions.RestoredPartitions;
 import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.controller.recovery.Survivor;
@@ -149,6 +150,19 @@ class TrashDecisionsTest {
         restore("orders", false);
 
         assertThat(first()).isEqualTo(new PartitionImage(List.of(3, 1, 4), List.of(1), 1, 8, 10));
+    }
+
+    @Test
+    void anOnlyReplicaLeadsAfterAnUncleanStart() {
+        delete("orders", DELETED_MS);
+        var trashed = image.trash().oldestFirst().getFirst();
+        var doubted = trashed.partitions().getFirst().outside(List.of()).doubting(1);
+        var state = new PartitionImage(
+                List.of(1, 2), List.of(), List.of(), List.of(), -1, 7, 9, -1, doubted.filter(node -> node == 1));
+        for (int node = 2; node <= 4; node++) remove(node);
+
+        assertThat(new RestoredPartitions(image, 8).clean(state, List.of(1)).leader())
+                .isOne();
     }
 
     @Test
