@@ -29,6 +29,12 @@ public interface ClientRequest {
         return true;
     }
 
+    /// How long a share fetch must wait before it acquires records, because its client has exceeded a quota. Any
+    /// thread.
+    default long throttleMs() {
+        return 0;
+    }
+
     /// Completes the request without a response, for Produce with acks=0.
     void replyNothing();
 

@@ -50,6 +50,11 @@ public abstract class DelegatingRequest implements ClientRequest {
     }
 
     @Override
+    public long throttleMs() {
+        return request.throttleMs();
+    }
+
+    @Override
     public void replyNothing() {
         request.replyNothing();
     }

@@ -93,9 +93,10 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
         ClusterImage now = image.get();
         ReadPermissions permissions = call.permissions();
         for (FetchedShare partition : partitions) partition.checkReadable(permissions, now);
-        boolean acquired = (waitedMs >= longestWaitMs() || hasMinBytes()) && acquire();
+        long throttleMs = call.request().throttleMs();
+        boolean acquired = throttleMs == 0 && (waitedMs >= longestWaitMs() || hasMinBytes()) && acquire();
         long leftMs = acquired ? 0 : longestWaitMs() - waitedMs;
-        if (leftMs > 0) await(leftMs);
+        if (leftMs > 0) await(throttleMs > 0 ? Math.min(leftMs, throttleMs) : leftMs);
         else respond();
     }
 

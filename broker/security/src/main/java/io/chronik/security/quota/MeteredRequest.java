@@ -4,20 +4,27 @@ import io.chronik.net.ClientRequest;
 import io.chronik.net.ConnectionControl;
 import io.chronik.net.DelegatingRequest;
 import io.chronik.security.quota.ThrottlingHandler.Quotas;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.requests.AbstractResponse;
 import org.apache.kafka.common.requests.FetchResponse;
 import org.apache.kafka.common.requests.ProduceRequest;
+import org.apache.kafka.common.requests.ShareAcknowledgeResponse;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 
 /// A request whose cost is charged to its client's quotas when it completes. If a quota is exceeded, the response
 /// carries the throttle time and the connection is paused. The response itself is not delayed.
+///
+/// A share consumer must be able to acknowledge before its locks expire. So its connection is paused only briefly,
+/// and it waits the throttle time before it acquires again.
 final class MeteredRequest extends DelegatingRequest {
     private static final long HANDLING = -1;
+    private static final long SHARE_PAUSE_MS = 10;
 
     private final ConnectionControl connection;
     private final ClientQuotas clientQuotas;
     private final Quotas quotas;
+    private final AtomicLong throttledUntilNs;
     /// The time spent on the event loop, or [#HANDLING] while the handler is still running there.
     private volatile long spentNs = HANDLING;
     /// The time of the completed work off the event loop.
@@ -25,8 +32,14 @@ final class MeteredRequest extends DelegatingRequest {
     /// When the current work off the event loop started; 0 if there is none.
     private volatile long offLoopSinceNs;
 
-    MeteredRequest(ClientRequest request, ConnectionControl connection, ClientQuotas clientQuotas, Quotas quotas) {
+    MeteredRequest(
+            ClientRequest request,
+            ConnectionControl connection,
+            ClientQuotas clientQuotas,
+            Quotas quotas,
+            AtomicLong throttledUntilNs) {
         super(request);
+        this.throttledUntilNs = throttledUntilNs;
         this.connection = connection;
         this.clientQuotas = clientQuotas;
         this.quotas = quotas;
@@ -55,11 +68,21 @@ final class MeteredRequest extends DelegatingRequest {
     public void reply(AbstractResponse response) {
         // The response can already carry a throttle time from the controller's mutation quota.
         long waitMs = Math.max(response.throttleTimeMs(), Math.max(waitForBytes(response), waitForTime()));
+        if (waitMs > 0 && (response instanceof ShareFetchResponse || response instanceof ShareAcknowledgeResponse)) {
+            // The requests of a consumer that waits do not prolong its wait, or others with its quota could starve it.
+            if (throttleMs() == 0) throttledUntilNs.set(clientQuotas.nowNs() + TimeUnit.MILLISECONDS.toNanos(waitMs));
+            waitMs = Math.min(waitMs, SHARE_PAUSE_MS);
+        }
         if (waitMs > 0) {
             response.maybeSetThrottleTimeMs((int) Math.min(Integer.MAX_VALUE, waitMs));
             connection.pause(waitMs);
         }
         super.reply(response);
+    }
+
+    @Override
+    public long throttleMs() {
+        return Math.max(0, Math.ceilDiv(throttledUntilNs.get() - clientQuotas.nowNs(), 1_000_000));
     }
 
     @Override
@@ -82,7 +105,7 @@ final class MeteredRequest extends DelegatingRequest {
                     .flatMap(topic -> topic.partitions().stream())
                     .mapToLong(ShareFetchResponse::recordsSize)
                     .sum();
-            return clientQuotas.take(quotas.fetch(), (double) bytes);
+            return bytes == 0 ? 0 : clientQuotas.take(quotas.fetch(), (double) bytes);
         }
         return waitForProduced();
     }

@@ -7,6 +7,7 @@ import io.chronik.net.DelegatingHandler;
 import io.chronik.net.RequestHandler;
 import io.chronik.quorum.quota.QuotaTable;
 import io.chronik.quorum.quota.QuotaTable.Quota;
+import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -17,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 final class ThrottlingHandler extends DelegatingHandler {
     private final ClientQuotas clientQuotas;
     private final ConnectionControl connection;
+
+    /// Until when share fetches on this connection acquire nothing.
+    private final AtomicLong throttledUntilNs;
+
     private Quotas cached = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);
 
     /// The quotas that apply to a client, cached until the table, the principal or the client id changes.
@@ -43,6 +48,7 @@ final class ThrottlingHandler extends DelegatingHandler {
         super(requests);
         this.clientQuotas = clientQuotas;
         this.connection = connection;
+        this.throttledUntilNs = new AtomicLong(clientQuotas.nowNs());
     }
 
     @Override
@@ -52,7 +58,7 @@ final class ThrottlingHandler extends DelegatingHandler {
             return;
         }
         Quotas quotas = quotas(request);
-        MeteredRequest metered = new MeteredRequest(request, connection, clientQuotas, quotas);
+        MeteredRequest metered = new MeteredRequest(request, connection, clientQuotas, quotas, throttledUntilNs);
         if (quotas.fetch() != null) bound(request.body().data(), quotas.fetch());
         requests.handle(metered);
         metered.onHandled();
