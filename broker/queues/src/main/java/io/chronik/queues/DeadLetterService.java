@@ -5,7 +5,9 @@ import io.chronik.api.extension.Extensions;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.Lazy;
+import io.chronik.base.MemoryKind;
 import io.chronik.base.Tags;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.net.peer.PeerConnection;
@@ -14,10 +16,12 @@ import io.chronik.partitions.LeadershipListener;
 import io.chronik.queues.deadletter.DeadLetterResumption;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.GroupPositions;
+import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.NodeDestinations;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.deadletter.PeerTopicClient;
-import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.partition.DeadLetterRange.Cause;
+import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.redrive.Redrives;
 import io.chronik.queues.retention.QueueHolds;
 import io.chronik.queues.retention.QueueUses;
@@ -45,7 +49,9 @@ import org.jspecify.annotations.Nullable;
 /// three is built on first use. Thread-safe.
 final class DeadLetterService implements HoldSource, CostSource {
     private final Lazy<DeadLetters> deadLetters = new Lazy<>(this::newDeadLetters);
-    private final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get()));
+    private final Lazy<KeptReads> reads =
+            new Lazy<>(() -> new KeptReads(cluster().memory().pool(MemoryKind.QUEUES)));
+    private final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get(), reads()));
     private final Lazy<QueueHolds> retention = new Lazy<>(this::newHolds);
     private volatile @Nullable StateStore states;
 
@@ -90,7 +96,11 @@ final class DeadLetterService implements HoldSource, CostSource {
         return deadLetters.get();
     }
 
-    Redriven.Factory redrives() {
+    KeptReads reads() {
+        return reads.get();
+    }
+
+    RedriveQueue.Factory redrives() {
         return redrives.get();
     }
 
@@ -108,8 +118,19 @@ final class DeadLetterService implements HoldSource, CostSource {
                         node.security()::permissionsOf),
                 new PeerTopicClient(
                         node.metadata(), this::connection, node.node().lanes().diskReaders()),
+                this::batchShare,
                 node.node().clock(),
                 node.node().lanes().lane("dead letters"));
+    }
+
+    private double batchShare(String topic) {
+        ClusterContext node = cluster();
+        int maxBytes = TopicSettings.logSettings(
+                        node.metadata().image(), topic, node.node().config())
+                .message()
+                .maxBytes();
+        return (double) maxBytes
+                / Math.max(1, node.memory().pool(MemoryKind.QUEUES).limit().bytes());
     }
 
     private GroupPositions positions() {

@@ -11,9 +11,10 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.queues.api.ShareApis;
+import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.queues.runtime.RuntimeContext;
 import io.chronik.queues.runtime.SharePartitions;
@@ -28,7 +29,11 @@ record QueueService(SharePartitions partitions, ShareApis apis) implements AutoC
     private static final long IDLE_MS = 300_000;
 
     static QueueService start(
-            ClusterContext cluster, StateStore store, Outbox.Factory deadLetters, Redriven.Factory redrives) {
+            ClusterContext cluster,
+            StateStore store,
+            Outbox.Factory deadLetters,
+            RedriveQueue.Factory redrives,
+            KeptReads reads) {
         NodeConfig node = cluster.node().config();
         Lanes lanes = cluster.node().lanes();
         MemoryPool memory = cluster.memory().pool(MemoryKind.QUEUES);
@@ -42,6 +47,7 @@ record QueueService(SharePartitions partitions, ShareApis apis) implements AutoC
                 deadLetters,
                 redrives,
                 memory,
+                reads,
                 IDLE_MS));
         cluster.metadata().addListener(partitions);
         int maxSessions = node.settings().number("group.share.max.share.sessions");
@@ -81,7 +87,8 @@ record QueueService(SharePartitions partitions, ShareApis apis) implements AutoC
     /// A snapshot is one batch of the state topic.
     private static QueueSettings.Limits limits(NodeConfig node, ClusterImage image) {
         var log = TopicSettings.logSettings(image, Topic.SHARE_GROUP_STATE_TOPIC_NAME, node);
-        return QueueSettings.Limits.forSnapshotsOf(log.message().maxBytes());
+        return QueueSettings.Limits.forSnapshotsOf(
+                log.message().maxBytes(), MetadataVersions.finalized(image) >= MetadataVersions.WHOLE_QUEUES);
     }
 
     private static long retentionMs(NodeConfig node, ClusterImage image, String topic) {

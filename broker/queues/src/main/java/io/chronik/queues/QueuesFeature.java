@@ -28,8 +28,8 @@ public final class QueuesFeature implements Feature {
     public void install(ClusterContext cluster) {
         StateStore store = ShareStates.install(cluster);
         deadLetters.install(cluster, store);
-        Lazy<QueueService> service =
-                new Lazy<>(() -> QueueService.start(cluster, store, deadLetters.outboxes(), deadLetters.redrives()));
+        Lazy<QueueService> service = new Lazy<>(() -> QueueService.start(
+                cluster, store, deadLetters.outboxes(), deadLetters.redrives(), deadLetters.reads()));
         cluster.node().lifecycle().onStop(service);
         QueueStatusWiring.install(
                 cluster,

@@ -91,6 +91,9 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short ICEBERG_FORMAT_2 = LONG_ABSENCES;
     public static final short TRASHED_MIRROR_GAPS = WHOLE_COPIES;
     public static final short LOST_HISTORY = WHOLE_COPIES;
+
+    /// Share state has the keys of waiting records, and the redrive ledger gives its letters in pages.
+    public static final short WHOLE_QUEUES = WHOLE_COPIES;
     public static final short UNKNOWN_GROUPS = WHOLE_COPIES;
     public static final short SUBJECT_BASES = WHOLE_COPIES;
     public static final short EMPTY_MIRRORS = WHOLE_COPIES;

@@ -45,6 +45,7 @@ final class PartitionOutbox implements Outbox {
     /// Whether an attempt is running, or the pause after a failed one.
     private boolean isBusy;
 
+    private Runnable endTurn = () -> {};
     private boolean isClosed;
     private long failingSinceMs = NEVER;
     private @Nullable String topicStall;
@@ -90,7 +91,7 @@ final class PartitionOutbox implements Outbox {
         if (setAside.from(passOffset, 1).isEmpty()) schedulePass();
         if (waiting.count() == 0 && passOffset == NEVER) return;
         isBusy = true;
-        node.turns().take(() -> lane.execute(this::attempt));
+        node.whenThereIsRoom(List.of(letters.storedIn().topic()), lane, this::attempt);
     }
 
     private void publish() {
@@ -111,7 +112,8 @@ final class PartitionOutbox implements Outbox {
     }
 
     /// Holds a turn until [#finish].
-    private void attempt() {
+    private void attempt(Runnable onEnded) {
+        endTurn = onEnded;
         List<Dead> dead = pick();
         if (isClosed || dead.isEmpty()) {
             finish(0);
@@ -224,7 +226,7 @@ final class PartitionOutbox implements Outbox {
 
     /// Ends an attempt, and starts the next after `pauseMs`.
     private void finish(long pauseMs) {
-        node.turns().release();
+        endTurn.run();
         Runnable resume = () -> {
             isBusy = false;
             next();

@@ -10,8 +10,10 @@ import java.util.function.Supplier;
 /// Thread-safe.
 public final class Turns {
     private final Lane lane;
-    private final Queue<Runnable> waiting = new ArrayDeque<>();
+    private final Queue<Turn> waiting = new ArrayDeque<>();
     private int free;
+
+    private record Turn(int weight, Runnable holder) {}
 
     public Turns(Lane lane, int count) {
         this.lane = lane;
@@ -21,29 +23,33 @@ public final class Turns {
     /// Starts `task` when it is its turn, which ends with the task. It must not block.
     public <T> CompletableFuture<T> run(Supplier<CompletableFuture<T>> task) {
         CompletableFuture<Void> granted = new CompletableFuture<>();
-        CompletableFuture<T> result = granted.thenCompose(_ -> task.get()).whenComplete((_, _) -> release());
-        take(() -> granted.complete(null));
+        CompletableFuture<T> result = granted.thenCompose(_ -> task.get()).whenComplete((_, _) -> release(1));
+        take(1, () -> granted.complete(null));
         return result;
     }
 
     /// Runs `holder` when it is its turn. It must not block, and must lead to exactly one [#release].
-    void take(Runnable holder) {
+    ///
+    /// @param weight how many of the turns it takes
+    void take(int weight, Runnable holder) {
         lane.execute(() -> {
-            waiting.add(holder);
+            waiting.add(new Turn(weight, holder));
             grant();
         });
     }
 
-    void release() {
+    void release(int weight) {
         lane.execute(() -> {
-            free++;
+            free += weight;
             grant();
         });
     }
 
     private void grant() {
-        if (free == 0 || waiting.isEmpty()) return;
-        free--;
-        waiting.remove().run();
+        while (!waiting.isEmpty() && waiting.element().weight() <= free) {
+            Turn next = waiting.remove();
+            free -= next.weight();
+            next.holder().run();
+        }
     }
 }

@@ -20,6 +20,13 @@ public record Acknowledgement(long firstOffset, long lastOffset, List<Byte> type
         return types.get(types.size() == 1 ? 0 : (int) (offset - firstOffset));
     }
 
+    Acknowledgement slice(long first, long last) {
+        return new Acknowledgement(
+                first,
+                last,
+                types.size() == 1 ? types : types.subList((int) (first - firstOffset), (int) (last - firstOffset) + 1));
+    }
+
     /// The last offset up to which all offsets from `offset` on have the same type.
     long lastOffsetOfType(long offset) {
         if (types.size() == 1) return lastOffset;

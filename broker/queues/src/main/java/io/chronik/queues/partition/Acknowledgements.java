@@ -97,7 +97,7 @@ record Acknowledgements(RunTable table, Lifecycle lifecycle, Counters counters) 
     private static Optional<Rejected> notHeld(long offset) {
         return Optional.of(new Rejected(
                 Errors.INVALID_RECORD_STATE,
-                "This member does not hold offset " + offset
+                "This member does not hold offset " + (offset < 0 ? offset - RedrivenJobs.BASE : offset)
                         + ". Its lock has expired, it is acknowledged already, or the member never acquired it."));
     }
 }

@@ -15,6 +15,10 @@ public final class Acquisition {
     private long maxRecords;
     private long count;
     private long batchEndOffset;
+    private long nextOffset;
+
+    /// The position in the table of the offset 0.
+    private long base;
 
     /// The delivery count of the records to which it is restricted, or 0.
     private int suspectCount;
@@ -28,9 +32,27 @@ public final class Acquisition {
         this.recordLimit = recordLimit;
     }
 
-    /// In ascending order.
+    /// It takes only [redriven jobs][RedrivenJobs].
+    public static Acquisition ofRedriven(String memberId, int maxRecords) {
+        Acquisition acquisition = new Acquisition(memberId, maxRecords, maxRecords, true);
+        acquisition.base = RedrivenJobs.BASE;
+        acquisition.nextOffset = RedrivenJobs.BASE;
+        acquisition.batchEndOffset = RedrivenJobs.BASE;
+        return acquisition;
+    }
+
+    /// In ascending order, with the offsets that the consumer sees.
     public List<AcquiredRange> ranges() {
         return List.copyOf(ranges);
+    }
+
+    /// It goes on at `offset`, because the records below cannot be read now.
+    public void skipTo(long offset) {
+        nextOffset = Math.max(nextOffset, offset);
+    }
+
+    boolean isOfRedriven() {
+        return base < 0;
     }
 
     public int count() {
@@ -43,7 +65,7 @@ public final class Acquisition {
 
     /// Nothing below this offset can be added.
     long nextOffset() {
-        return ranges.isEmpty() ? 0 : ranges.getLast().lastOffset() + 1;
+        return nextOffset;
     }
 
     long wanted() {
@@ -75,8 +97,10 @@ public final class Acquisition {
     /// Adds offsets that lie in adjacent batches of `read`.
     void add(LogRead read, long firstOffset, long lastOffset, int deliveryCount) {
         long rangeFirst = firstOffset;
-        if (!ranges.isEmpty() && nextOffset() == firstOffset && ranges.getLast().deliveryCount() == deliveryCount) {
-            rangeFirst = ranges.removeLast().firstOffset();
+        if (!ranges.isEmpty()
+                && base + ranges.getLast().lastOffset() + 1 == firstOffset
+                && ranges.getLast().deliveryCount() == deliveryCount) {
+            rangeFirst = base + ranges.removeLast().firstOffset();
         }
         boolean splits = !recordLimit && deliveryCount == 1;
         List<LogRead.Batch> batches = read.batches();
@@ -90,7 +114,8 @@ public final class Acquisition {
             newBatches.add(batch);
             batchEndOffset = batch.lastOffset() + 1;
         }
-        ranges.add(new AcquiredRange(rangeFirst, lastOffset, deliveryCount));
+        ranges.add(new AcquiredRange(rangeFirst - base, lastOffset - base, deliveryCount));
+        nextOffset = lastOffset + 1;
         count += lastOffset - firstOffset + 1;
     }
 

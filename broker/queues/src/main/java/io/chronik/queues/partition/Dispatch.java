@@ -10,12 +10,6 @@ import io.chronik.queues.partition.scan.LogRead;
 record Dispatch(RunTable table, Lifecycle lifecycle) {
     private static final int MIN_SUSPECT_COUNT = 2;
 
-    /// The lowest offset from `offset` on that can be acquired, or `Long.MAX_VALUE`.
-    long nextOffset(long offset) {
-        Run run = table.nextDeliverable(offset);
-        return run == null ? Long.MAX_VALUE : Math.max(offset, run.firstOffset());
-    }
-
     /// Acquires the ready records in `read`, and finishes those that the log no longer has.
     void dispatch(Acquisition acquisition, LogRead read, long nowMs) {
         long from = Math.max(acquisition.nextOffset(), read.readOffset());

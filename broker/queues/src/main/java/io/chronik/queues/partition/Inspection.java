@@ -2,12 +2,18 @@ package io.chronik.queues.partition;
 
 import io.chronik.queues.partition.Run.State;
 import io.chronik.queues.partition.keys.KeyQueues;
+import io.chronik.queues.partition.scan.DueTime;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.scan.RecordScan;
+import io.chronik.queues.partition.stored.ListedRange;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 
 /// Reads the keys and due times of runs that are in the window without them: after a load, after a change of
-/// settings, and when a record has been parked. It goes by ascending offset, so the records of a key line up in order.
+/// settings, and when a record has been parked. With order per key it goes by ascending offset, so that no record is
+/// delivered before an earlier one of its key is known.
 final class Inspection {
     private final RunTable table;
     private final Lifecycle lifecycle;
@@ -16,7 +22,12 @@ final class Inspection {
     /// False while a run may have a key that is not active yet, so that its backlog could overtake it.
     private boolean keysKnown;
 
-    Inspection(RunTable table, Lifecycle lifecycle, KeyQueues keys) {
+    /// By offset, the keys that the loaded state has, until the log has been read.
+    private final Map<Long, Long> storedKeys = new HashMap<>();
+
+    Inspection(RunTable table, Lifecycle lifecycle, KeyQueues keys, List<ListedRange> listed) {
+        for (ListedRange range : listed)
+            if (range.keyHash() != RecordScan.NO_KEY) storedKeys.put(range.firstOffset(), range.keyHash());
         this.table = table;
         this.lifecycle = lifecycle;
         this.keys = keys;
@@ -24,13 +35,12 @@ final class Inspection {
 
     /// Starts again, for the present settings.
     void restart(boolean forgetKeys) {
-        QueueSettings settings = lifecycle.settings();
-        boolean needed = settings.keyOrder() || settings.delay().enabled();
+        boolean needed = lifecycle.settings().readsRecords();
         if (forgetKeys) {
             keys.deactivateAll();
             keysKnown = false;
         }
-        for (Run run : table.removeAll(0, Long.MAX_VALUE)) {
+        for (Run run : table.removeAll(RedrivenJobs.BASE, Long.MAX_VALUE)) {
             Run reset = run.withInspected(!needed);
             if (forgetKeys) reset = reset.withKey(RecordScan.NO_KEY);
             if (reset.state() == State.BLOCKED) lifecycle.makeAvailable(reset);
@@ -42,7 +52,7 @@ final class Inspection {
     void recheckWaiting(long endOffset) {
         for (Run run : List.copyOf(table.all())) {
             boolean waits = run.state() == State.DELAYED || run.state() == State.BACKING_OFF;
-            if (!waits || !run.hasKey() || run.firstOffset() >= endOffset) continue;
+            if (!waits || !run.hasKey() || run.isRedriven() || run.firstOffset() >= endOffset) continue;
             table.remove(run);
             table.add(run.withInspected(false));
         }
@@ -50,21 +60,30 @@ final class Inspection {
 
     boolean areKeysKnown() {
         keysKnown |= isDone();
+        if (keysKnown) storedKeys.clear();
         return keysKnown;
     }
 
+    /// Apart from redriven jobs.
     boolean isDone() {
-        return table.firstUninspected() == null && !lifecycle.awaitsUnknownKey();
+        return table.nextUninspected(0) == Long.MAX_VALUE && !lifecycle.awaitsUnknownKey();
     }
 
-    /// Where the log must be read next, or `Long.MAX_VALUE`.
-    long nextOffset() {
-        Run first = table.firstUninspected();
-        return first == null || lifecycle.awaitsUnknownKey() ? Long.MAX_VALUE : first.firstOffset();
+    /// Where the log must be read next, or `Long.MAX_VALUE`. Only order per key goes back before `fromOffset`.
+    long nextOffset(long fromOffset) {
+        if (lifecycle.awaitsUnknownKey() && fromOffset >= 0) return Long.MAX_VALUE;
+        long firstOffset = fromOffset < 0 ? RedrivenJobs.BASE : 0;
+        return table.nextUninspected(lifecycle.settings().keyOrder() ? firstOffset : fromOffset);
+    }
+
+    /// The records below `endOffset` cannot be read, so their stored keys must do.
+    void useStoredKeys(long endOffset, long nowMs) {
+        for (long offset = nextOffset(0); offset < endOffset && storedKeys.containsKey(offset); offset = nextOffset(0))
+            onRecord(offset, storedKeys.remove(offset), DueTime.NONE, nowMs);
     }
 
     void inspect(LogRead read, RecordScan scan, long nowMs) {
-        for (long offset = nextOffset(); read.covers(offset); offset = nextOffset()) {
+        for (long offset = nextOffset(read.readOffset()); read.covers(offset); offset = nextOffset(read.readOffset())) {
             long endOffset = read.nextDeliverable(offset);
             if (endOffset == offset) {
                 LogRead.Batch batch = read.batches().get(read.indexOf(offset));
@@ -73,7 +92,7 @@ final class Inspection {
                     return true;
                 });
             }
-            onNoRecords(endOffset);
+            onNoRecords(offset, endOffset);
         }
     }
 
@@ -82,20 +101,23 @@ final class Inspection {
         if (run == null || run.inspected()) return;
         Run one = table.remove(run, offset, offset).withInspected(true);
         if (lifecycle.settings().keyOrder() && !one.hasKey() && keyHash != RecordScan.NO_KEY) {
-            keys.activate(keyHash, offset);
+            lifecycle.activate(keyHash, offset);
             one = one.withKey(keyHash);
         }
         if (one.state() != State.READY && one.state() != State.BLOCKED) table.add(one);
-        else if (one.deliveryCount() == 0) lifecycle.enter(one, dueMs, nowMs);
+        // An invalid due time has had its dead letter, and the operator wants the job delivered.
+        else if (one.deliveryCount() == 0)
+            lifecycle.enter(one, one.isRedriven() ? Math.max(dueMs, DueTime.NONE) : dueMs, nowMs);
         else lifecycle.makeAvailable(one);
     }
 
-    /// The offsets below `endOffset` that are still not inspected have no record.
-    private void onNoRecords(long endOffset) {
-        for (Run run = table.firstUninspected();
-                run != null && run.firstOffset() < endOffset;
-                run = table.firstUninspected()) {
-            Run missing = table.remove(run, run.firstOffset(), endOffset - 1).withInspected(true);
+    /// The offsets in this range that are still not inspected have no record.
+    private void onNoRecords(long fromOffset, long endOffset) {
+        for (long offset = table.nextUninspected(fromOffset);
+                offset < endOffset;
+                offset = table.nextUninspected(offset)) {
+            Run missing = table.remove(Objects.requireNonNull(table.at(offset)), offset, endOffset - 1)
+                    .withInspected(true);
             if (missing.isAvailable()) lifecycle.finish(missing);
             else table.add(missing);
         }

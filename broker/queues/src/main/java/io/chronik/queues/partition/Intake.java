@@ -21,6 +21,9 @@ final class Intake {
     /// The end of the last batch of which a record has been taken in.
     private long batchEndOffset;
 
+    /// The end of a compacted batch whose records must be read.
+    private long sparseEndOffset;
+
     Intake(Window window, Lifecycle lifecycle, DueIndex dueIndex, KeyQueues keys, Journal journal) {
         this.window = window;
         this.lifecycle = lifecycle;
@@ -31,13 +34,14 @@ final class Intake {
 
     /// Whether the headers of batches are not enough.
     boolean needsRecords() {
-        return needsKeys() || lifecycle.settings().delay().enabled();
+        return needsKeys() || lifecycle.settings().delay().enabled() || window.endOffset() < sparseEndOffset;
     }
 
-    RecordScan recordScan() {
+    /// A redriven job waits for its due time even beyond the retention.
+    RecordScan recordScan(boolean isRedriven) {
         QueueSettings.Delay delay = lifecycle.settings().delay();
         if (!delay.enabled()) return RecordScan.ofKeys();
-        return RecordScan.ofDueTimes(delay.header(), delay.maxMs(), delay.forms(), needsKeys());
+        return RecordScan.ofDueTimes(delay.header(), isRedriven ? -1 : delay.maxMs(), delay.forms(), needsKeys());
     }
 
     long batchEndOffset() {
@@ -53,8 +57,12 @@ final class Intake {
         long firstOffset = window.endOffset();
         long room = window.roomToRead(lifecycle.settings());
         if (room <= 0 || !read.covers(firstOffset)) return false;
+        LogRead.Batch batch = read.batches().get(read.indexOf(firstOffset));
         if (needsRecords()) {
-            admitRecords(read.batches().get(read.indexOf(firstOffset)), room, nowMs);
+            admitRecords(batch, room, nowMs);
+        } else if (!wholeBatches && batch.hasGaps()) {
+            // A consumer that takes a few offsets at a time would poll for each one that has no record.
+            sparseEndOffset = batch.lastOffset() + 1;
         } else {
             long wantedOffset = firstOffset + Math.min(wanted, room) - 1;
             batchEndOffset = read.lastAdjacent(firstOffset, wantedOffset) + 1;
@@ -67,7 +75,7 @@ final class Intake {
 
     /// A backlog stands for all records of its key in a range of offsets, so none may pass it, even after order per
     /// key has been turned off.
-    private boolean needsKeys() {
+    boolean needsKeys() {
         return lifecycle.settings().keyOrder() || keys.backlogCount() > 0;
     }
 
@@ -77,7 +85,7 @@ final class Intake {
             dueIndex.use(new DelayRule(delay.header(), delay.maxMs(), delay.forms(), !needsKeys()), nowMs);
         batchEndOffset = batch.lastOffset() + 1;
         Sorter sorter = new Sorter(room, nowMs);
-        long stoppedAt = recordScan().scan(batch, window.endOffset(), sorter);
+        long stoppedAt = recordScan(false).scan(batch, window.endOffset(), sorter);
         sorter.flush();
         window.skipTo(stoppedAt);
     }
@@ -131,8 +139,13 @@ final class Intake {
 
         private void park(long offset, boolean keyBusy, long keyHash, long dueMs) {
             if (ordinaryCount > 0) flush();
-            if (keyBusy) keys.addToBacklog(keyHash, offset);
-            else dueIndex.add(offset, dueMs);
+            if (keyBusy) {
+                keys.addToBacklog(keyHash, offset);
+                // Retention and compaction spare the record only once the backlog is stored.
+                journal.requestWrite();
+            } else {
+                dueIndex.add(offset, dueMs);
+            }
             parkedCount++;
             roomToPark--;
         }

@@ -6,16 +6,22 @@ import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
 import io.chronik.queues.partition.ranges.OffsetRange;
 import io.chronik.queues.partition.ranges.OffsetSet;
+import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.partition.stored.ListedRange;
 import io.chronik.queues.partition.stored.StateExtension;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredBacklog;
+import io.chronik.queues.partition.stored.StoredLetter;
 import io.chronik.queues.partition.stored.StoredRange;
 import io.chronik.queues.partition.stored.StoredSchedule;
 import io.chronik.queues.partition.stored.StoredState;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// Knows where memory is ahead of the stored state, and makes the writes that close the gap, one at a time.
@@ -28,6 +34,7 @@ final class Journal {
     private final KeyQueues keys;
     private OffsetSet changed = new OffsetSet();
     private OffsetSet changedListed = new OffsetSet();
+    private final Set<Long> changedRedriven = new TreeSet<>();
     private @Nullable InFlight inFlight;
     private long lastSequence;
     private long durableSequence;
@@ -42,7 +49,12 @@ final class Journal {
     private boolean schedulesStored;
     private long unconfirmedRecords;
 
-    private record InFlight(StateWrite write, OffsetSet changed, OffsetSet changedListed, long records) {}
+    private record InFlight(
+            StateWrite write,
+            OffsetSet changed,
+            OffsetSet changedListed,
+            Map<Long, StoredLetter> letters,
+            long records) {}
 
     Journal(StoredState stored, RunTable table, DueIndex dueIndex, KeyQueues keys) {
         this.table = table;
@@ -63,7 +75,9 @@ final class Journal {
 
     /// Kafka's ranges call a listed run finished whatever happens to it, so they need no further write.
     void note(Run run) {
-        (run.listed() ? changedListed : changed).add(run.firstOffset(), run.lastOffset());
+        if (run.isRedriven())
+            LongStream.rangeClosed(run.firstOffset(), run.lastOffset()).forEach(changedRedriven::add);
+        else (run.listed() ? changedListed : changed).add(run.firstOffset(), run.lastOffset());
     }
 
     void noteFinished(Run run) {
@@ -111,7 +125,7 @@ final class Journal {
         return deadLetterCount;
     }
 
-    StateWrite startWrite(long startOffset, long finishedCount) {
+    StateWrite startWrite(long startOffset, long finishedCount, RedrivenJobs redriven, QueueSettings.Limits limits) {
         Invariant.check(inFlight == null, "two writes of a share partition's state would be in flight");
         long unfinishedOffset = Math.min(table.firstOffset(), Math.min(dueIndex.firstOffset(), keys.firstOffset()));
         Invariant.check(
@@ -122,13 +136,21 @@ final class Journal {
         lastSequence++;
         changed.removeBelow(startOffset);
         int completeCount = Math.clamp(finishedCount, 0, Integer.MAX_VALUE);
-        StateWrite write = new StateWrite(lastSequence, startOffset, completeCount, ranges(), extension());
-        inFlight = new InFlight(write, changed, changedListed, unconfirmedRecords);
+        // A snapshot has room for the keys of only some delayed records.
+        boolean withKeys = limits.storesKeys() && table.count(State.DELAYED) <= limits.delayedKeys() / 16;
+        StateWrite write = new StateWrite(lastSequence, startOffset, completeCount, ranges(), extension(withKeys));
+        inFlight = new InFlight(write, changed, changedListed, redriven.stored(changedRedriven), unconfirmedRecords);
+        changedRedriven.clear();
         changed = new OffsetSet();
         changedListed = new OffsetSet();
         urgent = false;
         extensionChanged = false;
         return write;
+    }
+
+    /// The part of the write in flight that goes to the ledger, by position.
+    Map<Long, StoredLetter> letters() {
+        return inFlight == null ? Map.of() : inFlight.letters();
     }
 
     void onWritten() {
@@ -145,6 +167,7 @@ final class Journal {
         InFlight failed = endWrite();
         changed.addAll(failed.changed());
         changedListed.addAll(failed.changedListed());
+        changedRedriven.addAll(failed.letters().keySet());
         keys.returnChanges(failed.write().extension().backlogs());
         extensionChanged |= !failed.write().extension().isNone();
         failing = true;
@@ -172,14 +195,14 @@ final class Journal {
                 long first = Math.max(next, run.firstOffset());
                 next = Math.min(run.lastOffset(), range.lastOffset()) + 1;
                 byte state = run.state() == State.ARCHIVING ? StoredRange.ARCHIVING : StoredRange.AVAILABLE;
-                ranges.add(new StoredRange(first, next - 1, state, (short) storedCount(run)));
+                ranges.add(new StoredRange(first, next - 1, state, (short) run.storedCount()));
             }
             if (next <= range.lastOffset()) ranges.add(StoredRange.finished(next, range.lastOffset()));
         }
         return ranges;
     }
 
-    private StateExtension extension() {
+    private StateExtension extension(boolean withKeys) {
         List<StoredSchedule> schedules = dueIndex.stored();
         List<StoredBacklog> backlogs = keys.takeChanges();
         boolean hasSchedules = schedulesStored || !schedules.isEmpty();
@@ -187,10 +210,11 @@ final class Journal {
             return StateExtension.NONE;
         }
         List<OffsetRange> cleared = changedListed.ranges();
-        return new StateExtension(lastSequence, deadLetterCount, schedules, cleared, listed(cleared), backlogs);
+        return new StateExtension(
+                lastSequence, deadLetterCount, schedules, cleared, listed(cleared, withKeys), backlogs);
     }
 
-    private List<ListedRange> listed(List<OffsetRange> ranges) {
+    private List<ListedRange> listed(List<OffsetRange> ranges, boolean withKeys) {
         List<ListedRange> listed = new ArrayList<>();
         for (OffsetRange range : ranges) {
             for (Run run : table.overlapping(range.firstOffset(), range.lastOffset())) {
@@ -198,16 +222,12 @@ final class Journal {
                 listed.add(new ListedRange(
                         Math.max(range.firstOffset(), run.firstOffset()),
                         Math.min(range.lastOffset(), run.lastOffset()),
-                        storedCount(run),
+                        run.storedCount(),
                         waits ? run.deadlineMs() : 0,
-                        run.state() == State.ARCHIVING));
+                        run.state() == State.ARCHIVING,
+                        waits && withKeys ? run.keyHash() : RecordScan.NO_KEY));
             }
         }
         return listed;
-    }
-
-    /// An acquisition is not stored, so a failover does not use up an attempt.
-    private static int storedCount(Run run) {
-        return run.state() == State.ACQUIRED ? run.deliveryCount() - 1 : run.deliveryCount();
     }
 }

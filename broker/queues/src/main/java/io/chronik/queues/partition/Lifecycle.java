@@ -9,7 +9,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
-import java.util.Set;
 
 /// The transitions of a record. Each takes a run that is not in the table, and puts it back unless it is finished.
 ///
@@ -33,9 +32,6 @@ final class Lifecycle {
     private final Queue<FinishedKey> finishedKeys = new ArrayDeque<>();
     private final Queue<PendingLetters> pendingLetters = new ArrayDeque<>();
     private QueueSettings settings;
-
-    /// The keys that redriven records are using.
-    private Set<Long> reservedKeys = Set.of();
 
     /// The ticket of the last record that was finished without its key being known.
     private long unknownKeyTicket;
@@ -68,7 +64,7 @@ final class Lifecycle {
         if (changed.keyOrder() && !settings.keyOrder() && !journal.isIdle()) awaitUnknownKey();
         settings = changed;
         if (!settings.deadLetters()) pendingLetters.clear();
-        for (Run run : table.removeAll(0, Long.MAX_VALUE)) {
+        for (Run run : table.removeAll(RedrivenJobs.BASE, Long.MAX_VALUE)) {
             switch (run.state()) {
                 case BACKING_OFF ->
                     table.add(run.in(run.state(), Math.min(run.deadlineMs(), backoffEndMs(run, nowMs))));
@@ -96,23 +92,46 @@ final class Lifecycle {
 
     void makeAvailable(Run run) {
         boolean blocked = run.hasKey() && keys.head(run.keyHash()) != run.firstOffset();
-        blocked |= run.hasKey() && reservedKeys.contains(run.keyHash());
+
         table.add(run.in(blocked ? State.BLOCKED : State.READY, 0));
     }
 
-    void reserveKeys(Set<Long> keyHashes) {
-        if (keyHashes.equals(reservedKeys)) return;
-        Set<Long> before = reservedKeys;
-        reservedKeys = keyHashes;
-        for (long keyHash : before) if (!keyHashes.contains(keyHash)) reconsiderHead(keyHash);
-        for (long keyHash : keyHashes) if (!before.contains(keyHash)) reconsiderHead(keyHash);
+    /// The key of a run in the window has been read. A redriven job goes ahead of the others that are not in flight.
+    void activate(long keyHash, long offset) {
+        long headOffset = keys.head(keyHash);
+        Run head = table.at(headOffset);
+        keys.activate(keyHash, offset, headOffset != -1 && (head == null || !head.isAvailable()));
+        if (keys.head(keyHash) != headOffset) reconsider(headOffset);
     }
 
-    private void reconsiderHead(long keyHash) {
-        Run head = table.at(keys.head(keyHash));
-        if (head == null || (head.state() != State.READY && head.state() != State.BLOCKED)) return;
-        table.remove(head);
-        makeAvailable(head);
+    /// The run is no longer in flight, so the redriven jobs of its key that have arrived meanwhile go first.
+    private void yieldKey(Run run) {
+        if (!run.hasKey() || keys.head(run.keyHash()) != run.firstOffset()) return;
+        keys.sortHead(run.keyHash());
+        reconsider(keys.head(run.keyHash()));
+    }
+
+    private void reconsider(long offset) {
+        Run run = table.at(offset);
+        if (run == null || (run.state() != State.READY && run.state() != State.BLOCKED)) return;
+        table.remove(run);
+        makeAvailable(run);
+    }
+
+    /// A redriven job enters the window. The end of its back-off is not stored, so a new leader starts the wait again.
+    void resume(Run run, boolean hasFailed, long nowMs) {
+        if (hasFailed && settings.deadLetters()) resumeArchiving(run);
+        else if (run.deliveryCount() > 0 && settings.backoff().firstMs() > 0)
+            table.add(run.in(State.BACKING_OFF, backoffEndMs(run, nowMs)));
+        else makeAvailable(run);
+    }
+
+    /// A redriven job leaves the window without having ended.
+    void drop(Run run) {
+        pendingLetters.removeIf(pending -> pending.range().firstOffset() == run.firstOffset());
+        if (!run.hasKey()) return;
+        keys.deactivate(run.keyHash(), run.firstOffset());
+        reconsider(keys.head(run.keyHash()));
     }
 
     void acquire(Run run, String memberId, long nowMs) {
@@ -131,7 +150,10 @@ final class Lifecycle {
         journal.requestWrite();
         if (run.deliveryCount() >= settings.deliveryCountLimit()) {
             giveUp(run, Cause.DELIVERY_LIMIT);
-        } else if (settings.backoff().firstMs() > 0) {
+            return;
+        }
+        yieldKey(run);
+        if (settings.backoff().firstMs() > 0) {
             holdUntil(run, State.BACKING_OFF, backoffEndMs(run, nowMs));
         } else {
             journal.note(run);
@@ -142,6 +164,7 @@ final class Lifecycle {
     /// Takes back a delivery as if it had not happened. The stored state never counted it.
     void undoDelivery(Run run) {
         check(run, run.state() == State.ACQUIRED, "offsets %d to %d would be taken back without a delivery");
+        yieldKey(run);
         makeAvailable(run.withDeliveryCount(run.deliveryCount() - 1));
     }
 
@@ -203,11 +226,7 @@ final class Lifecycle {
                 && journal.isDurable(finishedKeys.element().ticket())) {
             FinishedKey finished = finishedKeys.remove();
             keys.deactivate(finished.keyHash(), finished.offset());
-            Run next = table.at(keys.head(finished.keyHash()));
-            if (next != null && next.state() == State.BLOCKED) {
-                table.remove(next);
-                makeAvailable(next);
-            }
+            reconsider(keys.head(finished.keyHash()));
         }
     }
 

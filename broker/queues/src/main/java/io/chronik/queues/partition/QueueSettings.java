@@ -32,6 +32,11 @@ public record QueueSettings(
         OFFSETS
     }
 
+    /// Whether the keys or due times of records matter.
+    boolean readsRecords() {
+        return keyOrder || delay.enabled();
+    }
+
     /// The wait after the delivery `deliveryCount`. Jitter, which is a function of `seed`, adds up to a fifth, but the
     /// wait never exceeds the back-off's maximum.
     public long backoffMs(int deliveryCount, long seed) {
@@ -70,7 +75,8 @@ public record QueueSettings(
     ///
     /// @param parkedRecords delayed records, and records behind an earlier one of their key; at most 16 bytes each
     /// @param delayedKeys with order per key, the keys whose next record is not due
-    public record Limits(int parkedRecords, int delayedKeys) {
+    /// @param storesKeys whether every possible leader reads a state that has the keys of waiting records
+    public record Limits(int parkedRecords, int delayedKeys, boolean storesKeys) {
         public static final Limits DEFAULTS = new Limits(4_000_000, 100_000);
 
         /// What a snapshot needs for a key's delayed record and for its backlog.
@@ -81,10 +87,14 @@ public record QueueSettings(
 
         private static final int MIN_DELAYED_KEYS = 1_000;
 
+        public Limits(int parkedRecords, int delayedKeys) {
+            this(parkedRecords, delayedKeys, true);
+        }
+
         /// The defaults, or less if a snapshot of the state could otherwise exceed `maxBytes`.
-        public static Limits forSnapshotsOf(int maxBytes) {
+        public static Limits forSnapshotsOf(int maxBytes, boolean storesKeys) {
             int keys = Math.clamp((maxBytes - WINDOW_BYTES) / KEY_BYTES, MIN_DELAYED_KEYS, DEFAULTS.delayedKeys);
-            return new Limits(DEFAULTS.parkedRecords, keys);
+            return new Limits(DEFAULTS.parkedRecords, keys, storesKeys);
         }
     }
 }

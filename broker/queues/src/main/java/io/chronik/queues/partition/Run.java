@@ -2,7 +2,8 @@ package io.chronik.queues.partition;
 
 import io.chronik.queues.partition.scan.RecordScan;
 
-/// Consecutive unfinished records that are alike. Both offsets are inclusive. A run with a key has one record.
+/// Consecutive unfinished records that are alike. Both offsets are inclusive. A run with a key has one record. The
+/// offsets of [redriven jobs][RedrivenJobs] are negative.
 ///
 /// @param memberId who has acquired it
 /// @param deadlineMs when its lock, back-off or delay ends
@@ -27,7 +28,7 @@ record Run(
         BACKING_OFF,
         /// Not due yet, and not in the due index: it heads its key, or was in the window before delays were enabled.
         DELAYED,
-        /// Behind an earlier record of its key that is in the window too, or is being redriven.
+        /// Behind an earlier record of its key that is in the window too.
         BLOCKED,
         ACQUIRED,
         ARCHIVING
@@ -46,6 +47,15 @@ record Run(
         return keyHash != RecordScan.NO_KEY;
     }
 
+    boolean isRedriven() {
+        return firstOffset < 0;
+    }
+
+    /// An acquisition is not stored, so a failover does not use up an attempt.
+    int storedCount() {
+        return state == State.ACQUIRED ? deliveryCount - 1 : deliveryCount;
+    }
+
     boolean isAvailable() {
         return state != State.ACQUIRED && state != State.ARCHIVING;
     }
@@ -60,7 +70,8 @@ record Run(
     }
 
     QueueStatus.Holder holder() {
-        return new QueueStatus.Holder(memberId, firstOffset, lastOffset, deliveryCount, deadlineMs);
+        long base = isRedriven() ? RedrivenJobs.BASE : 0;
+        return new QueueStatus.Holder(memberId, firstOffset - base, lastOffset - base, deliveryCount, deadlineMs);
     }
 
     Run slice(long first, long last) {

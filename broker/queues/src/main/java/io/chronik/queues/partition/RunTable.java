@@ -2,6 +2,7 @@ package io.chronik.queues.partition;
 
 import io.chronik.queues.partition.Run.State;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -23,6 +24,7 @@ final class RunTable {
     private final TreeMap<Long, Run> uninspected = new TreeMap<>();
     private final Map<State, TreeSet<Run>> timers = new EnumMap<>(State.class);
     private final long[] counts = new long[State.values().length];
+    private final long[] redrivenCounts = new long[State.values().length];
 
     RunTable() {
         for (State timed : List.of(State.ACQUIRED, State.BACKING_OFF, State.DELAYED)) {
@@ -87,13 +89,27 @@ final class RunTable {
     /// The first run that can be acquired and ends at or after `offset`.
     @Nullable
     Run nextDeliverable(long offset) {
-        Run floor = valueOf(deliverable.floorEntry(offset));
-        return floor != null && floor.lastOffset() >= offset ? floor : valueOf(deliverable.higherEntry(offset));
+        return next(deliverable, offset);
     }
 
-    @Nullable
-    Run firstUninspected() {
-        return valueOf(uninspected.firstEntry());
+    /// The lowest offset from `offset` on that can be acquired, or `Long.MAX_VALUE`.
+    long nextDeliverableOffset(long offset) {
+        return nextOffset(deliverable, offset);
+    }
+
+    /// The lowest offset from `offset` on that is not inspected, or `Long.MAX_VALUE`.
+    long nextUninspected(long offset) {
+        return nextOffset(uninspected, offset);
+    }
+
+    private static long nextOffset(TreeMap<Long, Run> index, long offset) {
+        Run run = next(index, offset);
+        return run == null ? Long.MAX_VALUE : Math.max(offset, run.firstOffset());
+    }
+
+    private static @Nullable Run next(TreeMap<Long, Run> index, long offset) {
+        Run floor = valueOf(index.floorEntry(offset));
+        return floor != null && floor.lastOffset() >= offset ? floor : valueOf(index.higherEntry(offset));
     }
 
     /// The run in `state` with the earliest deadline, if that has been reached.
@@ -109,11 +125,25 @@ final class RunTable {
         return first == null ? Long.MAX_VALUE : first.deadlineMs();
     }
 
-    /// `Long.MAX_VALUE` if the table is empty.
+    /// Of the runs that are not redriven, or `Long.MAX_VALUE`.
     long firstOffset() {
-        return runs.isEmpty() ? Long.MAX_VALUE : runs.firstKey();
+        return nextOffset(runs, 0);
     }
 
+    @SuppressWarnings("EnumOrdinal")
+    long redrivenCount(State state) {
+        return redrivenCounts[state.ordinal()];
+    }
+
+    long redrivenCount() {
+        return Arrays.stream(redrivenCounts).sum();
+    }
+
+    long countWithRedriven(State state) {
+        return count(state) + redrivenCount(state);
+    }
+
+    /// Without redriven jobs.
     @SuppressWarnings("EnumOrdinal")
     long count(State state) {
         return counts[state.ordinal()];
@@ -142,7 +172,7 @@ final class RunTable {
 
     @SuppressWarnings("EnumOrdinal")
     private void tally(Run run, int sign) {
-        counts[run.state().ordinal()] += sign * run.count();
+        (run.isRedriven() ? redrivenCounts : counts)[run.state().ordinal()] += sign * run.count();
     }
 
     private static @Nullable Run valueOf(Map.@Nullable Entry<Long, Run> entry) {

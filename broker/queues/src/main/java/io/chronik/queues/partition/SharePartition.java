@@ -7,11 +7,11 @@ import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.partition.stored.StoredLetter;
 import io.chronik.queues.partition.stored.StoredState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /// One share group's progress in one topic partition, on the partition's leader (`docs/design/queues.md`).
 ///
@@ -33,6 +33,7 @@ public final class SharePartition {
     private final Dispatch dispatch;
     private final Acknowledgements acknowledgements;
     private final Waits waits;
+    private final RedrivenJobs redriven;
 
     private SharePartition(StoredState stored, long endOffset, QueueSettings settings, long jitterSeed) {
         dueIndex = new DueIndex(stored.extension().schedules());
@@ -41,7 +42,8 @@ public final class SharePartition {
         window = new Window(table, dueIndex, keys, journal, endOffset);
         lifecycle = new Lifecycle(table, keys, journal, counters, settings, jitterSeed);
         intake = new Intake(window, lifecycle, dueIndex, keys, journal);
-        inspection = new Inspection(table, lifecycle, keys);
+        inspection = new Inspection(table, lifecycle, keys, stored.extension().listed());
+        redriven = new RedrivenJobs(table, lifecycle);
         dispatch = new Dispatch(table, lifecycle);
         acknowledgements = new Acknowledgements(table, lifecycle, counters);
         waits = new Waits(table, lifecycle, window, dueIndex, keys, journal);
@@ -79,16 +81,23 @@ public final class SharePartition {
         window.setMemoryAvailable(available);
     }
 
-    /// With order per key, no record of these keys is delivered until a later call leaves the key out. Redriven
-    /// records use this. It is not stored.
-    public void reserveKeys(Set<Long> keyHashes) {
-        lifecycle.reserveKeys(keyHashes);
+    /// Whether more letters may wait outside the window, where `count` do.
+    public boolean mayPark(long count) {
+        return window.roomToPark(settings()) > count;
     }
 
-    /// With order per key, whether a member holds a record of the key.
-    public boolean isKeyInFlight(long keyHash) {
-        Run head = table.at(keys.head(keyHash));
-        return head != null && head.state() == State.ACQUIRED;
+    /// The records below `offset` cannot be read at the moment, and must not hold up the others. 0 ends that.
+    public void setReadableOffset(long offset, long nowMs) {
+        window.setReadableOffset(offset);
+        if (offset > 0) inspection.useStoredKeys(offset, nowMs);
+    }
+
+    public QueueSettings settings() {
+        return lifecycle.settings();
+    }
+
+    public RedrivenJobs redriven() {
+        return redriven;
     }
 
     /// Finishes the records that retention has removed. Those that are archiving still get their dead letter.
@@ -112,6 +121,7 @@ public final class SharePartition {
     public void advance(long nowMs) {
         window.advance(nowMs);
         counters.expired += waits.expireLocks(nowMs);
+        redriven.admit(window.isMemoryAvailable(), nowMs);
         waits.endBackoffs(nowMs);
         waits.endDelays(nowMs);
         if (inspection.areKeysKnown()) waits.promoteBacklogs();
@@ -125,7 +135,7 @@ public final class SharePartition {
     /// Whether a fetch would make progress with the log up to `logEndOffset`, exclusive.
     public boolean canAcquire(long logEndOffset, long nowMs) {
         advance(nowMs);
-        return nextOffset(0) < logEndOffset;
+        return nextOffset(0) < Math.min(logEndOffset, redriven.deliveryLimit());
     }
 
     /// Where to read the log for `acquisition`, or -1 if it can get no more. The offset may be beyond the log's end.
@@ -133,11 +143,14 @@ public final class SharePartition {
         advance(nowMs);
         if (acquisition.wanted() <= 0) return -1;
         long fromOffset = acquisition.nextOffset();
-        return orNone(acquisition.suspectCount() > 0 ? dispatch.nextOffset(fromOffset) : nextOffset(fromOffset));
+        boolean onlyReady = acquisition.suspectCount() > 0 || acquisition.isOfRedriven();
+        long offset = onlyReady ? table.nextDeliverableOffset(fromOffset) : nextOffset(fromOffset);
+        return offset < Math.min(redriven.deliveryLimit(), acquisition.isOfRedriven() ? 0 : Long.MAX_VALUE)
+                ? offset
+                : -1;
     }
 
-    /// Whether a read must include the records, and not only the headers of batches. Only [#configure] can turn
-    /// this on.
+    /// Whether a read must include the records, and not only the headers of batches. Ask before each read.
     public boolean needsRecords() {
         return intake.needsRecords();
     }
@@ -146,11 +159,12 @@ public final class SharePartition {
     /// acquiring anything. Other events may have happened since the read was asked for.
     public List<LogRead.Batch> acquire(Acquisition acquisition, LogRead read, long nowMs) {
         inspect(read, nowMs);
+        if (read.readOffset() >= redriven.deliveryLimit()) return List.of();
         do {
             dispatch.dispatch(acquisition, read, nowMs);
         } while (acquisition.wanted() > 0
                 && acquisition.suspectCount() == 0
-                && inspection.isDone()
+                && mayAdmit()
                 && intake.admit(read, acquisition.wanted(), !acquisition.isStrict(), nowMs));
         return acquisition.takeNewBatches();
     }
@@ -158,8 +172,8 @@ public final class SharePartition {
     /// Where to read the log for [#scan], or -1. The offset may be beyond the log's end.
     public long scanOffset(long nowMs) {
         advance(nowMs);
-        if (!needsRecords()) return -1;
-        return orNone(inspection.isDone() ? unreadOffset() : inspection.nextOffset());
+        if (!intake.needsKeys() && !settings().readsRecords()) return -1;
+        return orNone(inspection.isDone() ? unreadOffset() : inspection.nextOffset(0));
     }
 
     /// Reads keys and due times without a fetch, until the window is full, so that the status is up to date.
@@ -167,6 +181,12 @@ public final class SharePartition {
         if (!needsRecords()) return;
         inspect(read, nowMs);
         while (inspection.isDone() && intake.admit(read, Integer.MAX_VALUE, false, nowMs)) {}
+    }
+
+    /// The position of the redriven job to [#inspect] next, or -1.
+    public long nextRedrivenToInspect(long nowMs) {
+        advance(nowMs);
+        return Math.min(-1, inspection.nextOffset(RedrivenJobs.BASE));
     }
 
     /// Where to read the log for [#restore], or -1. After a load, parked records are found again this way, while
@@ -192,10 +212,14 @@ public final class SharePartition {
         advance(nowMs);
         // An ignored acknowledgement is confirmed at once, so only what is durably finished may be ignored.
         long startOffset = Math.max(journal.durableStartOffset(), window.logStartOffset());
-        Optional<Rejected> rejected = validate(batches)
-                .or(() -> acknowledgements.check(memberId, batches, startOffset, intake.batchEndOffset()));
+        // During a redrive, any offset may mean a job that the member no longer holds.
+        if (redriven.isActive()) startOffset = RedrivenJobs.BASE;
+        Optional<Rejected> rejected = validate(batches);
         if (rejected.isPresent()) return rejected.get();
-        boolean changed = acknowledgements.apply(batches, startOffset, nowMs);
+        List<Acknowledgement> located = redriven.isActive() ? redriven.locate(memberId, batches) : batches;
+        rejected = acknowledgements.check(memberId, located, startOffset, intake.batchEndOffset());
+        if (rejected.isPresent()) return rejected.get();
+        boolean changed = acknowledgements.apply(located, startOffset, nowMs);
         advance(nowMs);
         return new Applied(changed ? journal.ticket() : 0);
     }
@@ -230,11 +254,21 @@ public final class SharePartition {
     /// The next write, with all changes so far. Empty while a write is in flight, or if none is needed.
     public Optional<StateWrite> nextWrite() {
         if (!journal.wantsWrite()) return Optional.empty();
-        return Optional.of(journal.startWrite(window.startOffset(), window.finishedCount()));
+        return Optional.of(journal.startWrite(
+                window.startOffset(),
+                window.finishedCount(),
+                redriven,
+                settings().limits()));
+    }
+
+    /// What the ledger must store as a part of the write in flight.
+    public List<StoredLetter> lettersOfWrite() {
+        return List.copyOf(journal.letters().values());
     }
 
     /// The write in flight is durable.
     public void onWritten(long nowMs) {
+        redriven.onStored(journal.letters(), nowMs);
         journal.onWritten();
         lifecycle.freeKeys();
         window.reconsiderNext();
@@ -278,7 +312,7 @@ public final class SharePartition {
 
     /// An estimate.
     public long heapBytes() {
-        return table.heapBytes() + dueIndex.heapBytes() + keys.heapBytes();
+        return table.heapBytes() + dueIndex.heapBytes() + keys.heapBytes() + redriven.heapBytes();
     }
 
     public QueueStatus status(long logEndOffset) {
@@ -286,7 +320,7 @@ public final class SharePartition {
         long oldestDue = Math.min(keys.firstOffset(), unread > 0 ? window.endOffset() : Long.MAX_VALUE);
         List<QueueStatus.Holder> holders = new ArrayList<>();
         for (Run run : table.all()) {
-            if (run.state() != State.DELAYED) oldestDue = Math.min(oldestDue, run.firstOffset());
+            if (run.state() != State.DELAYED && !run.isRedriven()) oldestDue = Math.min(oldestDue, run.firstOffset());
             if (run.state() == State.ACQUIRED) holders.add(run.holder());
         }
         return new QueueStatus(
@@ -295,11 +329,11 @@ public final class SharePartition {
                 orNone(oldestDue),
                 table.count(State.READY) + unread,
                 unread,
-                table.count(State.ACQUIRED),
-                table.count(State.BACKING_OFF),
-                table.count(State.DELAYED) + dueIndex.count(),
-                table.count(State.BLOCKED) + keys.backlogCount(),
-                table.count(State.ARCHIVING),
+                table.countWithRedriven(State.ACQUIRED),
+                table.countWithRedriven(State.BACKING_OFF),
+                table.countWithRedriven(State.DELAYED) + dueIndex.count(),
+                table.countWithRedriven(State.BLOCKED) + keys.backlogCount(),
+                table.countWithRedriven(State.ARCHIVING),
                 journal.deadLetterCount(),
                 orNone(waits.nextDueMs()),
                 restoreOffset() >= 0,
@@ -329,17 +363,23 @@ public final class SharePartition {
         }
     }
 
-    private void inspect(LogRead read, long nowMs) {
+    /// Takes from `read` the keys and due times that runs lack.
+    public void inspect(LogRead read, long nowMs) {
         advance(nowMs);
-        if (inspection.isDone()) return;
-        inspection.inspect(read, intake.recordScan(), nowMs);
+        if (!read.covers(inspection.nextOffset(read.readOffset()))) return;
+        inspection.inspect(read, intake.recordScan(read.readOffset() < 0), nowMs);
         advance(nowMs);
     }
 
     /// The lowest offset from `fromOffset` on at which a read makes progress, or `Long.MAX_VALUE`.
     private long nextOffset(long fromOffset) {
-        long pending = inspection.isDone() ? unreadOffset() : inspection.nextOffset();
-        return Math.min(dispatch.nextOffset(fromOffset), pending >= fromOffset ? pending : Long.MAX_VALUE);
+        long pending = Math.min(inspection.nextOffset(fromOffset), mayAdmit() ? unreadOffset() : Long.MAX_VALUE);
+        return Math.min(table.nextDeliverableOffset(fromOffset), pending >= fromOffset ? pending : Long.MAX_VALUE);
+    }
+
+    /// A new record could overtake one whose key is not known.
+    private boolean mayAdmit() {
+        return !intake.needsKeys() || inspection.isDone();
     }
 
     private long unreadOffset() {

@@ -26,7 +26,7 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
     /// With delays turned off, every delayed record is due.
     void endDelays(long nowMs) {
         QueueSettings settings = lifecycle.settings();
-        while (hasRoom() && endWait(State.DELAYED, nowMs)) {}
+        while (mayEndDelay() && endWait(State.DELAYED, nowMs)) {}
         long dueMs = settings.delay().enabled() ? nowMs : Long.MAX_VALUE;
         while (hasRoom()) {
             long offset = dueIndex.takeDue(dueMs);
@@ -55,6 +55,7 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
     /// A delay cannot end while the window is full.
     long nextDeadlineMs() {
         long dueMs = hasRoom() ? nextDueMs() : table.nextDeadlineMs(State.BACKING_OFF);
+        if (mayEndDelay()) dueMs = Math.min(dueMs, table.nextDeadlineMs(State.DELAYED));
         return Math.min(dueMs, table.nextDeadlineMs(State.ACQUIRED));
     }
 
@@ -71,6 +72,12 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
         Run run = Run.ready(offset, offset).asListed().withKey(keyHash).withInspected(inspected);
         journal.note(run);
         lifecycle.makeAvailable(run);
+    }
+
+    /// A redriven job takes no room.
+    private boolean mayEndDelay() {
+        Run first = table.expired(State.DELAYED, Long.MAX_VALUE);
+        return first != null && (first.isRedriven() || hasRoom());
     }
 
     private boolean hasRoom() {

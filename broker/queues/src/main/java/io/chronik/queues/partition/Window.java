@@ -17,6 +17,7 @@ final class Window {
     private long endOffset;
     private long logStartOffset;
     private boolean memoryAvailable = true;
+    private long readableOffset;
 
     /// Whether the record at the end offset is known to need parking.
     private boolean nextNeedsParking;
@@ -87,6 +88,14 @@ final class Window {
         memoryAvailable = available;
     }
 
+    boolean isMemoryAvailable() {
+        return memoryAvailable;
+    }
+
+    void setReadableOffset(long offset) {
+        readableOffset = offset;
+    }
+
     /// How many more records may become ready. Those that wait for a due time or a key are not counted: they could
     /// fill the window while the record that they wait for needs room.
     long room(QueueSettings settings) {
@@ -121,9 +130,18 @@ final class Window {
 
     private long roomInWindow(QueueSettings settings) {
         return switch (settings.window()) {
-            case RECORDS -> room(settings);
+            case RECORDS -> room(settings) + unreadableCount();
             case OFFSETS -> settings.maxRecordLocks() - (endOffset - startOffset());
         };
+    }
+
+    /// They leave their room to new records.
+    private long unreadableCount() {
+        if (readableOffset == 0) return 0;
+        return table.overlapping(0, readableOffset - 1).stream()
+                .filter(run -> run.state() == State.READY)
+                .mapToLong(run -> Math.min(run.lastOffset() + 1, readableOffset) - run.firstOffset())
+                .sum();
     }
 
     private long parkedCount() {

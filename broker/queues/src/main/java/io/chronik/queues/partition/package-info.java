@@ -4,11 +4,11 @@
 ///
 /// | Package | Contents |
 /// |---|---|
-/// | `stored` | What the share coordinator stores, and its encoding |
+/// | `stored` | What the share coordinator and the redrive ledger store |
 /// | `scan` | Batches of the log, and the keys and due times in them |
 /// | `delay` | The index of records that are not due yet |
 /// | `keys` | The queue of each key, for order per key |
-/// | `ranges` | Sets of offsets |
+/// | `ranges` | Sets and heaps of offsets |
 @NullMarked
 package io.chronik.queues.partition;
 

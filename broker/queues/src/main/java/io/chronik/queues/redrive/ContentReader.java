@@ -3,132 +3,111 @@ package io.chronik.queues.redrive;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.history.LogPosition;
-import io.chronik.api.request.ErrorMapping;
-import io.chronik.base.Lane;
 import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.deadletter.Selection;
+import io.chronik.queues.partition.RedrivenJobs;
+import io.chronik.queues.partition.stored.LetterId;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.jspecify.annotations.Nullable;
 
-/// Reads the content of a window's records: from their dead letters, or from the source partition where a dead
-/// letter has no copy. It reads only when a consumer is fetching, and one piece at a time. Runs on the queue's
-/// lane.
-final class ContentReader {
+/// Reads redriven jobs from their dead letters, or from the source partition where a dead letter has no copy.
+record ContentReader(RedriveContext node, String groupId, TopicIdPartition source) {
     private static final int READ_BYTES = 256 << 10;
-    private static final long RETRY_MS = 250;
-    private static final long TRASHED_RETRY_MS = 2_000;
-    private static final long UNREADABLE_RETRY_MS = 60_000;
 
-    private final RedriveContext node;
-    private final String groupId;
-    private final TopicIdPartition source;
-    private final Lane lane;
-    private final RedriveWindow window;
-    private final Runnable onChange;
-    private boolean isReading;
+    /// @param offset the original's, or -1 if the job no longer exists
+    /// @param batch the job alone, at that offset; null unless it has been read
+    record Content(long offset, @Nullable ByteBuffer batch) {
+        static final Content LOST = new Content(-1, null);
 
-    ContentReader(
-            RedriveContext node,
-            String groupId,
-            TopicIdPartition source,
-            Lane lane,
-            RedriveWindow window,
-            Runnable onChange) {
-        this.node = node;
-        this.groupId = groupId;
-        this.source = source;
-        this.lane = lane;
-        this.window = window;
-        this.onChange = onChange;
-    }
-
-    /// Starts to read the first records that lack only their content.
-    void readNext() {
-        if (isReading) return;
-        List<RedrivenRecord> missing = window.deliverable(lane.nowMs()).stream()
-                .filter(record -> record.content == null)
-                .toList();
-        if (missing.isEmpty()) return;
-        isReading = true;
-        RedrivenRecord first = missing.getFirst();
-        List<RedrivenRecord> wanted = missing.stream()
-                .filter(record -> record.isReadFromSource == first.isReadFromSource
-                        && record.letter.at(0).equals(first.letter.at(0))
-                        && positionOf(record) >= positionOf(first))
-                .toList();
-        Optional<TopicIdPartition> from = first.isReadFromSource ? Optional.of(source) : node.partitionOf(first.letter);
-        if (from.isEmpty()) {
-            lane.execute(() -> onRead(wanted, Selection.deletedBefore(Long.MAX_VALUE)));
-            return;
+        boolean isLost() {
+            return offset < 0;
         }
-        List<Long> offsets =
-                wanted.stream().map(ContentReader::positionOf).sorted().toList();
-        var _ = node.deadLetters()
-                .client()
-                .read(from.get(), offsets, READ_BYTES)
-                .whenComplete((read, failure) -> lane.execute(() -> {
-                    if (failure == null) onRead(wanted, read);
-                    else onFailed(wanted, failure);
-                }));
-    }
 
-    private static long positionOf(RedrivenRecord record) {
-        return record.isReadFromSource ? record.offset : record.letter.offset();
-    }
-
-    private void onRead(List<RedrivenRecord> wanted, Selection read) {
-        int lost = 0;
-        for (RedrivenRecord record : wanted) {
-            if (positionOf(record) >= read.endOffset()) continue;
-            Record stored = read.records().get(positionOf(record));
-            if (stored != null && record.isReadFromSource) onContent(record, contentOf(stored));
-            else if (stored == null || !onLetter(record, stored)) {
-                window.onLost(record);
-                lost++;
-            }
+        int sizeBytes() {
+            return batch == null ? 0 : batch.remaining();
         }
-        if (lost > 0) node.report().onLost(groupId, source, lost);
-        isReading = false;
-        onChange.run();
     }
 
-    private void onContent(RedrivenRecord record, SimpleRecord content) {
-        window.onContentRead(
-                record, content, lane.nowMs(), node.deadLetters().clock().nowMs());
+    /// Reads the first of `wanted`, and others that lie near it.
+    ///
+    /// @param withOriginals whether the offset is not enough where a letter has no copy
+    CompletionStage<Map<LetterId, Content>> read(List<LetterId> wanted, boolean withOriginals) {
+        LetterId first = wanted.getFirst();
+        List<Long> offsets = wanted.stream()
+                .filter(letter -> letter.at(0).equals(first.at(0)) && letter.offset() >= first.offset())
+                .map(LetterId::offset)
+                .sorted()
+                .toList();
+        return node.partitionOf(first)
+                .map(partition -> node.deadLetters().client().read(partition, offsets, READ_BYTES))
+                .orElseGet(() -> CompletableFuture.completedFuture(Selection.deletedBefore(Long.MAX_VALUE)))
+                .thenCompose(read -> {
+                    Map<LetterId, Content> contents = new LinkedHashMap<>();
+                    for (long offset : offsets)
+                        if (offset < read.endOffset())
+                            contents.put(
+                                    first.at(offset), ofLetter(read.records().get(offset)));
+                    return withOriginals ? withOriginals(contents) : CompletableFuture.completedFuture(contents);
+                });
+    }
+
+    private CompletionStage<Map<LetterId, Content>> withOriginals(Map<LetterId, Content> contents) {
+        List<Long> missing = contents.values().stream()
+                .filter(content -> content.batch == null && !content.isLost())
+                .map(Content::offset)
+                .toList();
+        if (missing.isEmpty()) return CompletableFuture.completedFuture(contents);
+        List<Long> offsets = missing.stream()
+                .filter(offset -> offset >= missing.getFirst())
+                .sorted()
+                .toList();
+        return node.deadLetters().client().read(source, offsets, READ_BYTES).thenApply(read -> {
+            contents.replaceAll((_, content) -> {
+                if (content.batch != null || content.offset < offsets.getFirst() || content.offset >= read.endOffset())
+                    return content;
+                Record original = read.records().get(content.offset);
+                return original == null
+                        ? Content.LOST
+                        : contentOf(content.offset, original.timestamp(), original, original.headers());
+            });
+            return contents;
+        });
+    }
+
+    /// Clients name the offsets to redrive, so this checks that `stored` is a dead letter of this share partition.
+    private Content ofLetter(@Nullable Record stored) {
+        DeadLetter letter = stored == null ? null : DeadLetter.of(stored).orElse(null);
+        if (stored == null
+                || letter == null
+                || !letter.group().equals(groupId)
+                || !letter.source().equals(source.topicPartition())
+                || letter.offset() > RedrivenJobs.MAX_OFFSET) return Content.LOST;
+        if (letter.isCopy())
+            return contentOf(letter.offset(), letter.timestampMs(), stored, DeadLetter.originalHeaders(stored));
+        LogFacts log = node.sources().apply(source).orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
+        return isStillAtItsOffset(letter, log) ? new Content(letter.offset(), null) : Content.LOST;
     }
 
     /// A batch can be built with no other negative timestamp than -1.
-    private static SimpleRecord contentOf(Record original) {
-        return new SimpleRecord(
-                Math.max(-1, original.timestamp()), original.key(), original.value(), original.headers());
-    }
-
-    /// Returns false if `stored` is not a dead letter of this share partition, or its job is lost. Clients name the
-    /// offsets to redrive, so that is checked here.
-    private boolean onLetter(RedrivenRecord record, Record stored) {
-        DeadLetter letter = DeadLetter.of(stored).orElse(null);
-        if (letter == null
-                || !letter.group().equals(groupId)
-                || !letter.source().equals(source.topicPartition())) return false;
-        if (!letter.isCopy()) {
-            LogFacts log = node.sources().apply(source).orElse(null);
-            if (log == null) return true; // The next leader reads it.
-            if (!isStillAtItsOffset(letter, log)) return false;
-        }
-        window.onLetterRead(record, letter.offset(), lane.nowMs());
-        record.isReadFromSource = !letter.isCopy();
-        if (letter.isCopy()) {
-            onContent(
-                    record,
-                    new SimpleRecord(
-                            letter.timestampMs(), stored.key(), stored.value(), DeadLetter.originalHeaders(stored)));
-        }
-        return true;
+    private static Content contentOf(long offset, long timestampMs, Record stored, Header[] headers) {
+        var record = new SimpleRecord(Math.max(-1, timestampMs), stored.key(), stored.value(), headers);
+        return new Content(
+                offset,
+                MemoryRecords.withRecords(offset, Compression.NONE, record).buffer());
     }
 
     private boolean isStillAtItsOffset(DeadLetter letter, LogFacts log) {
@@ -152,23 +131,5 @@ final class ContentReader {
             case Fate.Renamed renamed -> isInLog(position.in(renamed.topicId()), log);
             case Fate.Diverged _, Fate.Removed _, Fate.OtherTopic _ -> false;
         };
-    }
-
-    /// A record that can never be read, or whose topic is in the trash, must not hold up those behind it.
-    private void onFailed(List<RedrivenRecord> wanted, Throwable failure) {
-        Errors error = ErrorMapping.of(failure);
-        if (error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE)
-            postpone(wanted.getFirst(), UNREADABLE_RETRY_MS);
-        if (error == Errors.UNKNOWN_TOPIC_ID) wanted.forEach(record -> postpone(record, TRASHED_RETRY_MS));
-        node.report().onFailure(groupId, source, "cannot read redriven records; retrying", error);
-        lane.after(RETRY_MS, () -> {
-            isReading = false;
-            onChange.run();
-        });
-    }
-
-    private void postpone(RedrivenRecord record, long delayMs) {
-        record.untilMs = lane.nowMs() + delayMs;
-        record.wasRead = true;
     }
 }

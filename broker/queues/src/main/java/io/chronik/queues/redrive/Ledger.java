@@ -2,8 +2,10 @@ package io.chronik.queues.redrive;
 
 import io.chronik.admin.redrive.RedriveResponse.Outcome;
 import io.chronik.base.Cap;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.LetterState;
+import io.chronik.queues.partition.stored.StoredLetter;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
-import io.chronik.queues.redrive.LedgerRequest.Entry;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -145,23 +147,28 @@ final class Ledger {
         long unfinished =
                 pages.values().stream().mapToLong(LedgerPage::unfinishedCount).sum();
         Draft draft = new Draft();
-        for (Entry change : request.changes()) {
+        for (StoredLetter change : request.changes()) {
             int before = draft.stateOf(queue, change.letter());
             if (before == LetterState.NOT_RETURNED) continue; // Its page was deleted.
             draft.raise(queue, change.letter(), change.state());
             if (before != LetterState.FINISHED && change.state() == LetterState.FINISHED) unfinished--;
         }
-        List<Entry> taken = new ArrayList<>();
+        List<StoredLetter> taken = new ArrayList<>();
         int pageCount = 0;
-        for (var page : pages.entrySet()) {
+        LetterId from = request.from().orElse(LetterId.FIRST);
+        for (var page : pages.tailMap(LedgerPage.startOf(from)).entrySet()) {
             if (taken.size() == request.wanted() || MAX_PAGES.isReachedBy(pageCount)) break;
             if (page.getValue().unfinishedCount() == 0) continue;
-            pageCount++;
             LetterId start = page.getKey();
             int[] states = draft.edit(queue, start);
-            for (int i = 0; i < states.length && taken.size() < request.wanted(); i++) {
-                if (LetterState.isUnfinished(states[i])) taken.add(new Entry(start.at(start.offset() + i), states[i]));
+            int takenBefore = taken.size();
+            for (int i = start.compareTo(from) < 0 ? LedgerPage.indexOf(from) : 0;
+                    i < states.length && taken.size() < request.wanted();
+                    i++) {
+                if (LetterState.isUnfinished(states[i]))
+                    taken.add(new StoredLetter(start.at(start.offset() + i), states[i]));
             }
+            if (taken.size() > takenBefore) pageCount++;
         }
         return new Decision(
                 draft.changes(request.leaderEpoch(), LedgerPage.NO_EPOCH),

@@ -2,6 +2,7 @@ package io.chronik.queues.redrive;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.queues.partition.stored.LetterId;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;

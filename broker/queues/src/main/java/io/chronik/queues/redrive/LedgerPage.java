@@ -1,5 +1,7 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.LetterState;
 import java.io.ByteArrayOutputStream;
 import java.util.Arrays;
 

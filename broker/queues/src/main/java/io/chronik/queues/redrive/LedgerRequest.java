@@ -2,7 +2,10 @@ package io.chronik.queues.redrive;
 
 import io.chronik.base.Tags;
 import io.chronik.protocol.extension.Extension;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.StoredLetter;
 import java.util.List;
+import java.util.Optional;
 
 /// What nodes send each other about redriven records.
 sealed interface LedgerRequest {
@@ -20,14 +23,16 @@ sealed interface LedgerRequest {
 
     /// From a share partition's leader to the ledger's: stores `changes`, and takes the first `wanted` letters that
     /// are unfinished afterwards. Taking letters fences all earlier leaders of the share partition.
-    record Exchange(QueueId queue, int leaderEpoch, List<Entry> changes, int wanted) implements LedgerRequest {}
-
-    /// @param state a [LetterState]
-    record Entry(LetterId letter, int state) {}
+    ///
+    /// @param from where the letters begin; only from metadata version 10 on
+    record Exchange(QueueId queue, int leaderEpoch, List<StoredLetter> changes, int wanted, Optional<LetterId> from)
+            implements LedgerRequest {}
 
     /// To the ledger's leader, before retention deletes dead letters.
     record FindUnfinished() implements LedgerRequest {}
 
     /// To the leader of share partitions: they have new letters.
-    record Wake(List<QueueId> queues) implements LedgerRequest {}
+    ///
+    /// @param from the first of them; only from metadata version 10 on
+    record Wake(List<QueueId> queues, Optional<LetterId> from) implements LedgerRequest {}
 }

@@ -1,7 +1,8 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.admin.redrive.RedriveResponse.Outcome;
-import io.chronik.queues.redrive.LedgerRequest.Entry;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.StoredLetter;
 import java.util.List;
 
 /// The response to a [LedgerRequest].
@@ -10,7 +11,7 @@ sealed interface LedgerResponse {
     record Returned(List<Outcome> outcomes) implements LedgerResponse {}
 
     /// @param unfinishedCount of the whole share partition
-    record Exchanged(List<Entry> taken, long unfinishedCount) implements LedgerResponse {}
+    record Exchanged(List<StoredLetter> taken, long unfinishedCount) implements LedgerResponse {}
 
     /// A newer leader of the share partition has taken letters. Nothing was changed.
     record Fenced() implements LedgerResponse {}

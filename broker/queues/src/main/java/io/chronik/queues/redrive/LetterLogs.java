@@ -7,6 +7,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.controller.recovery.LostHistory;
 import io.chronik.metadata.recovery.Loss;
+import io.chronik.queues.partition.stored.LetterId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,10 @@ package io.chronik.queues.redrive;
 
 import io.chronik.api.history.LogFacts;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.queues.deadletter.DeadLetters;
+import io.chronik.queues.deadletter.KeptReads;
+import io.chronik.queues.partition.stored.LetterId;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -22,7 +25,11 @@ record RedriveContext(
         Function<TopicIdPartition, Optional<LogFacts>> sources,
         Function<Uuid, Optional<Uuid>> mirrored,
         Supplier<ClusterImage> images,
+        KeptReads memory,
         RedriveReport report) {
+    boolean pagesLetters() {
+        return MetadataVersions.finalized(images.get()) >= MetadataVersions.WHOLE_QUEUES;
+    }
 
     Optional<TopicIdPartition> partitionOf(LetterId letter) {
         return partitions.apply(letter);

@@ -1,327 +1,448 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.api.request.ErrorMapping;
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.queues.deadletter.Outbox;
-import io.chronik.queues.partition.Acknowledgement;
-import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.redrive.LedgerRequest.Entry;
+import io.chronik.queues.partition.AcquiredRange;
+import io.chronik.queues.partition.Acquisition;
+import io.chronik.queues.partition.DeadLetterRange;
+import io.chronik.queues.partition.RedrivenJobs;
+import io.chronik.queues.partition.RedrivenJobs.Search;
+import io.chronik.queues.partition.SharePartition;
+import io.chronik.queues.partition.scan.LogRead;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.StoredLetter;
+import io.chronik.queues.redrive.ContentReader.Content;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
-import java.util.function.Predicate;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 
-/// Drives the [RedriveWindow] of one share partition for one leader epoch. It has one exchange with the ledger in
-/// flight, and merges what happens meanwhile into the next. Runs on the share partition's lane.
-final class RedriveQueue implements Redriven {
+/// Does for the redriven jobs of one share partition what the log and the share coordinator do for its others: it
+/// finds and reads them, and stores their progress. It runs on the share partition's lane, for one leader epoch, and
+/// never calls back from within a call.
+public final class RedriveQueue {
     /// Finds letters whose [wake-up][#wake] was lost.
     static final long POLL_MS = 15_000;
 
-    /// How long an acknowledgement waits for a ledger that fails.
+    private static final Cap PAGE = Cap.of("queues.letters-per-page", 1_000, 2);
+
+    /// Before the upgrade is finalized, the ledger may give only its first letters.
+    private static final int MAX_UNPAGED = 10_000;
+
+    /// How long a write waits for a ledger that fails.
     private static final long PATIENCE_MS = 8_000;
 
-    private static final long FIRST_RETRY_MS = 50;
-    private static final long MAX_RETRY_MS = 1_000;
-    private static final long NEVER = Long.MAX_VALUE;
+    private static final long RETRY_MS = 100;
+    private static final long TRASHED_RETRY_MS = 2_000;
+    private static final long UNREADABLE_RETRY_MS = 60_000;
+    private static final long FRESH_MS = 2_000;
 
-    /// @param onAvailable tells the share partition's waiting fetches
-    /// @param onClosed is called once
-    record Owner(
+    public interface Owner {
+        /// The share partition has changed, or may have jobs to deliver.
+        void onChange();
+
+        boolean hasWaitingFetch();
+
+        void close(ApiError reason);
+    }
+
+    /// A share partition in one leader epoch.
+    public record Target(
             String groupId,
             TopicIdPartition source,
             int leaderEpoch,
-            LongPredicate isKeyInFlight,
-            Runnable onAvailable,
-            Consumer<RedriveQueue> onClosed) {}
+            SharePartition partition,
+            Lane lane,
+            Owner owner) {
+        QueueId id() {
+            return new QueueId(groupId, source.topicId(), source.partition());
+        }
+    }
+
+    /// Thread-safe.
+    public interface Factory {
+        /// Call it on the target's lane.
+        RedriveQueue open(Target target);
+    }
+
+    /// @param records on the heap
+    public record Delivery(MemoryRecords records, List<AcquiredRange> acquired) {}
 
     private final RedriveContext node;
-    private final Owner owner;
+    private final Target target;
     private final Lane lane;
-    private final RedriveWindow window;
-    private final ContentReader reader;
+    private final SharePartition partition;
+    private final RedrivenJobs jobs;
+    private final Consumer<RedriveQueue> onClosed;
+    private final LetterSearch search = new LetterSearch();
 
     /// By the start of a dead-letter partition.
     private final Map<LetterId, Outbox> outboxes = new TreeMap<>();
 
-    /// The acknowledgements that wait for the next exchange, and for the one in flight.
-    private final List<Consumer<Errors>> unsent = new ArrayList<>();
+    /// The positions of the jobs that wait for a new dead letter.
+    private final NavigableMap<LetterId, Long> copying = new TreeMap<>();
 
-    private final List<Consumer<Errors>> sent = new ArrayList<>();
+    /// The result of the last read.
+    private Map<LetterId, Content> contents = new HashMap<>();
 
-    /// False until the ledger has responded, if there is one.
-    private boolean isKnown;
+    private long readMs;
+    private long countedBytes;
 
-    /// The metadata from before the window's letters were taken.
-    private ClusterImage takenIn;
+    /// Rises when letters are forgotten, so that responses from before are dropped.
+    private int generation;
 
+    private ClusterImage image;
     private long unfinishedCount;
-
-    /// How often new letters were announced, and how many of those announcements the last response covers.
-    private long wakeCount;
-
-    private long coveredWakeCount;
-    private boolean mayHaveNew;
-    private boolean isExchanging;
+    private boolean isTaking;
+    private boolean isReading;
     private boolean isClosed;
-    private long failingSinceMs = NEVER;
+    private @Nullable String failure;
     private Lane.@Nullable Timer poll;
-    private Lane.@Nullable Timer timer;
-    private long timerAtMs = NEVER;
 
-    RedriveQueue(RedriveContext node, Owner owner, QueueSettings settings, Lane lane) {
+    RedriveQueue(RedriveContext node, Target target, Consumer<RedriveQueue> onClosed) {
         this.node = node;
-        this.owner = owner;
-        this.lane = lane;
-        this.takenIn = node.images().get();
-        this.isKnown = !node.ledger().exists();
-        this.window = new RedriveWindow(settings, owner.isKeyInFlight());
-        this.reader = new ContentReader(node, owner.groupId(), owner.source(), lane, window, this::onChange);
+        this.target = target;
+        this.lane = target.lane;
+        this.partition = target.partition;
+        this.jobs = partition.redriven();
+        this.onClosed = onClosed;
+        this.image = node.images().get();
     }
 
     /// Asks the ledger for letters now, and from time to time.
-    void start() {
+    void poll(boolean isFirst) {
         if (isClosed) return;
-        if (node.ledger().exists()) lane.execute(this::takeNew);
-        poll = lane.after(POLL_MS, this::start);
+        if (node.ledger().exists()) search.searchFrom(LetterId.FIRST, isFirst);
+        take();
+        poll = lane.after(POLL_MS, () -> poll(false));
     }
 
-    /// The ledger has new letters. Any thread.
-    void wake() {
+    /// The ledger has new letters, none of them before `from`. Any thread.
+    void wake(LetterId from) {
         lane.execute(() -> {
-            wakeCount++;
-            takeNew();
+            search.searchFrom(from, true);
+            take();
         });
     }
 
-    private void takeNew() {
-        mayHaveNew = true;
-        proceed();
+    /// Every event begins with this. After an unclean election, a letter's offset may have another letter.
+    @SuppressWarnings("ReferenceEquality") // An image shares what has not changed.
+    public void catchUp() {
+        ClusterImage before = image;
+        image = node.images().get();
+        if (image.recovery().losses() != before.recovery().losses()) {
+            generation++;
+            for (LetterId start : search.partitions())
+                if (LetterLogs.uncleanEpoch(image, start) != LetterLogs.uncleanEpoch(before, start))
+                    forget(start, true);
+        }
+        if (!partition.settings().deadLetters()) closeOutboxes();
+        take();
     }
 
-    @Override
-    public void configure(QueueSettings settings) {
-        window.configure(settings);
-        if (!settings.deadLetters()) closeOutboxes();
-        if (window.size() > 0) lane.execute(this::onChange);
+    private void forget(LetterId start, boolean evenIfBusy) {
+        generation++;
+        keep(new HashMap<>());
+        search.restart(start, jobs.forget(start, evenIfBusy, nowMs()));
+        if (!evenIfBusy) return;
+        copying.subMap(start, start.at(Long.MAX_VALUE)).clear();
+        Optional.ofNullable(outboxes.remove(start)).ifPresent(Outbox::close);
     }
 
-    @Override
+    // ---- The ledger ----
+
+    private void take() {
+        Search state = search.state();
+        jobs.setSearch(state == Search.RUNNING && !wantsLetters() ? Search.PARTIAL : state);
+        LetterId from = isTaking || isClosed ? null : search.takeNext(jobs.isEmpty());
+        if (from == null) return;
+        isTaking = true;
+        int askedIn = generation;
+        boolean isPaged = node.pagesLetters();
+        int wanted = isPaged ? PAGE.value() : Math.clamp(jobs.count() + PAGE.value(), 0, MAX_UNPAGED);
+        var _ = exchange(List.of(), wanted, Optional.of(from).filter(_ -> isPaged))
+                .whenComplete((response, thrown) -> lane.execute(() -> {
+                    isTaking = false;
+                    if (thrown == null && askedIn == generation) search.onTaken(from, response, jobs.count(), isPaged);
+                    else search.searchFrom(from, false);
+                    onChange();
+                }));
+    }
+
+    /// Only order per key needs to know all letters before it delivers the first.
+    private boolean wantsLetters() {
+        return jobs.parkedCount() < PAGE.value()
+                || (partition.settings().keyOrder() && partition.mayPark(jobs.parkedCount()));
+    }
+
+    /// Completes when the ledger has stored `changes`.
+    public CompletableFuture<?> store(List<StoredLetter> changes) {
+        if (search.state() == Search.PARTIAL && jobs.count() <= MAX_UNPAGED / 2)
+            search.searchFrom(LetterId.FIRST, false);
+        return exchange(changes, 0, Optional.empty());
+    }
+
+    private CompletableFuture<LedgerResponse.Exchanged> exchange(
+            List<StoredLetter> changes, int wanted, Optional<LetterId> from) {
+        CompletableFuture<LedgerResponse.Exchanged> result = new CompletableFuture<>();
+        send(new LedgerRequest.Exchange(target.id(), target.leaderEpoch, changes, wanted, from), lane.nowMs(), result);
+        return result;
+    }
+
+    /// If the ledger has been deleted, the jobs in the window must still be able to end.
+    private void send(LedgerRequest request, long sinceMs, CompletableFuture<LedgerResponse.Exchanged> result) {
+        CompletionStage<LedgerResponse> sent = node.ledger().exists()
+                ? node.ledger().send(request)
+                : CompletableFuture.completedFuture(new LedgerResponse.Exchanged(List.of(), 0));
+        var _ = sent.whenComplete((response, thrown) -> lane.execute(() -> {
+            long failingMs = lane.nowMs() - sinceMs;
+            if (response instanceof LedgerResponse.Exchanged exchanged) {
+                unfinishedCount = exchanged.unfinishedCount();
+                failure = null;
+                result.complete(exchanged);
+            } else if (thrown == null || isClosed) {
+                if (!isClosed) target.owner.close(new ApiError(Errors.NOT_LEADER_OR_FOLLOWER, null));
+                result.completeExceptionally(Errors.FENCED_LEADER_EPOCH.exception());
+            } else if (failingMs < PATIENCE_MS) {
+                lane.after(Math.max(RETRY_MS, failingMs / 4), () -> send(request, sinceMs, result));
+            } else {
+                onFailed("cannot reach the redrive topic", thrown);
+                result.completeExceptionally(Errors.COORDINATOR_NOT_AVAILABLE.exception(failure));
+            }
+        }));
+    }
+
+    // ---- Delivery ----
+
+    /// Whether there are jobs to acquire. If not, it starts to read the next ones, so ask only for a fetch.
     public boolean isReady() {
-        if (isClosed || window.size() == 0) return false;
-        if (forgetReplaced()) lane.execute(this::proceed);
-        if (window.deliverable(lane.nowMs()).stream().anyMatch(record -> record.content != null)) return true;
-        reader.readNext();
+        if (isClosed || (jobs.isEmpty() && search.unread.isEmpty())) return false;
+        if (readAt(partition.nextReadOffset(Acquisition.ofRedriven("", 1), nowMs())) != null) return true;
+        if (!isReading && !wanted().isEmpty()) {
+            isReading = true;
+            String topic =
+                    node.partitionOf(wanted().getFirst()).orElse(target.source).topic();
+            node.deadLetters().whenThereIsRoom(List.of(topic, target.source.topic()), lane, this::read);
+        }
         return false;
     }
 
-    @Override
+    /// The jobs must be the partition's only records in the response.
+    ///
+    /// @param atLeastOne whether the first may exceed `maxBytes`
     public @Nullable Delivery acquire(String memberId, int maxRecords, int maxBytes, boolean atLeastOne) {
         if (!isReady()) return null;
-        var acquired = window.acquire(memberId, maxRecords, maxBytes, atLeastOne, lane.nowMs());
-        if (acquired.isEmpty()) return null;
-        lane.execute(this::onChange); // Other fetches may be waiting.
-        return DeliveryBatches.take(acquired.values());
+        Acquisition acquisition = Acquisition.ofRedriven(memberId, maxRecords);
+        List<ByteBuffer> batches = new ArrayList<>();
+        int sizeBytes = 0;
+        int keptCount = contents.size();
+        for (LogRead read; (read = readAt(partition.nextReadOffset(acquisition, nowMs()))) != null; ) {
+            int nextBytes =
+                    read.batches().isEmpty() ? 0 : read.batches().getFirst().sizeBytes();
+            if (nextBytes > maxBytes - sizeBytes && !(atLeastOne && sizeBytes == 0)) break;
+            if (read.batches().isEmpty()) node.report().onLost(target.groupId, target.source, 1);
+            for (LogRead.Batch batch : partition.acquire(acquisition, read, nowMs())) {
+                batches.add(batch.bytes().duplicate());
+                sizeBytes += batch.sizeBytes();
+            }
+            jobs.letterAt(read.readOffset()).ifPresent(contents::remove);
+        }
+        keep(contents);
+        if (contents.size() < keptCount) lane.execute(this::onChange); // Other fetches may be waiting.
+        if (batches.isEmpty()) return null;
+        ByteBuffer all = ByteBuffer.allocate(sizeBytes);
+        batches.forEach(all::put);
+        return new Delivery(MemoryRecords.readableRecords(all.flip()), acquisition.ranges());
     }
 
-    @Override
-    public Set<Long> keyHashes() {
-        return window.keyHashes();
+    /// The job at `position` as if it were read from the log, or null if it has not been read.
+    private @Nullable LogRead readAt(long position) {
+        Content content = jobs.letterAt(position).map(contents::get).orElse(null);
+        if (content == null) return null;
+        if (content.isLost() || content.offset() != position - RedrivenJobs.BASE)
+            return new LogRead(position, position + 1, List.of());
+        ByteBuffer bytes = content.batch();
+        if (bytes == null) return null;
+        return new LogRead(
+                position,
+                position + 1,
+                List.of(new LogRead.Batch(position, position, 0, bytes.remaining(), true, bytes, 0)));
     }
 
-    @Override
-    public boolean hasUnknownKeys() {
-        if (!window.ordersKeys() || isClosed) return false;
-        boolean lacksLetters = !isKnown || coveredWakeCount < wakeCount || unfinishedCount > window.size();
-        return (lacksLetters && node.ledger().exists()) || window.hasUnreadKeys();
+    private List<LetterId> wanted() {
+        List<Long> positions = jobs.wanted(PAGE.value());
+        if (positions.isEmpty()) return wantsLetters() ? List.copyOf(search.unread.keySet()) : List.of();
+        return positions.stream()
+                .flatMap(position -> jobs.letterAt(position).stream())
+                .toList();
     }
 
-    @Override
-    public boolean isStalled() {
-        return hasUnknownKeys() && window.isPostponed(lane.nowMs());
+    private void read(Runnable endTurn) {
+        List<LetterId> wanted = isClosed ? List.of() : wanted();
+        if (wanted.isEmpty()
+                || (!target.owner.hasWaitingFetch() && node.memory().isFull(countedBytes))) {
+            isReading = false;
+            endTurn.run();
+            return;
+        }
+        int askedIn = generation;
+        var _ = new ContentReader(node, target.groupId, target.source)
+                .read(wanted, !search.unread.containsKey(wanted.getFirst()))
+                .whenComplete((read, thrown) -> lane.execute(() -> {
+                    isReading = false;
+                    if (!isClosed && askedIn == generation) {
+                        if (thrown == null) onRead(read);
+                        else onReadFailed(wanted.getFirst(), thrown);
+                    }
+                    onChange();
+                    if (node.memory().isFull(countedBytes)) keep(new HashMap<>());
+                    endTurn.run();
+                }));
     }
 
-    @Override
-    public boolean isActive() {
-        return window.size() > 0 || !isKnown;
+    private void onRead(Map<LetterId, Content> read) {
+        failure = null;
+        readMs = lane.nowMs();
+        keep(read);
+        read.forEach((letter, content) -> {
+            StoredLetter stored = search.unread.remove(letter);
+            // A job that is lost ends like a record that compaction has removed. Any offset will do for that.
+            if (stored != null) jobs.add(stored, content.isLost() ? letter.offset() : content.offset(), nowMs());
+        });
+        take();
+        for (LogRead next; (next = readAt(partition.nextRedrivenToInspect(nowMs()))) != null; ) {
+            if (next.batches().isEmpty()) node.report().onLost(target.groupId, target.source, 1);
+            partition.inspect(next, nowMs());
+        }
     }
 
-    @Override
-    public boolean isAtRest() {
-        return isClosed || window.isAtRest();
+    /// A letter that can never be read, or whose topic is in the trash, must not hold up other jobs.
+    private void onReadFailed(LetterId letter, Throwable thrown) {
+        onFailed("cannot read redriven records", thrown);
+        Errors error = ErrorMapping.of(thrown);
+        boolean isTrashed = error == Errors.UNKNOWN_TOPIC_ID;
+        if (isTrashed || error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE) {
+            LetterId skipped = isTrashed ? letter.at(-1) : letter;
+            search.skip(skipped);
+            forget(letter.at(0), false);
+            later(isTrashed ? TRASHED_RETRY_MS : UNREADABLE_RETRY_MS, () -> search.stopSkipping(skipped));
+        } else {
+            isReading = true;
+            later(RETRY_MS, () -> isReading = false);
+        }
     }
 
-    @Override
-    public List<Acknowledgement> acknowledge(String memberId, List<Acknowledgement> batches, Consumer<Errors> done) {
-        Optional<List<Acknowledgement>> others = window.acknowledge(memberId, batches, lane.nowMs());
-        if (others.isEmpty()) lane.execute(() -> done.accept(Errors.INVALID_RECORD_STATE));
-        else if (others.get().equals(batches)) lane.execute(() -> done.accept(Errors.NONE));
-        else if (isClosed) lane.execute(() -> done.accept(Errors.NOT_LEADER_OR_FOLLOWER));
-        else unsent.add(done);
-        lane.execute(this::onChange);
-        return others.orElse(List.of());
+    private void onFailed(String what, Throwable thrown) {
+        Errors error = ErrorMapping.of(thrown);
+        failure = "the leader " + what + ": " + error.message();
+        node.report().onFailure(target.groupId, target.source, what + "; retrying", error);
     }
 
-    @Override
-    public void release(String memberId, boolean usesAttempt) {
-        if (window.size() == 0) return;
-        window.release(memberId, usesAttempt, lane.nowMs());
-        lane.execute(this::onChange);
+    private void later(long delayMs, Runnable event) {
+        lane.after(delayMs, () -> {
+            event.run();
+            onChange();
+        });
     }
 
-    @Override
+    private void keep(Map<LetterId, Content> kept) {
+        contents = kept;
+        long bytes = 0;
+        for (Content content : kept.values()) bytes += content.sizeBytes();
+        node.memory().add(bytes - countedBytes);
+        countedBytes = bytes;
+    }
+
+    public void dropOldReads() {
+        if (!contents.isEmpty() && lane.nowMs() - readMs > FRESH_MS) keep(new HashMap<>());
+    }
+
+    /// Writes new dead letters for jobs that have failed again.
+    public void copy(DeadLetterRange failed) {
+        for (long position = failed.firstOffset(); position <= failed.lastOffset(); position++) {
+            LetterId letter = jobs.letterAt(position).orElse(null);
+            if (letter == null) continue;
+            copying.put(letter, position);
+            Outbox.Listener listener = (first, last) -> onCopied(letter.at(first), letter.at(last));
+            TopicIdPartition storedIn = node.partitionOf(letter).orElse(null);
+            if (storedIn == null) {
+                node.report().onLost(target.groupId, target.source, 1);
+                lane.execute(() -> onCopied(letter, letter));
+                continue;
+            }
+            outboxes.computeIfAbsent(
+                            letter.at(0),
+                            _ -> node.deadLetters()
+                                    .openForRedriven(target.groupId, target.source, storedIn, lane, listener))
+                    .add(new DeadLetterRange(letter.offset(), letter.offset(), failed.deliveryCount(), failed.cause()));
+        }
+    }
+
+    private void onCopied(LetterId first, LetterId last) {
+        Map<LetterId, Long> copied = copying.subMap(first, true, last, true);
+        for (long position : copied.values()) partition.onDeadLettered(position, position, nowMs());
+        copied.clear();
+        onChange();
+    }
+
+    /// The letters that are not finished, apart from those that the share partition's status counts.
     public long waiting() {
-        return unfinishedCount;
+        return Math.max(0, unfinishedCount - jobs.busyCount());
     }
 
-    @Override
+    /// Why new dead letters cannot be written.
+    public Optional<String> stall() {
+        return outboxes.values().stream()
+                .flatMap(outbox -> outbox.stall().stream())
+                .findFirst();
+    }
+
+    /// What redriven jobs wait for, other than consumers.
+    public Optional<String> obstacle() {
+        if (search.skipsAny())
+            return Optional.of(
+                    "redriven records are damaged, or their dead-letter topic is in the trash; restore that topic, or delete its records");
+        if (jobs.isPostponed())
+            return Optional.of(
+                    "too many redriven records are not due yet, and those behind them wait; delete their dead letters, or switch delays off");
+        return Optional.ofNullable(failure);
+    }
+
     public void close() {
         if (isClosed) return;
         isClosed = true;
         if (poll != null) poll.cancel();
-        if (timer != null) timer.cancel();
+        keep(new HashMap<>());
         closeOutboxes();
-        respond(sent, Errors.NOT_LEADER_OR_FOLLOWER);
-        respond(unsent, Errors.NOT_LEADER_OR_FOLLOWER);
-        owner.onClosed().accept(this);
+        onClosed.accept(this);
     }
 
     private void closeOutboxes() {
         outboxes.values().forEach(Outbox::close);
         outboxes.clear();
+        copying.clear();
     }
 
     private void onChange() {
-        proceed();
-        if (isClosed) return;
-        // A key that has become free lets the share partition's own records go on.
-        if (window.ordersKeys() || !window.deliverable(lane.nowMs()).isEmpty())
-            owner.onAvailable().run();
+        if (!isClosed) target.owner.onChange();
     }
 
-    private void proceed() {
-        if (isClosed) return;
-        forgetReplaced();
-        window.advance(lane.nowMs());
-        window.startCopying().forEach(this::copy);
-        if (!isExchanging) exchange();
-        long deadlineMs = window.nextDeadlineMs(lane.nowMs());
-        if (deadlineMs >= timerAtMs) return;
-        if (timer != null) timer.cancel();
-        timerAtMs = deadlineMs;
-        timer = lane.after(Math.max(0, deadlineMs - lane.nowMs()), () -> {
-            timerAtMs = NEVER;
-            onChange();
-        });
-    }
-
-    /// After an unclean election, a letter's offset may have another letter. The ledger knows which are left.
-    @SuppressWarnings("ReferenceEquality") // An image shares what has not changed.
-    private boolean forgetReplaced() {
-        ClusterImage before = takenIn;
-        ClusterImage now = node.images().get();
-        if (!isExchanging) takenIn = now;
-        Predicate<LetterId> isReplaced =
-                letter -> LetterLogs.uncleanEpoch(now, letter) != LetterLogs.uncleanEpoch(before, letter);
-        if (now.recovery().losses() == before.recovery().losses() || !window.forget(isReplaced)) return false;
-        for (LetterId start : outboxes.keySet().stream().filter(isReplaced).toList())
-            Objects.requireNonNull(outboxes.remove(start)).close();
-        mayHaveNew = true;
-        return true;
-    }
-
-    private void copy(RedrivenRecord failed) {
-        LetterId letter = failed.letter;
-        Outbox.Listener listener = (first, last) -> {
-            window.onCopied(letter.at(first), letter.at(last));
-            lane.execute(this::onChange);
-        };
-        Optional<TopicIdPartition> storedIn = node.partitionOf(letter);
-        if (storedIn.isEmpty()) {
-            node.report().onLost(owner.groupId(), owner.source(), 1);
-            window.onLost(failed);
-            return;
-        }
-        outboxes.computeIfAbsent(
-                        letter.at(0),
-                        _ -> node.deadLetters()
-                                .openForRedriven(owner.groupId(), owner.source(), storedIn.get(), lane, listener))
-                .add(failed.failure());
-    }
-
-    private void exchange() {
-        List<Entry> changes = window.changes();
-        // Refills ride on writes, so that a ledger that has nothing more to give is not asked in a loop.
-        boolean refills =
-                unfinishedCount > window.size() && (window.size() == 0 || (!changes.isEmpty() && isWorthRefilling()));
-        boolean takes = mayHaveNew || refills;
-        sent.addAll(unsent);
-        unsent.clear();
-        if (changes.isEmpty() && !takes) {
-            respond(sent, Errors.NONE);
-            return;
-        }
-        isExchanging = true;
-        long covered = takes ? wakeCount : coveredWakeCount;
-        mayHaveNew = false;
-        TopicIdPartition source = owner.source();
-        QueueId id = new QueueId(owner.groupId(), source.topicId(), source.partition());
-        var _ = node.ledger()
-                .send(new LedgerRequest.Exchange(id, owner.leaderEpoch(), changes, takes ? window.capacity() : 0))
-                .whenComplete((response, failure) -> lane.execute(() -> {
-                    if (isClosed) return;
-                    if (failure == null) coveredWakeCount = covered;
-                    // If the ledger has been deleted, the records in the window must still be able to end.
-                    if (window.size() > 0 && !node.ledger().exists())
-                        onExchanged(changes, new LedgerResponse.Exchanged(List.of(), 0));
-                    else if (failure != null) onFailed(ErrorMapping.of(failure));
-                    else if (response instanceof LedgerResponse.Exchanged exchanged) onExchanged(changes, exchanged);
-                    else close();
-                }));
-    }
-
-    /// Half of the window is free, or all the rest fits.
-    private boolean isWorthRefilling() {
-        long openCount = window.openCount();
-        return openCount <= window.capacity() / 2 || unfinishedCount - window.size() <= window.capacity() - openCount;
-    }
-
-    private void onExchanged(List<Entry> changes, LedgerResponse.Exchanged response) {
-        isKnown = true;
-        isExchanging = false;
-        failingSinceMs = NEVER;
-        unfinishedCount = response.unfinishedCount();
-        window.onExchanged(changes, response.taken());
-        respond(sent, Errors.NONE);
-        onChange();
-    }
-
-    /// The changes stay in the window, and go with the next exchange.
-    private void onFailed(Errors error) {
-        failingSinceMs = Math.min(failingSinceMs, lane.nowMs());
-        long failingMs = lane.nowMs() - failingSinceMs;
-        if (failingMs >= PATIENCE_MS) {
-            node.report().onFailure(owner.groupId(), owner.source(), "cannot reach the redrive topic; retrying", error);
-            respond(sent, Errors.COORDINATOR_NOT_AVAILABLE);
-        }
-        lane.after(Math.clamp(failingMs / 4, FIRST_RETRY_MS, MAX_RETRY_MS), () -> {
-            isExchanging = false;
-            mayHaveNew = node.ledger().exists() || failingMs < PATIENCE_MS;
-            proceed();
-        });
-    }
-
-    private void respond(List<Consumer<Errors>> waiting, Errors error) {
-        for (Consumer<Errors> done : waiting) lane.execute(() -> done.accept(error));
-        waiting.clear();
+    private long nowMs() {
+        return node.deadLetters().clock().nowMs();
     }
 }

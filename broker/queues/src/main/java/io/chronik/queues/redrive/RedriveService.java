@@ -15,10 +15,12 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.protocol.extension.Extension;
+import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -170,6 +172,10 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
 
     /// A leader that misses this finds the letters at its next poll, and a new one before it delivers anything.
     private CompletableFuture<?> wake(List<Candidate> candidates, ClusterImage image) {
+        Optional<LetterId> from = candidates.stream()
+                .map(Candidate::letter)
+                .min(Comparator.naturalOrder())
+                .filter(_ -> MetadataVersions.finalized(image) >= MetadataVersions.WHOLE_QUEUES);
         Map<Integer, List<QueueId>> byLeader = new TreeMap<>();
         for (QueueId queue :
                 candidates.stream().map(Candidate::queue).distinct().toList()) {
@@ -179,7 +185,7 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
                             .add(queue));
         }
         return CompletableFuture.allOf(byLeader.entrySet().stream()
-                        .map(led -> ledger.sendTo(led.getKey(), new LedgerRequest.Wake(led.getValue()))
+                        .map(led -> ledger.sendTo(led.getKey(), new LedgerRequest.Wake(led.getValue(), from))
                                 .toCompletableFuture())
                         .toArray(CompletableFuture[]::new))
                 .orTimeout(WAKE_PATIENCE_MS, TimeUnit.MILLISECONDS);

@@ -5,7 +5,6 @@ import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.history.ClusterLogs;
 import io.chronik.api.history.LogFacts;
-import io.chronik.base.Lane;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
@@ -14,7 +13,8 @@ import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.net.ClientRequest;
 import io.chronik.queues.deadletter.DeadLetters;
-import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.deadletter.KeptReads;
+import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.server.feature.ClusterContext;
 import java.util.HashMap;
 import java.util.List;
@@ -22,7 +22,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.LongPredicate;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
@@ -30,7 +29,7 @@ import org.apache.kafka.common.errors.ApiException;
 
 /// Redrive on one node: the queues of the share partitions that it leads, the ledger if it leads that, and the
 /// requests of clients and other nodes. Thread-safe.
-public final class Redrives implements Redriven.Factory {
+public final class Redrives implements RedriveQueue.Factory {
     private static final long SWEEP_MS = 60_000;
 
     private final ClusterContext cluster;
@@ -39,7 +38,7 @@ public final class Redrives implements Redriven.Factory {
     private final RedriveContext context;
     private final Map<QueueId, RedriveQueue> queues = new ConcurrentHashMap<>();
 
-    public Redrives(ClusterContext cluster, DeadLetters deadLetters) {
+    public Redrives(ClusterContext cluster, DeadLetters deadLetters, KeptReads memory) {
         this.cluster = cluster;
         this.topic = new LedgerTopic(cluster, this::handle);
         this.store = new LedgerStore(
@@ -61,6 +60,7 @@ public final class Redrives implements Redriven.Factory {
                                 LogFacts.ofLocalLog(cluster.metadata().image(), replica)),
                 id -> cluster.metadata().image().links().mirror(id).map(Mirror::sourceTopicId),
                 cluster.metadata()::image,
+                memory,
                 new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
         cluster.node().lanes().every(SWEEP_MS, () -> {
             if (topic.exists()) Thread.startVirtualThread(this::sweep);
@@ -76,23 +76,10 @@ public final class Redrives implements Redriven.Factory {
     }
 
     @Override
-    public Redriven open(
-            String groupId,
-            TopicIdPartition source,
-            int leaderEpoch,
-            QueueSettings settings,
-            Lane lane,
-            LongPredicate isKeyInFlight,
-            Runnable onAvailable) {
-        QueueId id = new QueueId(groupId, source.topicId(), source.partition());
-        RedriveQueue queue = new RedriveQueue(
-                context,
-                new RedriveQueue.Owner(
-                        groupId, source, leaderEpoch, isKeyInFlight, onAvailable, closed -> queues.remove(id, closed)),
-                settings,
-                lane);
-        queues.put(id, queue);
-        queue.start();
+    public RedriveQueue open(RedriveQueue.Target target) {
+        RedriveQueue queue = new RedriveQueue(context, target, closed -> queues.remove(target.id(), closed));
+        queues.put(target.id(), queue);
+        queue.poll(true);
         return queue;
     }
 
@@ -133,7 +120,7 @@ public final class Redrives implements Redriven.Factory {
             case LedgerRequest.Wake wake -> {
                 for (QueueId id : wake.queues()) {
                     RedriveQueue queue = queues.get(id);
-                    if (queue != null) queue.wake();
+                    if (queue != null) queue.wake(wake.from().orElse(LetterId.FIRST));
                 }
                 yield new LedgerResponse.Woken();
             }

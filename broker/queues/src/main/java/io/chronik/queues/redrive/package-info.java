@@ -2,9 +2,8 @@
 ///
 /// The [Ledger] records for each dead letter whether it was returned, and whether the group has finished it since.
 /// It is stored in an internal topic ([LedgerStore]). [RedriveService] enters dead letters for clients. On the
-/// leader of the source partition, a [RedriveQueue] delivers them under their original topic, partition and offset.
-///
-/// Start reading at [Redriven], which is all that the runtime of share partitions sees.
+/// leader of the source partition, a [RedriveQueue] hands them to the share partition, which delivers them under
+/// their original topic, partition and offset. Start reading there.
 @NullMarked
 package io.chronik.queues.redrive;
 

@@ -8,7 +8,7 @@ import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StoredState;
-import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.runtime.PartitionStatus.Obstacle;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
@@ -25,24 +25,12 @@ final class ActivePartition {
     /// Deadlines are in wall-clock time, which can jump. So no timer is longer than this.
     private static final long MAX_TIMER_MS = 5_000;
 
-    private static final Obstacle POSTPONED_REDRIVE = new Obstacle(
-            Obstacle.Kind.REDRIVE,
-            "too many redriven records are not due, or in the trash, and the others must not overtake them;"
-                    + " restore the dead-letter topic, delete its records, or switch order per key off");
-
-    interface Owner {
-        /// Something has happened that may allow a delivery. Called from an event of the share partition's own.
-        void onChange();
-
-        void close(ApiError reason);
-    }
-
     private final Leadership leadership;
-    private final Owner owner;
+    private final RedriveQueue.Owner owner;
     private final SharePartition partition;
     private final StateWriter writer;
     private final RecordFeed feed;
-    private final Redriven redriven;
+    private final RedriveQueue redriven;
     private final Alarm alarm;
     private final boolean hadStartOffset;
 
@@ -52,7 +40,7 @@ final class ActivePartition {
     private @Nullable Outbox outbox;
     private long countedBytes;
 
-    ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, Owner owner) {
+    ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, RedriveQueue.Owner owner) {
         this.leadership = leadership;
         this.owner = owner;
         this.config = leadership.config().get();
@@ -61,19 +49,18 @@ final class ActivePartition {
         long jitterSeed = 31L * leadership.groupId().hashCode()
                 + leadership.replica().id().partition();
         this.partition = SharePartition.load(read.state(), initialOffset, config.settings(), jitterSeed, nowMs);
-        this.writer = new StateWriter(leadership, read.stateEpoch(), partition, owner);
-        this.feed = new RecordFeed(leadership, partition, owner::onChange);
         this.redriven = leadership
                 .context()
                 .redrives()
-                .open(
+                .open(new RedriveQueue.Target(
                         leadership.groupId(),
                         leadership.replica().id(),
                         leadership.leaderEpoch(),
-                        config.settings(),
+                        partition,
                         leadership.lane(),
-                        partition::isKeyInFlight,
-                        owner::onChange);
+                        owner));
+        this.writer = new StateWriter(leadership, read.stateEpoch(), partition, redriven, owner);
+        this.feed = new RecordFeed(leadership, partition, owner::onChange);
         this.alarm = new Alarm(leadership.lane(), owner::onChange);
         this.hadStartOffset = read.state().startOffset() != StoredState.NO_START_OFFSET;
     }
@@ -90,7 +77,8 @@ final class ActivePartition {
         QueueConfig latest = leadership.config().get();
         if (!latest.equals(config)) configure(latest);
         partition.setMemoryAvailable(leadership.context().memory().fits(1));
-        partition.reserveKeys(redriven.keyHashes());
+        partition.setReadableOffset(feed.readableOffset(view), nowMs);
+        redriven.catchUp();
         partition.onLogStart(view.startOffset(), nowMs);
         partition.advance(nowMs);
     }
@@ -100,7 +88,6 @@ final class ActivePartition {
         feed.clear();
         if (!config.settings().deadLetters()) closeOutbox();
         partition.configure(config.settings(), nowMs);
-        redriven.configure(config.settings());
     }
 
     /// Whether the next leader would start where this one has.
@@ -114,7 +101,7 @@ final class ActivePartition {
     }
 
     private boolean canAcquire() {
-        return !redriven.hasUnknownKeys() && partition.canAcquire(config.endOffset(view), nowMs);
+        return partition.canAcquire(config.endOffset(view), nowMs);
     }
 
     int availableBytes(Claim claim, int minBytes) {
@@ -123,7 +110,7 @@ final class ActivePartition {
     }
 
     Delivery acquire(Claim claim) {
-        Redriven.Delivery returned =
+        RedriveQueue.Delivery returned =
                 redriven.acquire(claim.memberId(), claim.maxRecords(), claim.maxBytes(), claim.atLeastOneBatch());
         if (returned != null) return new Delivery.Acquired(returned.records(), returned.acquired());
         return canAcquire() ? feed.acquire(claim, view, config, nowMs) : Delivery.NOTHING;
@@ -131,20 +118,6 @@ final class ActivePartition {
 
     /// Calls `onDone` when the acknowledgements are durable or have failed, which can be before this returns.
     void acknowledge(String memberId, List<Acknowledgement> batches, Consumer<ApiError> onDone) {
-        if (!redriven.isActive()) {
-            acknowledgeOwn(memberId, batches, onDone);
-            return;
-        }
-        Consumer<ApiError> both = new BothParts(onDone);
-        List<Acknowledgement> own =
-                redriven.acknowledge(memberId, batches, error -> both.accept(new ApiError(error, null)));
-        // Such an offset is usually ignored. Now it may be a redriven record that the member no longer holds.
-        boolean belowStart = !own.isEmpty() && own.getFirst().firstOffset() < partition.startOffset();
-        if (belowStart) both.accept(new ApiError(Errors.INVALID_RECORD_STATE, null));
-        else acknowledgeOwn(memberId, own, both);
-    }
-
-    private void acknowledgeOwn(String memberId, List<Acknowledgement> batches, Consumer<ApiError> onDone) {
         switch (partition.acknowledge(memberId, batches, nowMs)) {
             case AcknowledgeResult.Rejected(Errors error, String message) ->
                 onDone.accept(new ApiError(error, message));
@@ -155,25 +128,8 @@ final class ActivePartition {
         }
     }
 
-    /// Passes on the first error of two results, when both are there.
-    private static final class BothParts implements Consumer<ApiError> {
-        private final Consumer<ApiError> onDone;
-        private @Nullable ApiError first;
-
-        BothParts(Consumer<ApiError> onDone) {
-            this.onDone = onDone;
-        }
-
-        @Override
-        public void accept(ApiError result) {
-            if (first == null) first = result;
-            else onDone.accept(first.isFailure() ? first : result);
-        }
-    }
-
     void release(String memberId, boolean usesAttempt) {
         var _ = partition.releaseMember(memberId, usesAttempt, nowMs);
-        redriven.release(memberId, usesAttempt);
     }
 
     void readInBackground() {
@@ -183,10 +139,13 @@ final class ActivePartition {
     /// Does what the state machine asks for. Every event ends with this.
     void settle() {
         writer.flush();
-        for (DeadLetterRange range : partition.takeDeadLetters()) outbox().add(range);
+        for (DeadLetterRange range : partition.takeDeadLetters()) {
+            if (range.firstOffset() < 0) redriven.copy(range);
+            else outbox().add(range);
+        }
         long deadlineMs = partition.nextDeadlineMs();
         if (deadlineMs != Long.MAX_VALUE) alarm.ringWithin(Math.clamp(deadlineMs - nowMs, 1, MAX_TIMER_MS));
-        count(partition.heapBytes() + feed.heapBytes());
+        count(partition.heapBytes());
     }
 
     private Outbox outbox() {
@@ -234,8 +193,9 @@ final class ActivePartition {
                 .or(() -> feed.failure().map(reason -> new Obstacle(Obstacle.Kind.LOG_READS, reason)))
                 .or(() -> Optional.ofNullable(outbox)
                         .flatMap(Outbox::stall)
+                        .or(redriven::stall)
                         .map(reason -> new Obstacle(Obstacle.Kind.DEAD_LETTERS, reason)))
-                .or(() -> Optional.of(POSTPONED_REDRIVE).filter(_ -> redriven.isStalled()));
+                .or(() -> redriven.obstacle().map(reason -> new Obstacle(Obstacle.Kind.REDRIVE, reason)));
         return new PartitionStatus(
                 leadership.groupId(),
                 leadership.replica().id(),
@@ -249,11 +209,12 @@ final class ActivePartition {
     /// Whether unloading would interrupt nothing.
     boolean isAtRest() {
         var status = partition.status(config.endOffset(view));
-        return partition.isDurable() && status.inFlight() == 0 && status.archiving() == 0 && redriven.isAtRest();
+        return partition.isDurable() && status.inFlight() == 0 && status.archiving() == 0;
     }
 
     void dropOldReads() {
         feed.dropOldReads();
+        redriven.dropOldReads();
     }
 
     /// Nothing more is written. Acquisitions are not stored, so the records that members hold use up no attempt.

@@ -7,6 +7,7 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.NotLoaded;
 import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
+import io.chronik.net.response.ErrorResponses;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,6 +42,7 @@ final class Excerpts {
     private final List<Kept> kept = new ArrayList<>();
 
     private boolean readsFromDisk;
+    private long countedBytes;
     /// Rises with [#clear], so that a read from before it is dropped.
     private int generation;
     private @Nullable Failure failure;
@@ -93,6 +95,10 @@ final class Excerpts {
         return Optional.of("The log cannot be read at offset " + failure.offset + ": " + failure.error.message() + ".");
     }
 
+    boolean failsBetween(long startOffset, long endOffset) {
+        return failure != null && failure.offset >= startOffset && failure.offset < endOffset;
+    }
+
     /// Closes the excerpts that are old or too many. They only save work, so they leave half of the memory to what
     /// cannot be dropped.
     void trim() {
@@ -102,6 +108,13 @@ final class Excerpts {
         for (int i = kept.size() - 1; i >= 0; i--)
             if (nowMs - kept.get(i).readMs > FRESH_MS) kept.remove(i).excerpt.close();
         while (kept.size() > maxKept) kept.remove(indexToDrop()).excerpt.close();
+        count();
+    }
+
+    private void count() {
+        long bytes = heapBytes();
+        leadership.context().reads().add(bytes - countedBytes);
+        countedBytes = bytes;
     }
 
     /// The least recently used excerpt, except that those from the disk cost more to read again, and so go last.
@@ -114,6 +127,7 @@ final class Excerpts {
         generation++;
         kept.forEach(each -> each.excerpt.close());
         kept.clear();
+        count();
     }
 
     long heapBytes() {
@@ -144,6 +158,7 @@ final class Excerpts {
                 readsFromDisk = false;
                 result.run();
                 onRead.run();
+                if (leadership.context().reads().isFull(countedBytes)) clear();
             });
         });
     }
@@ -164,6 +179,7 @@ final class Excerpts {
     private LogExcerpt keep(LogExcerpt excerpt, boolean fromDisk) {
         if (failure != null && excerpt.read().covers(failure.offset)) failure = null;
         kept.add(new Kept(excerpt, nowMs(), fromDisk));
+        count();
         return excerpt;
     }
 
@@ -174,13 +190,18 @@ final class Excerpts {
             await(request.offset(), loading.ready());
             return;
         }
-        failure = new Failure(request.offset(), new ApiError(ErrorMapping.of(thrown), thrown.getMessage()), nowMs());
+        fail(request.offset(), thrown);
+    }
+
+    private void fail(long offset, Throwable thrown) {
+        failure = new Failure(offset, new ApiError(ErrorMapping.of(thrown), thrown.getMessage()), nowMs());
     }
 
     private void await(long offset, CompletableFuture<?> ready) {
         downloads.add(offset);
-        var _ = ready.whenComplete((_, _) -> leadership.lane().execute(() -> {
+        var _ = ready.whenComplete((_, thrown) -> leadership.lane().execute(() -> {
             downloads.remove(offset);
+            if (thrown != null) fail(offset, ErrorResponses.causeOf(thrown));
             onRead.run();
         }));
     }

@@ -78,9 +78,8 @@ final class OutgoingBatches {
     /// In a compacted batch, a record's index does not follow from its offset.
     private static boolean isSparse(LogRead.Batch batch, List<AcquiredRange> ranges, int firstRange) {
         if (batch.sizeBytes() < MIN_REBUILT_BYTES || batch.sizeBytes() > MAX_REBUILT_BYTES) return false;
-        long count = BatchHeader.recordCount(batch.bytes(), batch.at());
-        if (count != batch.lastOffset() - batch.baseOffset() + 1) return false;
-        return acquiredIn(batch, ranges, firstRange).cardinality() <= count / SPARSE;
+        long count = batch.lastOffset() - batch.baseOffset() + 1;
+        return !batch.hasGaps() && acquiredIn(batch, ranges, firstRange).cardinality() <= count / SPARSE;
     }
 
     /// The acquired offsets of `batch`, relative to its base offset.

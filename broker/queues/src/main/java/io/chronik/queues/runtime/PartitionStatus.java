@@ -7,7 +7,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// A share partition at one moment, for operators.
 ///
 /// @param endOffset the high watermark, or the last stable offset for a `read_committed` group
-/// @param redriven dead letters that were returned to the group and are not finished
+/// @param redriven dead letters that were returned to the group and are not counted in `queue`
 /// @param obstacle what keeps failing, outside the share partition itself
 public record PartitionStatus(
         String groupId,

@@ -92,7 +92,13 @@ final class RecordFeed {
             long wantedOffsets = isNew && !partition.needsRecords() ? claim.maxRecords() - acquisition.count() : 1;
             LogExcerpt excerpt =
                     excerpts.at(source.request(offset, readBytes, partition.needsRecords()), wantedOffsets);
-            if (excerpt == null) return offset;
+            if (excerpt == null) {
+                // Records that are only in the object store do not hold up the local ones.
+                long localOffset = source.view.log().startOffset();
+                if (offset >= localOffset || localOffset > partition.endOffset()) return offset;
+                acquisition.skipTo(localOffset);
+                continue;
+            }
             if (!isNew) {
                 scatteredEndOffset = excerpt.read().endOffset();
                 scatteredOffsetCount = scatteredEndOffset - excerpt.read().readOffset();
@@ -193,8 +199,10 @@ final class RecordFeed {
         return excerpts.failure(partition.startOffset());
     }
 
-    long heapBytes() {
-        return excerpts.heapBytes();
+    /// The first local offset while the object store fails, and otherwise 0.
+    long readableOffset(PartitionView view) {
+        long localOffset = view.log().startOffset();
+        return excerpts.failsBetween(partition.startOffset(), localOffset) ? localOffset : 0;
     }
 
     void dropOldReads() {

@@ -3,8 +3,9 @@ package io.chronik.queues.runtime;
 import io.chronik.base.Lane;
 import io.chronik.base.MemoryPool;
 import io.chronik.partitions.api.records.PartitionLookup;
+import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.Outbox;
-import io.chronik.queues.redrive.Redriven;
+import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.WallClock;
 import java.util.concurrent.Executor;
@@ -23,6 +24,7 @@ public record RuntimeContext(
         QueueConfig.Source configs,
         StateStore store,
         Outbox.Factory deadLetters,
-        Redriven.Factory redrives,
+        RedriveQueue.Factory redrives,
         MemoryPool memory,
+        KeptReads reads,
         long idleMs) {}

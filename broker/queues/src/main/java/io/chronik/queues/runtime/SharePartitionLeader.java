@@ -2,6 +2,7 @@ package io.chronik.queues.runtime;
 
 import io.chronik.base.Wakeups;
 import io.chronik.queues.partition.Acknowledgement;
+import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
 import java.util.ArrayList;
@@ -239,7 +240,12 @@ public final class SharePartitionLeader {
         List.copyOf(waiters).forEach(Waiter::onChange);
     }
 
-    private final class Events implements StateLoader.Listener, ActivePartition.Owner {
+    private final class Events implements StateLoader.Listener, RedriveQueue.Owner {
+        @Override
+        public boolean hasWaitingFetch() {
+            return !waiters.isEmpty();
+        }
+
         @Override
         public void onLoaded(StateStore.Read read, long initialOffset) {
             if (!(stage instanceof Stage.Loading loading)) return;

@@ -3,10 +3,13 @@ package io.chronik.queues.runtime;
 import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StateWrite;
+import io.chronik.queues.partition.stored.StoredLetter;
+import io.chronik.queues.redrive.RedriveQueue;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
@@ -27,7 +30,8 @@ final class StateWriter {
     private final Leadership leadership;
     private final int stateEpoch;
     private final SharePartition partition;
-    private final ActivePartition.Owner owner;
+    private final RedriveQueue redriven;
+    private final RedriveQueue.Owner owner;
     /// Bounded by the requests in flight.
     private final ArrayDeque<Ticket> tickets = new ArrayDeque<>();
 
@@ -37,7 +41,13 @@ final class StateWriter {
     private @Nullable ApiError failure;
     private boolean closed;
 
-    StateWriter(Leadership leadership, int stateEpoch, SharePartition partition, ActivePartition.Owner owner) {
+    StateWriter(
+            Leadership leadership,
+            int stateEpoch,
+            SharePartition partition,
+            RedriveQueue redriven,
+            RedriveQueue.Owner owner) {
+        this.redriven = redriven;
         this.leadership = leadership;
         this.stateEpoch = stateEpoch;
         this.partition = partition;
@@ -55,11 +65,11 @@ final class StateWriter {
         StateWrite write = partition.nextWrite().orElse(null);
         if (write == null) return;
         inFlight = write;
-        var _ = leadership
-                .context()
-                .store()
-                .write(leadership.key(), leadership.leaderEpoch(), stateEpoch, write)
-                .whenComplete((_, thrown) -> leadership.lane().execute(() -> onEnded(write, thrown)));
+        CompletableFuture<?> stored =
+                leadership.context().store().write(leadership.key(), leadership.leaderEpoch(), stateEpoch, write);
+        List<StoredLetter> letters = partition.lettersOfWrite();
+        if (!letters.isEmpty()) stored = CompletableFuture.allOf(stored, redriven.store(letters));
+        var _ = stored.whenComplete((_, thrown) -> leadership.lane().execute(() -> onEnded(write, thrown)));
     }
 
     boolean hasWritten() {

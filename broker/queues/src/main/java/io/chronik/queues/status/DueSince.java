@@ -1,15 +1,17 @@
 package io.chronik.queues.status;
 
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import io.chronik.queues.partition.scan.DueTime;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
-import org.apache.kafka.common.utils.internals.BufferSupplier;
 
 /// Finds since when a record has been due. Blocks on the disk.
 final class DueSince {
@@ -44,14 +46,11 @@ final class DueSince {
         return OptionalLong.empty();
     }
 
+    /// A record that is too large to decompress is passed over.
     private static Optional<Record> firstFrom(RecordBatch batch, long offset) {
-        try (var records = batch.streamingIterator(BufferSupplier.NO_CACHING)) {
-            while (records.hasNext()) {
-                Record record = records.next();
-                if (record.offset() >= offset) return Optional.of(record);
-            }
-            return Optional.empty();
-        }
+        List<Record> first = new ArrayList<>(1);
+        var _ = BatchDecoder.forEach(batch, record -> record.offset() < offset || !first.add(record), _ -> {});
+        return first.stream().findFirst();
     }
 
     private static OptionalLong dueSinceMs(Record record, Optional<String> dueHeader) {

@@ -49,8 +49,7 @@ final class StatusView {
         } else if (unexamined(status) > 0) {
             notes.add(unexamined(status) + " of the waiting records are not read yet, and may turn out to be delayed");
         }
-        if (status.redriven() > 0)
-            notes.add("redriven records, which count as waiting until they are finished: " + status.redriven());
+        if (status.redriven() > 0) notes.add("redriven records among the waiting ones: " + status.redriven());
         long invalid = totals.malformedDueTimes() + totals.tooDistantDueTimes();
         if (invalid > 0) {
             notes.add("records with a due time that is malformed, in seconds instead of milliseconds, or beyond"

@@ -30,6 +30,10 @@ import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.fetch.ReadPermissions;
 import io.chronik.queues.ShareRequests;
+import io.chronik.queues.deadletter.DeadLetters;
+import io.chronik.queues.deadletter.Destination;
+import io.chronik.queues.deadletter.InMemoryTopics;
+import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
@@ -108,6 +112,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
             store.initialize(key(index), 0);
         }
         Lane diskReaders = time.lane();
+        KeptReads reads = new KeptReads(memory);
         partitions = SharePartitions.start(new RuntimeContext(
                 _ -> time.pausableLane(),
                 task -> {
@@ -119,8 +124,16 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
                 (_, _, _) -> config,
                 store,
                 (_, _, _, _, listener) -> new RecordedOutbox(listener),
-                (_, _, _, _, _, _, _) -> new NothingRedriven(),
+                NothingRedriven.factory(
+                        new DeadLetters(
+                                (_, _) -> new Destination.Unusable(""),
+                                new InMemoryTopics(),
+                                _ -> 0,
+                                this::nowMs,
+                                diskReaders),
+                        reads),
                 memory,
+                reads,
                 IDLE_MS));
         sessions = new ShareSessions(partitions, () -> image, MAX_SESSIONS, memory);
         LeaderHints hints = new LeaderHints(() -> image, (_, _) -> Optional.empty());

@@ -39,7 +39,7 @@ class PartitionOutboxTest {
     private final InMemoryTopics topics = new InMemoryTopics();
     private final List<Long> archived = new ArrayList<>();
     private Destination destination = new Destination.Ready(DEAD, true, 100_000, false, Optional.empty());
-    private final DeadLetters node = new DeadLetters((_, _) -> destination, topics, lanes::nowMs, lanes.lane());
+    private final DeadLetters node = new DeadLetters((_, _) -> destination, topics, _ -> 0, lanes::nowMs, lanes.lane());
     private final Outbox outbox = open();
 
     @Test

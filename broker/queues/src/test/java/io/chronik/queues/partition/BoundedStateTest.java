@@ -64,12 +64,12 @@ class BoundedStateTest {
     @Test
     @Tag("slow")
     void theMostDelayedKeysFitIntoASnapshotAndSurviveAFailover() {
-        assertThat(Limits.forSnapshotsOf(4 << 20)).isEqualTo(Limits.DEFAULTS);
+        assertThat(Limits.forSnapshotsOf(4 << 20, true)).isEqualTo(Limits.DEFAULTS);
         int maxBytes = 1 << 20;
         DrivenPartition queue = new DrivenPartition(tuning -> {
             tuning.delay = true;
             tuning.keyOrder = true;
-            tuning.limits = Limits.forSnapshotsOf(maxBytes);
+            tuning.limits = Limits.forSnapshotsOf(maxBytes, true);
         });
         queue.log.endOffset = 1L << 40;
         queue.moveLogStart(queue.log.endOffset);

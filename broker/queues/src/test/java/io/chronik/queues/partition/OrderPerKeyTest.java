@@ -7,14 +7,11 @@ import static io.chronik.queues.partition.MemoryLog.START_MS;
 import static io.chronik.queues.partition.MemoryLog.keyed;
 import static io.chronik.queues.partition.MemoryLog.plain;
 import static io.chronik.queues.partition.MemoryLog.record;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.QueueStatus.Stall;
-import io.chronik.queues.partition.scan.RecordScan;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class OrderPerKeyTest {
@@ -44,22 +41,30 @@ class OrderPerKeyTest {
     }
 
     @Test
-    void aReservedKeyDeliversNothingMoreUntilItIsFree() {
-        long x = RecordScan.hash(UTF_8.encode("x"));
-        long y = RecordScan.hash(UTF_8.encode("y"));
-        queue.log.append(keyed("x"), keyed("y"));
+    void aBacklogIsStoredWithoutAnAcknowledgement() {
+        queue.flush();
+        queue.log.append(keyed("x"), keyed("x"));
+
         queue.fetch();
-        queue.release(1, 1);
-        assertThat(queue.partition.isKeyInFlight(x)).isTrue();
-        assertThat(queue.partition.isKeyInFlight(y)).isFalse();
+        queue.flush();
 
-        queue.partition.reserveKeys(Set.of(x, y));
+        assertThat(queue.store.state().extension().backlogs()).hasSize(1);
+    }
+
+    @Test
+    void aWaitingRecordThatCannotBeReadHoldsBackOnlyItsKey() {
+        queue.log.append(keyed("x"));
+        queue.configure(tuning -> tuning.backoff = new Backoff(60_000, 60_000));
+        queue.fetch();
         queue.release(0, 0);
-        queue.log.append(keyed("z"));
+        queue.failOver();
+        queue.log.append(keyed("x"), keyed("y"));
 
+        queue.partition.setReadableOffset(1, queue.nowMs);
+
+        assertThat(queue.partition.nextReadOffset(new Acquisition("a", 1, 1, true), queue.nowMs))
+                .isOne();
         assertThat(queue.fetch()).isEqualTo("2x1");
-        queue.partition.reserveKeys(Set.of(x));
-        assertThat(queue.fetch()).isEqualTo("1x2");
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.chronik.base.Invariant;
 import io.chronik.queues.partition.Run.State;
 import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
+import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredState;
 import java.util.EnumSet;
 import java.util.List;
@@ -41,16 +42,20 @@ class QueueInvariantsTest {
     @Test
     void theStoredStartOffsetPassesNoUnfinishedRecord() {
         table.add(READY);
-        assertViolates(() -> journal.startWrite(6, 0));
+        assertViolates(() -> startWrite(6));
     }
 
     @Test
     void oneWriteIsInFlightAtATime() {
-        var _ = journal.startWrite(5, 0);
-        assertViolates(() -> journal.startWrite(5, 0));
+        var _ = startWrite(5);
+        assertViolates(() -> startWrite(5));
     }
 
     private static void assertViolates(Runnable step) {
         assertThatThrownBy(step::run).isInstanceOf(Invariant.Violation.class);
+    }
+
+    private StateWrite startWrite(long startOffset) {
+        return journal.startWrite(startOffset, 0, new RedrivenJobs(table, lifecycle), QueueSettings.Limits.DEFAULTS);
     }
 }

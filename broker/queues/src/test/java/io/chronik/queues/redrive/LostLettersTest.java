@@ -15,6 +15,9 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.recovery.Loss;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.LetterState;
+import io.chronik.queues.partition.stored.StoredLetter;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -66,8 +69,9 @@ class LostLettersTest {
     }
 
     private void finish(long offset) {
-        var finished = List.of(new LedgerRequest.Entry(letter(offset), LetterState.FINISHED));
-        store(ledger.decide(new LedgerRequest.Exchange(QUEUE, 0, finished, 0)).changes());
+        var finished = List.of(new StoredLetter(letter(offset), LetterState.FINISHED));
+        store(ledger.decide(new LedgerRequest.Exchange(QUEUE, 0, finished, 0, Optional.empty()))
+                .changes());
     }
 
     private void finalizeUpgrade() {

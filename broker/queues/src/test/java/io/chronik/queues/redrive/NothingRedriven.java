@@ -1,66 +1,35 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.queues.partition.Acknowledgement;
-import io.chronik.queues.partition.QueueSettings;
-import java.util.List;
-import java.util.Set;
-import java.util.function.Consumer;
-import org.apache.kafka.common.protocol.Errors;
-import org.jspecify.annotations.Nullable;
-
+import io.chronik.metadata.ClusterImage;
 /// For a share partition to which nobody returns dead letters.
-public final class NothingRedriven implements Redriven {
-    @Override
-    public void configure(QueueSettings settings) {}
+import io.chronik.queues.deadletter.DeadLetters;
+import io.chronik.queues.deadletter.KeptReads;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+public final class NothingRedriven implements LedgerClient {
+    private NothingRedriven() {}
+
+    public static RedriveQueue.Factory factory(DeadLetters deadLetters, KeptReads memory) {
+        var context = new RedriveContext(
+                new NothingRedriven(),
+                deadLetters,
+                _ -> Optional.empty(),
+                _ -> Optional.empty(),
+                _ -> Optional.empty(),
+                () -> ClusterImage.EMPTY,
+                memory,
+                new RedriveReport(() -> 0));
+        return target -> new RedriveQueue(context, target, _ -> {});
+    }
 
     @Override
-    public boolean isReady() {
+    public boolean exists() {
         return false;
     }
 
     @Override
-    public boolean isAtRest() {
-        return true;
+    public CompletionStage<LedgerResponse> send(LedgerRequest request) {
+        throw new AssertionError("there is no ledger");
     }
-
-    @Override
-    public @Nullable Delivery acquire(String memberId, int maxRecords, int maxBytes, boolean atLeastOne) {
-        return null;
-    }
-
-    @Override
-    public Set<Long> keyHashes() {
-        return Set.of();
-    }
-
-    @Override
-    public boolean hasUnknownKeys() {
-        return false;
-    }
-
-    @Override
-    public boolean isStalled() {
-        return false;
-    }
-
-    @Override
-    public boolean isActive() {
-        return false;
-    }
-
-    @Override
-    public List<Acknowledgement> acknowledge(String member, List<Acknowledgement> batches, Consumer<Errors> done) {
-        throw new AssertionError("it holds nothing");
-    }
-
-    @Override
-    public void release(String memberId, boolean usesAttempt) {}
-
-    @Override
-    public long waiting() {
-        return 0;
-    }
-
-    @Override
-    public void close() {}
 }

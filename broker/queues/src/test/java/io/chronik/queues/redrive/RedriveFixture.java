@@ -14,20 +14,26 @@ import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.api.history.LogFacts;
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryLimit;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.deadletter.InMemoryTopics;
+import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.stored.LetterId;
 import java.util.ArrayList;
-import java.util.HashSet;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -41,8 +47,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
-/// Everything of a redrive on one thread: outboxes, the client, the ledger with its stored format, and the queues of
-/// successive leaders.
+/// Everything of a redrive on one thread: outboxes, the client, the ledger with its stored format, and successive
+/// leaders.
 final class RedriveFixture implements RedriveCluster, LedgerClient {
     static final TopicIdPartition JOBS = new TopicIdPartition(new Uuid(1, 1), 0, "jobs");
     static final TopicIdPartition DEAD = new TopicIdPartition(new Uuid(2, 2), 0, "dlq.jobs");
@@ -58,22 +64,24 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     final RedriveReport report = new RedriveReport(lanes::nowMs);
     final Ledger ledger = new Ledger();
     Supplier<Fault> faults = () -> Fault.NONE;
-    final Set<Long> keysInFlight = new HashSet<>();
+    final MemoryPool memory = new MemoryPool(new MemoryLimit(MemoryKind.QUEUES, 100, 4 << 20, -1, 1), (_, _) -> {});
     LogFacts source = sourceLog(JOBS.topicId(), -1, new EpochStart(0, 0));
     Optional<Uuid> mirrored = Optional.empty();
-    ClusterImage image = ClusterImage.EMPTY;
+    ClusterImage image =
+            ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.WHOLE_QUEUES));
     int failedEpoch;
     boolean copies = true;
     boolean hasLedger = true;
-    int wakeUpCount;
+    private final KeptReads reads = new KeptReads(memory);
 
     private final Lane lane = lanes.lane();
     private final DeadLetters deadLetters = new DeadLetters(
             (_, _) -> new Destination.Ready(DEAD, copies, 1 << 20, false, Optional.empty()),
             topics,
+            _ -> 0,
             lanes::nowMs,
             lanes.lane());
-    private final List<RedriveQueue> queues = new ArrayList<>();
+    private final List<Leader> leaders = new ArrayList<>();
 
     static QueueSettings settings(int window, Backoff backoff, boolean keyOrder) {
         return new QueueSettings(
@@ -124,7 +132,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
                 .add(range));
     }
 
-    RedriveQueue lead(String group, int leaderEpoch, QueueSettings settings) {
+    Leader lead(String group, int leaderEpoch, QueueSettings settings) {
         RedriveContext context = new RedriveContext(
                 this,
                 deadLetters,
@@ -132,16 +140,10 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
                 _ -> Optional.of(source),
                 _ -> mirrored,
                 () -> image,
+                reads,
                 report);
-        RedriveQueue queue = new RedriveQueue(
-                context,
-                new RedriveQueue.Owner(
-                        group, JOBS, leaderEpoch, keysInFlight::contains, () -> wakeUpCount++, queues::remove),
-                settings,
-                lane);
-        queues.add(queue);
-        lane.execute(queue::start);
-        return queue;
+        leaders.add(new Leader(this, context, group, leaderEpoch, settings));
+        return leaders.getLast();
     }
 
     RedriveCounts redrive(String group, RedriveFilter filter, boolean dryRun) {
@@ -155,29 +157,17 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
         return counts;
     }
 
-    /// Asks twice for a dead letter's content, and once more for the original's.
-    List<Record> fetch(Redriven queue, String member, int maxRecords) {
-        for (int i = 0; i < 3; i++) lane.execute(queue::isReady);
-        List<Record> records = new ArrayList<>();
-        lane.execute(() -> {
-            Redriven.Delivery delivery = queue.acquire(member, maxRecords, 1 << 20, true);
-            if (delivery != null) delivery.records().records().forEach(records::add);
-        });
-        return records;
+    List<Record> fetch(Leader leader, String member, int maxRecords) {
+        return leader.fetch(member, maxRecords);
     }
 
-    /// The result has the response, once there is one.
-    List<Errors> acknowledge(Redriven queue, String member, long offset, byte type) {
-        List<Errors> response = new ArrayList<>();
-        lane.execute(() -> {
-            var others = queue.acknowledge(member, List.of(Acknowledgement.of(offset, offset, type)), response::add);
-            if (!others.isEmpty()) response.add(Errors.OFFSET_OUT_OF_RANGE);
-        });
-        return response;
+    List<Errors> acknowledge(Leader leader, String member, long offset, byte type) {
+        return leader.acknowledge(member, Acknowledgement.of(offset, offset, type));
     }
 
-    void onLane(Runnable event) {
-        lane.execute(event);
+    @Override
+    public boolean mayOrderKeys(String group) {
+        return true;
     }
 
     @Override
@@ -213,7 +203,11 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
         var returned = (LedgerResponse.Returned) commit(ledger.decide(
                 new LedgerRequest.Return(candidates, start, request.limit(), request.dryRun()),
                 new LetterLogs(ClusterImage.EMPTY, _ -> Optional.empty())));
-        List.copyOf(queues).forEach(RedriveQueue::wake);
+        LetterId first = candidates.stream()
+                .map(LedgerRequest.Candidate::letter)
+                .min(Comparator.naturalOrder())
+                .orElseThrow();
+        leaders.forEach(leader -> leader.queue.wake(first));
         return new RedriveResponse(returned.outcomes());
     }
 

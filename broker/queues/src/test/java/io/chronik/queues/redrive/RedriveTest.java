@@ -6,7 +6,6 @@ import static io.chronik.queues.partition.Acknowledgement.REJECT;
 import static io.chronik.queues.partition.Acknowledgement.RELEASE;
 import static io.chronik.queues.redrive.RedriveFixture.DEAD;
 import static io.chronik.queues.redrive.RedriveFixture.JOBS;
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -16,6 +15,7 @@ import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.base.Backoff;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
@@ -23,7 +23,7 @@ import io.chronik.metadata.recovery.Loss;
 import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.partition.scan.RecordScan;
+import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.redrive.RedriveFixture.Fault;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -43,6 +43,7 @@ import org.apache.kafka.common.header.internals.RecordHeader;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.requests.ApiError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,8 +62,8 @@ class RedriveTest {
         fixture.fail(GROUP, 4, 4);
         fixture.fail("other", 3, 5);
         fixture.topics.deleteBefore(JOBS, 6);
-        RedriveQueue own = fixture.lead(GROUP, 0, PLAIN);
-        RedriveQueue other = fixture.lead("other", 0, PLAIN);
+        Leader own = fixture.lead(GROUP, 0, PLAIN);
+        Leader other = fixture.lead("other", 0, PLAIN);
 
         // When
         RedriveCounts counts = redrive();
@@ -86,7 +87,7 @@ class RedriveTest {
         fixture.source = isNewTopic
                 ? RedriveFixture.sourceLog(new Uuid(9, 9), -1, new EpochStart(0, 0))
                 : RedriveFixture.sourceLog(JOBS.topicId(), 2, new EpochStart(0, 0), new EpochStart(2, 1));
-        RedriveQueue queue = fixture.lead(GROUP, 2, PLAIN);
+        Leader queue = fixture.lead(GROUP, 2, PLAIN);
 
         redrive();
 
@@ -112,7 +113,7 @@ class RedriveTest {
         fixture.image = fixture.image.apply(new Command.CreateTopic(
                 DEAD.topic(), DEAD.topicId(), List.of(PartitionImage.fresh(List.of(1), List.of(1))), new TreeMap<>()));
         failed(1);
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
         redrive();
 
         // When its partition loses it, and the ledger forgets it
@@ -136,7 +137,7 @@ class RedriveTest {
         fixture.fail(GROUP, 0, 2);
         fixture.source = RedriveFixture.sourceLog(new Uuid(9, 9), -1, new EpochStart(4, 0));
         fixture.mirrored = Optional.of(JOBS.topicId());
-        RedriveQueue queue = fixture.lead(GROUP, 4, PLAIN);
+        Leader queue = fixture.lead(GROUP, 4, PLAIN);
 
         redrive();
 
@@ -147,23 +148,87 @@ class RedriveTest {
     void ownRecordsWaitUntilTheKeysOfAllRedrivenOnesAreKnown() {
         // Given more dead letters than fit into the window, and a ledger that is slow to tell
         failed(3);
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(2, Backoff.OFF, true));
-        assertThat(queue.hasUnknownKeys()).isFalse();
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(2, Backoff.OFF, true));
         fixture.faults = () -> RedriveFixture.Fault.LOSE_REQUEST;
 
         // When
         redrive();
+        fixture.produce(1);
 
         // Then
-        assertThat(queue.hasUnknownKeys()).as("none is taken").isTrue();
+        assertThat(queue.fetchOwn("m", 10)).as("none is taken").isEmpty();
         fixture.faults = () -> RedriveFixture.Fault.NONE;
         fixture.lanes.advance(100);
-        assertThat(fixture.fetch(queue, "m", 10)).hasSize(2);
-        assertThat(queue.hasUnknownKeys()).as("one is not taken").isTrue();
-        fixture.acknowledge(queue, "m", 0, Acknowledgement.ACCEPT);
-        assertThat(queue.hasUnknownKeys()).as("one is not read").isTrue();
-        assertThat(fixture.fetch(queue, "m", 10)).hasSize(1);
-        assertThat(queue.hasUnknownKeys()).isFalse();
+        assertThat(queue.fetchOwn("m", 10)).as("none is read").isEmpty();
+        assertThat(acceptAll(queue)).containsExactly(0L, 1L, 2L, 3L);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aJobThatHasFailedAgainKeepsItsPlaceAmongThoseOfItsKey(boolean isUpgraded) {
+        // Given a trial of the first of more letters than a window and a page have
+        if (!isUpgraded) fixture.image = ClusterImage.EMPTY;
+        failed(1_200);
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(50, Backoff.OFF, true));
+        failAgain(queue);
+
+        // When all are redriven before a consumer comes
+        assertThat(redrive()).isEqualTo(new RedriveCounts(1_200, 1, 0, 0, 0, 0));
+
+        // Then
+        assertThat(acceptAll(queue).stream().filter(offset -> offset % 2 == 0))
+                .hasSize(600)
+                .isSorted();
+    }
+
+    @Test
+    void aSlowRedriveReturnsAJobThatHasFailedAgainBeforeTheLaterOnesOfItsKey() {
+        failed(6);
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(50, Backoff.OFF, true));
+        failAgain(queue);
+        Redrive redrive = new Redrive(fixture, GROUP, RedriveFilter.ALL, false);
+        List<Long> delivered = new ArrayList<>();
+        RedriveCounts counts = RedriveCounts.NONE;
+
+        for (var next = Optional.of(Redrive.Cursor.START); next.isPresent(); ) {
+            Redrive.Step step = redrive.step(next.get(), 1);
+            delivered.addAll(acceptAll(queue));
+            counts = counts.plus(step.counts());
+            next = step.next();
+        }
+
+        assertThat(delivered).hasSize(6).containsSubsequence(0L, 2L, 4L).containsSubsequence(1L, 3L, 5L);
+        assertThat(counts).isEqualTo(new RedriveCounts(6, 1, 0, 0, 0, 0));
+    }
+
+    private void failAgain(Leader queue) {
+        new Redrive(fixture, GROUP, RedriveFilter.ALL, false).step(Redrive.Cursor.START, 1);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(0L);
+        fixture.acknowledge(queue, "m", 0, REJECT);
+    }
+
+    private List<Long> acceptAll(Leader queue) {
+        List<Long> accepted = new ArrayList<>();
+        for (List<Record> records; !(records = queue.fetch("m", 10)).isEmpty(); ) {
+            for (Record record : records) fixture.acknowledge(queue, "m", record.offset(), ACCEPT);
+            accepted.addAll(offsets(records));
+        }
+        return accepted;
+    }
+
+    @Test
+    void lettersThatNoFetchWaitsForStayWithinTheMemory() {
+        fixture.topics.append(JOBS, Compression.NONE, new SimpleRecord(1, new byte[500_000]));
+        List<Leader> queues = new ArrayList<>();
+        for (int i = 0; i < 12; i++) {
+            fixture.fail("group" + i, 0, 0);
+            fixture.redrive("group" + i, RedriveFilter.ALL, false);
+            queues.add(fixture.lead("group" + i, 0, PLAIN));
+        }
+
+        for (Leader queue : queues) queue.run(queue.queue::isReady);
+
+        assertThat(fixture.memory.usedBytes()).isBetween(500_000L, 2_000_000L);
     }
 
     @Test
@@ -173,17 +238,26 @@ class RedriveTest {
         fixture.topics.append(JOBS, Compression.NONE, job, job);
         fixture.fail(GROUP, 0, 1);
         var delay = QueueSettings.Delay.of("due", 10, true, true);
-        RedriveQueue queue = fixture.lead(
+        Leader queue = fixture.lead(
                 GROUP,
                 0,
                 new QueueSettings(
-                        1_000, 3, 1, PLAIN.window(), true, true, PLAIN.backoff(), delay, true, PLAIN.limits()));
+                        1_000,
+                        3,
+                        1,
+                        PLAIN.window(),
+                        true,
+                        true,
+                        PLAIN.backoff(),
+                        delay,
+                        true,
+                        new QueueSettings.Limits(9, 0)));
 
         redrive();
 
-        assertThat(queue.isStalled()).isFalse();
+        assertThat(queue.queue.obstacle()).isEmpty();
         assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
-        assertThat(queue.isStalled()).isTrue();
+        assertThat(queue.queue.obstacle()).isPresent();
     }
 
     @Test
@@ -195,7 +269,7 @@ class RedriveTest {
         fixture.topics.append(JOBS, Compression.NONE, new SimpleRecord(1, new byte[1], new byte[1], due));
         fixture.fail(GROUP, 0, 0);
         var delay = QueueSettings.Delay.of("due", 10, true, true);
-        RedriveQueue queue = fixture.lead(
+        Leader queue = fixture.lead(
                 GROUP,
                 0,
                 new QueueSettings(
@@ -296,7 +370,7 @@ class RedriveTest {
     @Test
     void aRecordThatFailsAgainGetsANewDeadLetterThatCanBeRedriven() {
         failed(2);
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
         redrive();
         fixture.fetch(queue, "m", 10);
 
@@ -332,16 +406,18 @@ class RedriveTest {
     void locksBackOffAndTheDeliveryLimitApply() {
         failed(1);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, new Backoff(500, 500), false));
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, new Backoff(500, 500), false));
 
         assertThat(fixture.fetch(queue, "a", 1)).hasSize(1);
         assertThat(fixture.acknowledge(queue, "b", 0, ACCEPT)).containsExactly(Errors.INVALID_RECORD_STATE);
-        fixture.lanes.advance(1_499);
+        fixture.lanes.advance(1_000);
+        queue.onChange();
+        fixture.lanes.advance(499);
         assertThat(fixture.acknowledge(queue, "a", 0, ACCEPT)).containsExactly(Errors.INVALID_RECORD_STATE);
         assertThat(fixture.fetch(queue, "b", 1)).isEmpty();
         fixture.lanes.advance(1);
         assertThat(fixture.fetch(queue, "b", 1)).hasSize(1);
-        fixture.onLane(() -> queue.release("b", false));
+        queue.run(() -> queue.partition.releaseMember("b", false, fixture.lanes.nowMs()));
         for (int delivery = 2; delivery <= 3; delivery++) {
             assertThat(fixture.fetch(queue, "b", 1)).hasSize(1);
             assertThat(fixture.acknowledge(queue, "b", 0, RELEASE)).containsExactly(Errors.NONE);
@@ -357,7 +433,7 @@ class RedriveTest {
     void withOrderPerKeyRedrivenRecordsOfOneKeyComeOneAtATime() {
         failed(6);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
 
         assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(0L, 1L);
         fixture.acknowledge(queue, "m", 0, ACCEPT);
@@ -368,24 +444,24 @@ class RedriveTest {
     @Test
     void withOrderPerKeyARedrivenRecordWaitsForItsKeyAndKeepsItUntilItsEndIsStored() {
         failed(1);
-        redrive();
-        long key = RecordScan.hash(UTF_8.encode("0"));
-        fixture.keysInFlight.add(key);
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
+        // Given a later job of its key in flight
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
+        fixture.produce(2);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(1L, 2L);
 
-        assertThat(fixture.fetch(queue, "m", 10)).isEmpty();
-        assertThat(queue.keyHashes()).containsExactly(key);
-        fixture.keysInFlight.clear();
-        assertThat(fixture.fetch(queue, "m", 10)).hasSize(1);
+        // When
+        redrive();
+
+        // Then
+        assertThat(queue.fetch("m", 10)).isEmpty();
+        fixture.acknowledge(queue, "m", 2, RELEASE);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(0L);
         fixture.faults = () -> Fault.LOSE_REQUEST;
         fixture.acknowledge(queue, "m", 0, ACCEPT);
-        assertThat(queue.keyHashes()).containsExactly(key);
-
-        fixture.wakeUpCount = 0;
+        assertThat(queue.fetch("m", 10)).isEmpty();
         fixture.faults = () -> Fault.NONE;
-        fixture.lanes.advance(1_000);
-        assertThat(queue.keyHashes()).isEmpty();
-        assertThat(fixture.wakeUpCount).isPositive();
+        fixture.lanes.advance(100);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(2L);
     }
 
     @ParameterizedTest
@@ -406,12 +482,10 @@ class RedriveTest {
     void aDoubledAcknowledgementChangesNothing() {
         failed(1);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
         fixture.fetch(queue, "m", 1);
-        List<Errors> response = new ArrayList<>();
-
-        var doubled = List.of(Acknowledgement.of(0, 0, ACCEPT), Acknowledgement.of(0, 0, RELEASE));
-        fixture.onLane(() -> queue.acknowledge("m", doubled, response::add));
+        List<Errors> response =
+                queue.acknowledge("m", Acknowledgement.of(0, 0, ACCEPT), Acknowledgement.of(0, 0, RELEASE));
 
         assertThat(response).containsExactly(Errors.INVALID_RECORD_STATE);
         assertThat(fixture.acknowledge(queue, "m", 0, ACCEPT)).containsExactly(Errors.NONE);
@@ -421,13 +495,13 @@ class RedriveTest {
     void recordsInFlightCanEndAfterTheLedgerWasDeleted() {
         failed(1);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
         fixture.fetch(queue, "m", 1);
         fixture.hasLedger = false;
         fixture.faults = () -> Fault.LOSE_REQUEST;
 
         assertThat(fixture.acknowledge(queue, "m", 0, ACCEPT)).containsExactly(Errors.NONE);
-        assertThat(queue.isActive()).isFalse();
+        assertThat(queue.partition.redriven().isEmpty()).isTrue();
     }
 
     @Test
@@ -437,7 +511,7 @@ class RedriveTest {
         fixture.redrive("other", RedriveFilter.ALL, false);
         assertThat(fixture.ledger.firstUnfinished()).map(LetterId::offset).containsExactly(2L);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
         fixture.fetch(queue, "m", 1);
 
         fixture.acknowledge(queue, "m", 0, ACCEPT);
@@ -446,20 +520,18 @@ class RedriveTest {
     }
 
     @Test
-    void theAcknowledgementsOfOtherRecordsArePassedOn() {
-        fixture.produce(5);
-        fixture.fail(GROUP, 2, 2);
+    void oneAcknowledgementCoversRedrivenJobsAndOthers() {
+        failed(1);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
-        fixture.fetch(queue, "m", 10);
-        List<Acknowledgement> others = new ArrayList<>();
-        var mixed = new Acknowledgement(1, 4, List.of(RELEASE, ACCEPT, REJECT, RELEASE));
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.produce(2);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(0L);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(1L, 2L);
 
-        fixture.onLane(() -> others.addAll(queue.acknowledge("m", List.of(mixed), _ -> {})));
+        var response = queue.acknowledge("m", new Acknowledgement(0, 2, List.of(ACCEPT, RELEASE, ACCEPT)));
 
-        assertThat(others)
-                .containsExactly(
-                        Acknowledgement.of(1, 1, RELEASE), new Acknowledgement(3, 4, List.of(REJECT, RELEASE)));
+        assertThat(response).containsExactly(Errors.NONE);
+        assertThat(offsets(queue.fetch("m", 10))).containsExactly(1L);
         assertThat(queue.waiting()).isZero();
     }
 
@@ -467,7 +539,7 @@ class RedriveTest {
     void anAcceptIsConfirmedOnlyOnceTheLedgerHasIt() {
         failed(1);
         redrive();
-        RedriveQueue queue = fixture.lead(GROUP, 0, PLAIN);
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
         fixture.fetch(queue, "m", 1);
         fixture.faults = () -> Fault.LOSE_REQUEST;
 
@@ -484,9 +556,9 @@ class RedriveTest {
     void aReplacedLeaderCannotConfirmWhatItsSuccessorDelivers() {
         failed(1);
         redrive();
-        RedriveQueue replaced = fixture.lead(GROUP, 0, PLAIN);
+        Leader replaced = fixture.lead(GROUP, 0, PLAIN);
         fixture.fetch(replaced, "a", 1);
-        RedriveQueue successor = fixture.lead(GROUP, 1, PLAIN);
+        Leader successor = fixture.lead(GROUP, 1, PLAIN);
 
         List<Errors> response = fixture.acknowledge(replaced, "a", 0, ACCEPT);
 
@@ -497,13 +569,13 @@ class RedriveTest {
     @Test
     void theLedgerForgetsWhatHasLeftTheDeadLetterTopicAndDeletedTopics() {
         failed(2_100);
-        RedriveQueue queue = fixture.lead(GROUP, 0, RedriveFixture.settings(1_000, Backoff.OFF, false));
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(1_000, Backoff.OFF, false));
         redrive();
         while (queue.waiting() > 0) {
             List<Record> records = fixture.fetch(queue, "m", 500);
             var all = Acknowledgement.of(
                     records.getFirst().offset(), records.getLast().offset(), ACCEPT);
-            fixture.onLane(() -> queue.acknowledge("m", List.of(all), _ -> {}));
+            queue.acknowledge("m", all);
         }
         fixture.topics.deleteBefore(DEAD, 2_100);
         fixture.fail(GROUP, 0, 0);
@@ -530,12 +602,12 @@ class RedriveTest {
         cluster.faults = () ->
                 random.nextInt(6) > 0 ? Fault.NONE : random.nextBoolean() ? Fault.LOSE_REQUEST : Fault.LOSE_RESPONSE;
         QueueSettings settings = RedriveFixture.settings(8, Backoff.OFF, random.nextBoolean());
-        List<RedriveQueue> leaders = new ArrayList<>(List.of(cluster.lead(GROUP, 0, settings)));
+        List<Leader> leaders = new ArrayList<>(List.of(cluster.lead(GROUP, 0, settings)));
         Map<Long, List<Errors>> accepts = new HashMap<>();
         Set<Long> done = new HashSet<>();
         for (int round = 0; round < 300; round++) {
             if (round < 100 && random.nextInt(15) == 0) {
-                cluster.onLane(leaders.getLast()::close);
+                leaders.getLast().close(new ApiError(Errors.NOT_LEADER_OR_FOLLOWER));
                 leaders.add(cluster.lead(GROUP, leaders.size(), settings));
             }
             for (long offset : offsets(cluster.fetch(leaders.getLast(), "m", 1 + random.nextInt(3)))) {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.protocol.deadletter.DeadLetter;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.LetterState;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.Objects;

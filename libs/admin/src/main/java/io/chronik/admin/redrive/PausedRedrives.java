@@ -9,7 +9,7 @@ public final class PausedRedrives {
 
     private record Key(String pass, Redrive.Cursor at) {}
 
-    private final BoundedCache<Key, FingerprintSet> paused =
+    private final BoundedCache<Key, Redrive.Memory> paused =
             new BoundedCache<>(Runtime.getRuntime().maxMemory() / 64);
 
     /// @param pass equal only for the same user, group, dead-letter topic, filter and `dryRun`
@@ -21,14 +21,14 @@ public final class PausedRedrives {
             RedriveFilter filter,
             boolean dryRun) {
         Key key = new Key(pass, at);
-        FingerprintSet returned = paused.get(key);
+        Redrive.Memory memory = paused.get(key);
         paused.remove(key);
-        return new Redrive(cluster, group, filter, dryRun, returned == null ? new FingerprintSet() : returned);
+        return new Redrive(cluster, group, filter, dryRun, memory == null ? new Redrive.Memory() : memory);
     }
 
     /// Do not use `redrive` afterwards.
     public synchronized void pause(String pass, Redrive.Cursor at, Redrive redrive) {
-        long sizeBytes = ENTRY_BYTES + 2L * pass.length() + redrive.returned.sizeBytes();
-        paused.put(new Key(pass, at), redrive.returned, sizeBytes);
+        long sizeBytes = ENTRY_BYTES + 2L * pass.length() + redrive.memory.sizeBytes();
+        paused.put(new Key(pass, at), redrive.memory, sizeBytes);
     }
 }

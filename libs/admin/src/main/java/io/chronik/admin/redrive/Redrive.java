@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// ones were returned before, so a pass that was interrupted is simply started again. Not thread-safe.
 ///
 /// Each partition is read up to the end offset that it had when its turn began. A record that fails again during the
-/// pass therefore waits for the next one.
+/// pass therefore waits for the next one. With order per key, the partition is read twice: first for its
+/// [RepeatedFailures].
 public final class Redrive {
     private static final Cap READ_BYTES = Cap.of("redrive.read.bytes", 256 << 10, 1);
     private static final Cap MAX_RECORDS_PER_STEP = Cap.of("redrive.step.records", 100_000, 1);
@@ -43,7 +44,7 @@ public final class Redrive {
     /// What the copies of one dead letter have in common.
     ///
     /// @param origin only for a letter without content, which nothing else tells from that of a lost record
-    private record Identity(
+    record Identity(
             TopicPartition source,
             long offset,
             int redriveCount,
@@ -52,20 +53,38 @@ public final class Redrive {
             Optional<DeadLetter.Origin> origin) {}
 
     /// A record of the dead-letter topic. With a `letter`, its kind is up to the node.
-    private record Seen(long offset, Kind kind, @Nullable Identity letter) {}
+    record Seen(long offset, Kind kind, @Nullable Identity letter, int keyHash) {
+        Seen(long offset, Kind kind) {
+            this(offset, kind, null, 0);
+        }
+
+        Identity job() {
+            return Objects.requireNonNull(letter);
+        }
+    }
+
+    /// What a pass has learned so far.
+    static final class Memory {
+        private final FingerprintSet returned = new FingerprintSet();
+        private RepeatedFailures repeated = new RepeatedFailures(-1);
+
+        long sizeBytes() {
+            return returned.sizeBytes() + repeated.sizeBytes();
+        }
+    }
 
     private final RedriveCluster cluster;
     private final String group;
     private final RedriveFilter filter;
     private final boolean dryRun;
-    final FingerprintSet returned;
+    final Memory memory;
 
     public Redrive(RedriveCluster cluster, String group, RedriveFilter filter, boolean dryRun) {
-        this(cluster, group, filter, dryRun, new FingerprintSet());
+        this(cluster, group, filter, dryRun, new Memory());
     }
 
-    Redrive(RedriveCluster cluster, String group, RedriveFilter filter, boolean dryRun, FingerprintSet returned) {
-        this.returned = returned;
+    Redrive(RedriveCluster cluster, String group, RedriveFilter filter, boolean dryRun, Memory memory) {
+        this.memory = memory;
         this.cluster = cluster;
         this.group = group;
         this.filter = filter;
@@ -77,6 +96,8 @@ public final class Redrive {
         RedriveCluster.DeadLetterTopic topic = cluster.deadLetterTopic();
         if (at.partition() >= topic.partitionCount()) return new Step(RedriveCounts.NONE, Optional.empty());
         long endOffset = at.endOffset() < 0 ? cluster.endOffset(at.partition()) : at.endOffset();
+        if (memory.repeated.partition != at.partition())
+            memory.repeated = survey(topic, new Cursor(at.partition(), at.offset(), endOffset));
         List<Kind> kinds = new ArrayList<>();
         long offset = at.offset() >= endOffset
                 ? endOffset
@@ -88,24 +109,30 @@ public final class Redrive {
                 RedriveCounts.of(kinds), Optional.of(next).filter(_ -> next.partition() < topic.partitionCount()));
     }
 
-    /// Returns the offset to continue at, and adds the kinds of the records before it.
-    private long advance(RedriveCluster.DeadLetterTopic topic, Cursor at, int limit, List<Kind> kinds) {
-        PartitionSource.Chunk chunk = cluster.read(at.partition(), at.offset(), READ_BYTES.value());
-        long fromOffset = Math.max(at.offset(), chunk.startOffset());
-        Scan scan = new Scan(fromOffset, at.endOffset());
-        scan.read(chunk);
-        if (scan.nextOffset == at.offset()) {
-            String message = "the leader of " + topic.name() + "-" + at.partition() + " does not serve offset "
-                    + at.offset() + " yet";
-            throw new Failure(message, new OffsetNotAvailableException(message));
+    private RepeatedFailures survey(RedriveCluster.DeadLetterTopic topic, Cursor from) {
+        RepeatedFailures found = new RepeatedFailures(from.partition());
+        if (dryRun || !cluster.mayOrderKeys(group)) return found;
+        for (long offset = from.offset(); offset < from.endOffset(); ) {
+            Scan scan =
+                    new Scan(topic, new Cursor(from.partition(), offset, from.endOffset()), new RepeatedFailures(-1));
+            scan.seen.stream()
+                    .filter(seen -> seen.letter != null && seen.letter.redriveCount > 0)
+                    .forEach(found::add);
+            offset = scan.nextOffset;
         }
-        returned.reserve(scan.letters.size());
+        return found;
+    }
+
+    /// Returns the offset to continue at, and adds the kinds of the records that it has decided.
+    private long advance(RedriveCluster.DeadLetterTopic topic, Cursor at, int limit, List<Kind> kinds) {
+        Scan scan = new Scan(topic, at, memory.repeated);
+        memory.returned.reserve(scan.letters.size());
         var request = new RedriveRequest(
                 group,
                 topic.name(),
                 topic.id(),
                 at.partition(),
-                Math.max(0, chunk.startOffset()),
+                Math.max(0, scan.startOffset),
                 scan.letters,
                 limit,
                 dryRun);
@@ -114,16 +141,21 @@ public final class Redrive {
                 : cluster.send(request).outcomes().iterator();
         for (Seen seen : scan.seen) {
             if (seen.letter() == null) kinds.add(seen.kind());
-            else if (outcomes.hasNext()) kinds.add(onOutcome(seen.letter(), outcomes.next()));
-            else return seen.offset();
+            else if (outcomes.hasNext()) kinds.add(onOutcome(seen, outcomes.next()));
+            else
+                return scan.seen.stream()
+                        .skip(kinds.size())
+                        .mapToLong(Seen::offset)
+                        .reduce(scan.nextOffset, Math::min);
         }
         return scan.nextOffset;
     }
 
-    private Kind onOutcome(Identity letter, RedriveResponse.Outcome outcome) {
+    private Kind onOutcome(Seen letter, RedriveResponse.Outcome outcome) {
+        memory.repeated.onDecided(letter);
         return switch (outcome) {
             case RETURNED -> {
-                returned.add(letter.toString());
+                memory.returned.add(letter.job().toString());
                 yield Kind.REDRIVEN;
             }
             case RETURNED_BEFORE -> Kind.ALREADY_REDRIVEN;
@@ -136,15 +168,27 @@ public final class Redrive {
         private final List<Seen> seen = new ArrayList<>();
         private final List<RedriveRequest.Letter> letters = new ArrayList<>();
         private final Set<Identity> undecided = new HashSet<>();
+        private final Set<Long> offered = new HashSet<>();
+        private final RepeatedFailures repeated;
         private final long endOffset;
+        private long startOffset;
         private long nextOffset;
 
-        Scan(long fromOffset, long endOffset) {
-            this.nextOffset = fromOffset;
-            this.endOffset = endOffset;
+        Scan(RedriveCluster.DeadLetterTopic topic, Cursor at, RepeatedFailures repeated) {
+            this.nextOffset = at.offset();
+            this.endOffset = at.endOffset();
+            this.repeated = repeated;
+            read(cluster.read(at.partition(), at.offset(), READ_BYTES.value()));
+            if (nextOffset == at.offset() && seen.isEmpty()) {
+                String message = "the leader of " + topic.name() + "-" + at.partition() + " does not serve offset "
+                        + at.offset() + " yet";
+                throw new Failure(message, new OffsetNotAvailableException(message));
+            }
         }
 
-        void read(PartitionSource.Chunk chunk) {
+        private void read(PartitionSource.Chunk chunk) {
+            startOffset = chunk.startOffset();
+            nextOffset = Math.max(nextOffset, startOffset);
             try {
                 for (RecordBatch batch : chunk.batches().batches()) {
                     if (!BatchDecoder.forEach(batch, this::add, this::addTooLarge)) return;
@@ -158,7 +202,7 @@ public final class Redrive {
 
         private void addTooLarge(long offset) {
             if (offset < nextOffset || offset >= endOffset) return;
-            seen.add(new Seen(offset, Kind.UNAVAILABLE, null));
+            seen.add(new Seen(offset, Kind.UNAVAILABLE));
             nextOffset = offset + 1;
         }
 
@@ -166,34 +210,39 @@ public final class Redrive {
         private boolean add(Record record) {
             if (record.offset() < nextOffset) return true;
             nextOffset = record.offset();
-            boolean isFull =
-                    letters.size() == RedriveRequest.MAX_LETTERS || MAX_RECORDS_PER_STEP.isReachedBy(seen.size());
-            if (record.offset() >= endOffset || isFull) return false;
-            Seen found = classify(record);
-            Identity letter = found.letter();
-            if (letter != null) {
-                // Whether a second copy is a duplicate depends on what the node says about the first.
-                boolean isDuplicate = returned.contains(letter.toString());
-                if (!isDuplicate && !undecided.add(letter)) return false;
-                letters.add(new RedriveRequest.Letter(
-                        record.offset(),
-                        letter.source().topic(),
-                        letter.source().partition(),
-                        isDuplicate));
-            }
-            seen.add(found);
+            if (record.offset() >= endOffset || MAX_RECORDS_PER_STEP.isReachedBy(seen.size())) return false;
+            if (!repeated.isDecided(record.offset()) && !offer(classify(record))) return false;
             nextOffset++;
             return true;
+        }
+
+        private boolean offer(Seen found) {
+            if (found.letter() == null) return seen.add(found);
+            for (Seen earlier : repeated.before(found))
+                if (earlier.offset() > found.offset() && !request(earlier)) return false;
+            return request(found);
+        }
+
+        /// Returns false if the letter must wait for the next request.
+        private boolean request(Seen found) {
+            if (!offered.add(found.offset())) return true;
+            // Whether a second copy is a duplicate depends on what the node says about the first.
+            Identity job = found.job();
+            boolean isDuplicate = memory.returned.contains(job.toString());
+            if (letters.size() == RedriveRequest.MAX_LETTERS || (!isDuplicate && !undecided.add(job))) return false;
+            letters.add(new RedriveRequest.Letter(
+                    found.offset(), job.source().topic(), job.source().partition(), isDuplicate));
+            return seen.add(found);
         }
     }
 
     private Seen classify(Record record) {
         DeadLetter letter = DeadLetter.of(record).orElse(null);
-        if (letter == null || !letter.group().equals(group)) return new Seen(record.offset(), Kind.OTHER, null);
-        if (!filter.matches(letter, record)) return new Seen(record.offset(), Kind.FILTERED_OUT, null);
+        if (letter == null || !letter.group().equals(group)) return new Seen(record.offset(), Kind.OTHER);
+        if (!filter.matches(letter, record)) return new Seen(record.offset(), Kind.FILTERED_OUT);
         OptionalLong sourceStart = cluster.startOffset(letter.source());
         if (sourceStart.isEmpty() || (!letter.isCopy() && letter.offset() < sourceStart.getAsLong()))
-            return new Seen(record.offset(), Kind.UNAVAILABLE, null);
+            return new Seen(record.offset(), Kind.UNAVAILABLE);
         return new Seen(
                 record.offset(),
                 Kind.REDRIVEN,
@@ -203,6 +252,7 @@ public final class Redrive {
                         letter.redriveCount(),
                         letter.timestampMs(),
                         Objects.hash(record.key(), record.value()),
-                        letter.origin().filter(_ -> !letter.isCopy())));
+                        letter.origin().filter(_ -> !letter.isCopy())),
+                Objects.hashCode(record.key()));
     }
 }

@@ -21,6 +21,7 @@ import org.apache.kafka.common.IsolationLevel;
 import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.AuthorizationException;
 import org.apache.kafka.common.errors.LeaderNotAvailableException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.internals.Topic;
@@ -47,15 +48,30 @@ public final class RedriveClients implements RedriveCluster {
 
     /// @throws Failure if the group has none
     public static String deadLetterTopicOf(Admin admin, String group) {
-        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
-        ConfigEntry entry = AdminResults.await(AdminResults.resultFor(
-                        resource, admin.describeConfigs(List.of(resource)).values()))
-                .get(DeadLetter.TOPIC_SETTING);
-        if (entry == null || entry.value() == null || entry.value().isBlank()) {
+        String topic = setting(admin, group, DeadLetter.TOPIC_SETTING);
+        if (topic.isEmpty()) {
             throw new Failure("the group " + group + " has no dead-letter topic: " + DeadLetter.TOPIC_SETTING
                     + " is not set. Check the group's name, or name the topic that holds its dead letters");
         }
-        return entry.value().strip();
+        return topic;
+    }
+
+    private static String setting(Admin admin, String group, String name) {
+        ConfigResource resource = new ConfigResource(ConfigResource.Type.GROUP, group);
+        ConfigEntry entry = AdminResults.await(AdminResults.resultFor(
+                        resource, admin.describeConfigs(List.of(resource)).values()))
+                .get(name);
+        return entry == null || entry.value() == null ? "" : entry.value().strip();
+    }
+
+    @Override
+    public boolean mayOrderKeys(String group) {
+        try {
+            return Boolean.parseBoolean(setting(admin, group, "chronik.share.key.order.enable"));
+        } catch (Failure failure) {
+            if (failure.getCause() instanceof AuthorizationException) return true;
+            throw failure;
+        }
     }
 
     /// Forgets leaders and source partitions, after a failure.

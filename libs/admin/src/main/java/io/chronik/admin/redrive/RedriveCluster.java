@@ -11,6 +11,9 @@ public interface RedriveCluster {
 
     DeadLetterTopic deadLetterTopic();
 
+    /// Whether the group has order per key, or the user may not see its settings.
+    boolean mayOrderKeys(String group);
+
     long endOffset(int partition);
 
     PartitionSource.Chunk read(int partition, long offset, int maxBytes);

@@ -84,7 +84,7 @@ class UnusedFeaturesTest {
                             "io.chronik.queues.deadletter.Destination",
                             "io.chronik.queues.deadletter.Outbox",
                             "io.chronik.queues.deadletter.TopicClient",
-                            "io.chronik.queues.redrive.Redriven",
+                            "io.chronik.queues.redrive.RedriveQueue",
                             "io.chronik.queues.redrive.Redrives",
                             "io.chronik.queues.retention.QueueHolds",
                             "io.chronik.queues.runtime.SharePartitions",

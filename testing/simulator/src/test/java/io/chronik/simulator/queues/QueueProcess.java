@@ -19,6 +19,7 @@ import io.chronik.partitions.fetch.ReadReplicas;
 import io.chronik.queues.api.ShareApis;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Destination;
+import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.PeerTopicClient;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.redrive.NothingRedriven;
@@ -110,6 +111,8 @@ final class QueueProcess {
         long aheadMs = chance.between(0, queue.conditions().clockSkewMs());
         WallClock clock = () -> queue.cluster().time().nowMs() + aheadMs;
         MemoryPool memory = MemoryPool.unlimited(MemoryKind.QUEUES);
+        KeptReads reads = new KeptReads(memory);
+        DeadLetters deadLetters = deadLetters(clock);
         SharePartitions partitions = SharePartitions.start(new RuntimeContext(
                 _ -> process.quietLane(),
                 process.slowLane()::execute,
@@ -123,9 +126,10 @@ final class QueueProcess {
                         process,
                         chance,
                         queue.conditions().writeFailurePercent()),
-                deadLetters(clock),
-                (_, _, _, _, _, _, _) -> new NothingRedriven(),
+                deadLetters,
+                NothingRedriven.factory(deadLetters, reads),
                 memory,
+                reads,
                 IDLE_MS));
         node.metadata().addListener(partitions);
         ShareSessions sessions = new ShareSessions(partitions, node.metadata()::image, MAX_SESSIONS, memory);
@@ -142,6 +146,7 @@ final class QueueProcess {
                 },
                 new PeerTopicClient(
                         node.metadata(), node.peers()::to, node.process().quietLane()::execute),
+                _ -> 0,
                 clock,
                 node.process().quietLane());
     }

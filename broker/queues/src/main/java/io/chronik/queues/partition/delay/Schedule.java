@@ -1,6 +1,7 @@
 package io.chronik.queues.partition.delay;
 
 import io.chronik.queues.partition.delay.Regions.Region;
+import io.chronik.queues.partition.ranges.OffsetHeap;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.scan.RecordScan;
 import io.chronik.queues.partition.stored.DelayRule;
@@ -15,7 +16,7 @@ final class Schedule {
     private static final long MAX_CLOCK_SKEW_MS = 10_000;
 
     private final DelayRule rule;
-    private final DueHeap heap = new DueHeap();
+    private final OffsetHeap heap = new OffsetHeap();
     private final Regions regions = new Regions();
     private boolean open = true;
     private long cursorDueMs;
@@ -56,12 +57,12 @@ final class Schedule {
 
     /// The due time of the next record. `Long.MAX_VALUE` if there is none, or if an earlier one may not be restored.
     long nextDueMs() {
-        return heap.firstDueMs() < unrestoredDueMs() ? heap.firstDueMs() : Long.MAX_VALUE;
+        return heap.firstRank() < unrestoredDueMs() ? heap.firstRank() : Long.MAX_VALUE;
     }
 
     /// Removes the next record, and returns its offset.
     long take() {
-        cursorDueMs = heap.firstDueMs();
+        cursorDueMs = heap.firstRank();
         cursorOffset = heap.firstOffset();
         heap.removeFirst();
         regions.remove(cursorOffset);
@@ -70,7 +71,7 @@ final class Schedule {
 
     /// Moves the cursor as far towards now as it can go, so that a record that is due on arrival bypasses the heap.
     void catchUp(long nowMs) {
-        long passedMs = Math.min(nowMs, Math.min(heap.firstDueMs(), unrestoredDueMs()) - 1);
+        long passedMs = Math.min(nowMs, Math.min(heap.firstRank(), unrestoredDueMs()) - 1);
         if (passedMs < cursorDueMs) return;
         cursorDueMs = passedMs;
         cursorOffset = Long.MAX_VALUE;

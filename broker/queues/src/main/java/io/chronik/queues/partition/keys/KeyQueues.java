@@ -16,8 +16,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The unfinished records of each key. A key's *active* records are in the window, and only the first of them may be
-/// delivered. There is one, except just after order per key was turned on. Later records wait in the key's *backlog*,
-/// which takes 8 bytes per record in memory and one entry in the stored state.
+/// delivered. There is one, unless some are redriven or order per key was just turned on. Later records wait in
+/// the key's *backlog*, which takes 8 bytes per record in memory and one entry in the stored state.
 public final class KeyQueues {
     private static final Comparator<Backlog> BY_FIRST_OFFSET =
             Comparator.comparingLong(Backlog::firstOffset).thenComparingLong(Backlog::keyHash);
@@ -49,7 +49,18 @@ public final class KeyQueues {
     }
 
     public void activate(long keyHash, long offset) {
-        active.computeIfAbsent(keyHash, _ -> new OffsetQueue()).add(offset);
+        activate(keyHash, offset, false);
+    }
+
+    /// Active records are in offset order, except that a head which is in flight stays first.
+    public void activate(long keyHash, long offset, boolean isHeadInFlight) {
+        active.computeIfAbsent(keyHash, _ -> new OffsetQueue()).insert(offset, isHeadInFlight ? 1 : 0);
+    }
+
+    /// The head is no longer in flight, so a lower offset takes its place.
+    public void sortHead(long keyHash) {
+        OffsetQueue queue = active.get(keyHash);
+        if (queue != null && queue.size() > 1) queue.insert(queue.removeFirst(), 0);
     }
 
     /// The offset of the key's first active record, or -1.

@@ -1,6 +1,6 @@
 package io.chronik.queues.partition.keys;
 
-/// A first-in, first-out queue of offsets in one array.
+/// A queue of offsets in one array.
 final class OffsetQueue {
     private static final long[] EMPTY = {};
 
@@ -23,6 +23,14 @@ final class OffsetQueue {
     void add(long offset) {
         if (tail == offsets.length) resize();
         offsets[tail++] = offset;
+    }
+
+    /// Puts `offset` before the greater ones at the end, but behind the first `fixedCount`.
+    void insert(long offset, int fixedCount) {
+        add(offset);
+        int at = tail - 1;
+        for (; at > head + fixedCount && offsets[at - 1] > offset; at--) offsets[at] = offsets[at - 1];
+        offsets[at] = offset;
     }
 
     long removeFirst() {

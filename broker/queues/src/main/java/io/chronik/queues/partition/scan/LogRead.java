@@ -25,7 +25,12 @@ public record LogRead(long readOffset, long endOffset, List<Batch> batches) {
             int sizeBytes,
             boolean deliverable,
             ByteBuffer bytes,
-            int at) {}
+            int at) {
+        /// Whether compaction has removed some of its records.
+        public boolean hasGaps() {
+            return BatchHeader.recordCount(bytes, at) != lastOffset - baseOffset + 1;
+        }
+    }
 
     /// Describes the whole batches between the position and the limit of `records`.
     ///

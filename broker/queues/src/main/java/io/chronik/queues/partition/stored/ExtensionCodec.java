@@ -19,19 +19,20 @@ import java.util.function.Supplier;
 ///     schedule: headerLength | header | maxDelayMs | flags (1 includesKeyed, 2 open, 4 * forms)
 ///               | cursorDueMs | cursorOffset | (range | count | earliestDueMs)*
 ///     cleared:  nextRange
-///     listed:   nextRange | deliveryCount | notBeforeMs | archiving (0 or 1)
+///     listed:   nextRange | deliveryCount | notBeforeMs | flags (1 archiving, 2 has a key) | keyHash, if any
 ///     backlog:  range | keyHash | count
 ///     range:    firstOffset | lastOffset - firstOffset
 ///     nextRange: a range whose first offset counts from the last offset of the one before it in its list, or from 0
 final class ExtensionCodec {
     private static final int VERSION = 0;
+    private static final int WITH_KEYS = 1;
     private static final List<DueForms> FORMS = List.of(DueForms.STRICT, DueForms.COMMON, DueForms.COMMON_AND_SECONDS);
 
     private ExtensionCodec() {}
 
     static byte[] encode(StateExtension extension) {
         Writer out = new Writer();
-        out.number(VERSION);
+        out.number(extension.listed().stream().anyMatch(range -> range.keyHash() != 0) ? WITH_KEYS : VERSION);
         out.number(extension.sequence());
         out.number(extension.deadLetterCount());
         out.list(extension.schedules(), out::schedule);
@@ -45,7 +46,7 @@ final class ExtensionCodec {
         Reader in = new Reader(bytes);
         try {
             long version = in.number();
-            check(version == VERSION, "version " + version + " was written by a later release");
+            check(version == VERSION || version == WITH_KEYS, "version " + version + " was written by a later release");
             StateExtension extension = new StateExtension(
                     in.number(),
                     in.number(),
@@ -91,7 +92,8 @@ final class ExtensionCodec {
             nextRange(listed.firstOffset(), listed.lastOffset());
             number(listed.deliveryCount());
             number(listed.notBeforeMs());
-            number(listed.archiving() ? 1 : 0);
+            number((listed.archiving() ? 1 : 0) | (listed.keyHash() != 0 ? 2 : 0));
+            if (listed.keyHash() != 0) number(listed.keyHash());
         }
 
         void backlog(StoredBacklog backlog) {
@@ -151,8 +153,16 @@ final class ExtensionCodec {
             OffsetRange range = nextRange();
             long deliveryCount = number();
             check(deliveryCount >= 0 && deliveryCount <= Short.MAX_VALUE, "a delivery count is out of range");
+            long notBeforeMs = number();
+            long flags = number();
+            long keyHash = (flags & 2) != 0 ? number() : 0;
             return new ListedRange(
-                    range.firstOffset(), range.lastOffset(), (int) deliveryCount, number(), number() != 0);
+                    range.firstOffset(),
+                    range.lastOffset(),
+                    (int) deliveryCount,
+                    notBeforeMs,
+                    (flags & 1) != 0,
+                    keyHash);
         }
 
         StoredBacklog backlog() {

@@ -3,8 +3,14 @@ package io.chronik.queues.partition.stored;
 /// Unfinished records, whatever the start offset and Kafka's ranges say about them. Both offsets are inclusive.
 ///
 /// @param notBeforeMs the end of their back-off, or 0
-public record ListedRange(long firstOffset, long lastOffset, int deliveryCount, long notBeforeMs, boolean archiving) {
+/// @param keyHash of a record that holds back its key, or 0. It serves while the record cannot be read.
+public record ListedRange(
+        long firstOffset, long lastOffset, int deliveryCount, long notBeforeMs, boolean archiving, long keyHash) {
+    public ListedRange(long firstOffset, long lastOffset, int deliveryCount, long notBeforeMs, boolean archiving) {
+        this(firstOffset, lastOffset, deliveryCount, notBeforeMs, archiving, 0);
+    }
+
     ListedRange slice(long first, long last) {
-        return new ListedRange(first, last, deliveryCount, notBeforeMs, archiving);
+        return new ListedRange(first, last, deliveryCount, notBeforeMs, archiving, keyHash);
     }
 }

@@ -61,7 +61,7 @@ class StateExtensionTest {
             byte[] truncated = Arrays.copyOf(bytes, length);
             assertThatIllegalArgumentException().isThrownBy(() -> StateExtension.decode(truncated));
         }
-        bytes[0] = 1;
+        bytes[0] = 2;
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> StateExtension.decode(bytes))
                 .withMessageContaining("later release");

@@ -1,0 +1,141 @@
+package io.chronik.queues.redrive;
+
+import io.chronik.base.Lane;
+import io.chronik.queues.partition.AcknowledgeResult;
+/// A share partition with its redrive queue, driven as the runtime does. Its own records begin at the end that the
+/// source had when it was created, and only its ledger is stored.
+import io.chronik.queues.partition.Acknowledgement;
+import io.chronik.queues.partition.Acquisition;
+import io.chronik.queues.partition.DeadLetterRange;
+import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.SharePartition;
+import io.chronik.queues.partition.scan.LogRead;
+import io.chronik.queues.partition.stored.StoredLetter;
+import io.chronik.queues.partition.stored.StoredState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.requests.ApiError;
+
+final class Leader implements RedriveQueue.Owner {
+    final SharePartition partition;
+    final RedriveQueue queue;
+    boolean hasWaitingFetch = true;
+    private final RedriveFixture fixture;
+    private final Lane lane;
+    private final NavigableMap<Long, List<List<Errors>>> responses = new TreeMap<>();
+    private boolean isClosed;
+
+    Leader(RedriveFixture fixture, RedriveContext context, String group, int leaderEpoch, QueueSettings settings) {
+        this.fixture = fixture;
+        this.lane = fixture.lanes.lane();
+        this.partition = SharePartition.load(
+                StoredState.startingAt(fixture.topics.endOffset(RedriveFixture.JOBS)), 0, settings, 7, lane.nowMs());
+        this.queue = new RedriveQueue(
+                context,
+                new RedriveQueue.Target(group, RedriveFixture.JOBS, leaderEpoch, partition, lane, this),
+                _ -> {});
+        run(() -> queue.poll(true));
+    }
+
+    /// Redriven jobs, or without any, its own records.
+    List<Record> fetch(String member, int maxRecords) {
+        List<Record> records = new ArrayList<>();
+        for (int reads = 0; reads < 100 && records.isEmpty(); reads++) {
+            run(() -> {
+                RedriveQueue.Delivery delivery = queue.acquire(member, maxRecords, 1 << 20, true);
+                if (delivery != null) delivery.records().records().forEach(records::add);
+            });
+        }
+        if (records.isEmpty()) records.addAll(fetchOwn(member, maxRecords));
+        return records;
+    }
+
+    List<Record> fetchOwn(String member, int maxRecords) {
+        Acquisition acquisition = new Acquisition(member, maxRecords, maxRecords, true);
+        run(() -> {
+            long offset = partition.nextReadOffset(acquisition, lane.nowMs());
+            if (offset >= 0)
+                partition.acquire(
+                        acquisition,
+                        LogRead.of(
+                                offset,
+                                fixture.topics.from(RedriveFixture.JOBS, offset).buffer(),
+                                List.of()),
+                        lane.nowMs());
+        });
+        return acquisition.ranges().stream()
+                .flatMap(range -> fixture
+                        .topics
+                        .records(RedriveFixture.JOBS)
+                        .subList((int) range.firstOffset(), (int) range.lastOffset() + 1)
+                        .stream())
+                .toList();
+    }
+
+    /// The result has the response, once there is one.
+    List<Errors> acknowledge(String member, Acknowledgement... batches) {
+        List<Errors> response = new ArrayList<>();
+        run(() -> {
+            switch (partition.acknowledge(member, List.of(batches), lane.nowMs())) {
+                case AcknowledgeResult.Rejected rejected -> response.add(rejected.error());
+                case AcknowledgeResult.Applied(long ticket) ->
+                    responses.computeIfAbsent(ticket, _ -> new ArrayList<>()).add(response);
+            }
+        });
+        return response;
+    }
+
+    void run(Runnable event) {
+        lane.execute(() -> {
+            if (isClosed) return;
+            queue.catchUp();
+            partition.advance(lane.nowMs());
+            event.run();
+            partition.nextWrite().ifPresent(write -> write(write.sequence()));
+            for (DeadLetterRange range : partition.takeDeadLetters()) if (range.firstOffset() < 0) queue.copy(range);
+        });
+    }
+
+    private void write(long sequence) {
+        List<StoredLetter> letters = partition.lettersOfWrite();
+        CompletableFuture<?> stored =
+                letters.isEmpty() ? CompletableFuture.completedFuture(letters) : queue.store(letters);
+        var _ = stored.whenComplete((_, failure) -> run(() -> {
+            if (failure == null) partition.onWritten(lane.nowMs());
+            else partition.onWriteFailed();
+            respond(sequence, failure == null ? Errors.NONE : Errors.forException(failure));
+        }));
+    }
+
+    private void respond(long sequence, Errors error) {
+        var decided = responses.headMap(sequence, true);
+        decided.values().forEach(waiting -> waiting.forEach(response -> response.add(error)));
+        decided.clear();
+    }
+
+    long waiting() {
+        return queue.waiting();
+    }
+
+    @Override
+    public void onChange() {
+        run(() -> {});
+    }
+
+    @Override
+    public boolean hasWaitingFetch() {
+        return hasWaitingFetch;
+    }
+
+    @Override
+    public void close(ApiError reason) {
+        isClosed = true;
+        queue.close();
+        respond(Long.MAX_VALUE, reason.error());
+    }
+}
