@@ -44,7 +44,7 @@ public interface CoordinatorLog {
     /// `ReplicaNotAvailableException` while the batches are being repaired.
     MemoryRecords read(TopicPartition partition, long fromOffset, int maxBytes);
 
-    /// The largest batch that [#append] takes (`max.message.bytes`).
+    /// The largest batch that [#append] takes. It is 16 MiB even if `max.message.bytes` is lower.
     int maxMessageSizeBytes(TopicPartition partition);
 
     /// Makes everything below `offset` unreadable, like DeleteRecords.

@@ -20,6 +20,8 @@ import org.slf4j.LoggerFactory;
 /// the runtime watches the high watermark of exactly those.
 final class LogWriter implements PartitionWriter {
     private static final Logger LOG = LoggerFactory.getLogger(LogWriter.class);
+    /// The runtime begins a new batch at this size. Only the records of one atomic write make a larger one.
+    private static final int BATCH_BYTES = 1 << 20;
 
     private final CoordinatorLog log;
     private final LoadedPartitions loaded;
@@ -54,7 +56,7 @@ final class LogWriter implements PartitionWriter {
     @Override
     public LogConfig config(TopicPartition partition) {
         return configsByMaxSize.computeIfAbsent(
-                log.maxMessageSizeBytes(partition),
+                Math.min(BATCH_BYTES, log.maxMessageSizeBytes(partition)),
                 size -> new LogConfig(Map.of(TopicConfig.MAX_MESSAGE_BYTES_CONFIG, size)));
     }
 

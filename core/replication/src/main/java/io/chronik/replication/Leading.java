@@ -158,6 +158,11 @@ final class Leading implements ReplicaRole {
         } else append(() -> appendToLog(records, Origin.CLIENT), acks, timeoutMs, reply);
     }
 
+    void appendOwn(MemoryRecords records, int timeoutMs, AppendReply reply) {
+        if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);
+        else append(() -> appendToLog(records, Origin.COORDINATOR), Acks.ALL, timeoutMs, reply);
+    }
+
     void appendMarker(EndMarker marker, int transactionVersion, int timeoutMs, AppendReply reply) {
         if (replica.assignment().isMirror()) onMarkerForMirror(marker, reply);
         else if (lacksReplicas(Acks.ALL)) rejectForTooFewReplicas(reply);

@@ -1,7 +1,6 @@
 package io.chronik.replication;
 
 import io.chronik.log.batch.EndMarker;
-import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
 import io.chronik.replication.append.AppendReply;
 import io.chronik.replication.append.CoordinatorAppendResult;
@@ -48,10 +47,10 @@ public final class ReplicaWriter extends ReplicaPart {
         else reply.on(new AppendOutcome.NotLeader());
     }
 
-    /// Appends a batch as a client would with `acks=all`, but only in `leaderEpoch`.
+    /// Like [#appendAsCoordinator], but calls `reply` when the batches are committed.
     public void append(MemoryRecords records, int leaderEpoch, int timeoutMs, AppendReply reply) {
         Leading leading = replica.leadingIn(leaderEpoch);
-        if (leading != null) leading.append(records, Acks.ALL, timeoutMs, reply);
+        if (leading != null) leading.appendOwn(records, timeoutMs, reply);
         else reply.on(new AppendOutcome.NotLeader());
     }
 

@@ -226,6 +226,16 @@ class LeadingPartitionTest extends OneReplica {
     }
 
     @Test
+    void theNodesOwnBatchMayExceedTheLimitForClients() {
+        partition.assign(led(SELF, 1, 1, SELF));
+
+        partition.writer().append(Batches.of(1_000, "x".repeat(2 << 20)), 1, TIMEOUT_MS, answers::add);
+        syncer.runRound();
+
+        assertThat(answers).containsExactly(new AppendOutcome.Committed(0, -1, 0));
+    }
+
+    @Test
     void aCoordinatorOfAnEarlierLeaderEpochWritesNothing() {
         // Given
         partition.assign(led(SELF, 1, 1, SELF, OTHER));

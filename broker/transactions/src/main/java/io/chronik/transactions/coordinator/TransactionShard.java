@@ -53,7 +53,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
     private static final Logger LOG = LoggerFactory.getLogger(TransactionShard.class);
     private static final String EXPIRY = "expiry";
     private static final Cap EXPIRED_AT_ONCE = Cap.of("transactions.expired-at-once", 1_000, 1);
-    /// The tombstones of one check are one batch, which must not exceed `max.message.bytes`.
+    /// The tombstones of one check are one batch, which stays far below what the log takes from a coordinator.
     private static final int EXPIRED_ID_BYTES = 512 << 10;
 
     private static final long NEXT_EXPIRED_MS = 100;

@@ -32,6 +32,15 @@ public record LogSettings(
             long timestampBeforeMaxMs,
             long timestampAfterMaxMs,
             boolean takesDeadLetters) {
+        /// As much as the largest request that can change a coordinator's state.
+        private static final int OWN_BATCH_BYTES = 16 << 20;
+
+        /// The largest batch that the node may write for itself. A limit that is meant for clients must not keep it
+        /// from ending, expiring or repairing the state that it has accepted.
+        public int maxOwnBytes() {
+            return Math.max(maxBytes, OWN_BATCH_BYTES);
+        }
+
         public boolean stampsAppendTime() {
             return timestampType == TimestampType.LOG_APPEND_TIME;
         }

@@ -11,7 +11,7 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Checks the batches that a coordinator on this node appends. Unlike a client, it may append several v2 batches at
-/// once, and its records are not validated individually.
+/// once, they may exceed `max.message.bytes` and `segment.bytes`, and their records are not validated individually.
 public final class CoordinatorAppend {
     private CoordinatorAppend() {}
 
@@ -22,8 +22,10 @@ public final class CoordinatorAppend {
         for (int at = records.position(); at < records.limit(); at += (int) BatchHeader.sizeBytes(records, at)) {
             Invariant.check(BatchHeader.isWhole(records, at), "not a whole v2 batch");
             long size = BatchHeader.sizeBytes(records, at);
-            if (size > settings.message().maxBytes()) {
-                return rejected(new Rejected(Errors.MESSAGE_TOO_LARGE, "batch of " + size + " bytes"));
+            if (size > settings.message().maxOwnBytes()) {
+                return rejected(new Rejected(
+                        Errors.MESSAGE_TOO_LARGE,
+                        "a batch of " + size + " bytes is too large; raise the topic's max.message.bytes above that"));
             }
             Optional<Rejected> outside = producers.checkTransaction(records, at);
             if (outside.isPresent()) return rejected(outside.get());

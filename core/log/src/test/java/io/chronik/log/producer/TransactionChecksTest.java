@@ -237,6 +237,17 @@ class TransactionChecksTest {
         assertThat(log.appendAsLeader(offsets, 1, Origin.COORDINATOR, 2000)).isInstanceOf(Appended.class);
     }
 
+    @Test
+    void aCoordinatorsBatchMayExceedTheLimitForClientsUpTo16MiB() {
+        var large = Batches.of(1000, "x".repeat(2 << 20));
+
+        refused(log.appendAsLeader(large, 1, Origin.CLIENT, 2000), Errors.MESSAGE_TOO_LARGE);
+        assertThat(log.appendAsLeader(large, 1, Origin.COORDINATOR, 2000)).isInstanceOf(Appended.class);
+        refused(
+                log.appendAsLeader(Batches.of(1000, "x".repeat(16 << 20)), 1, Origin.COORDINATOR, 2000),
+                Errors.MESSAGE_TOO_LARGE);
+    }
+
     // ---- Markers ----
 
     @Test

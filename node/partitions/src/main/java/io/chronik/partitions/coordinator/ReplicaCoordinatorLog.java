@@ -169,7 +169,7 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
         ClusterImage image = metadata.image();
         MessageLimit known = messageLimits.get(id.topic());
         if (known == null || known.image != image) {
-            int bytes = settings.logSettings(image, id.topic()).message().maxBytes();
+            int bytes = settings.logSettings(image, id.topic()).message().maxOwnBytes();
             known = new MessageLimit(image, bytes);
             messageLimits.put(id.topic(), known);
         }
