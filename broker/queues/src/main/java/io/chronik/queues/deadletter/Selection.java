@@ -1,6 +1,7 @@
 package io.chronik.queues.deadletter;
 
 import io.chronik.admin.record.BatchDecoder;
+import io.chronik.admin.scan.ReadMemory;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,11 +25,19 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
     }
 
     /// Picks `offsets` from `batches`, which were fetched at the first of them. The result covers at least that one.
+    /// It waits for memory to decompress a large record. The result has up to `maxBytes` and one more record, which
+    /// the caller must count for as long as it keeps them.
     ///
     /// @throws org.apache.kafka.common.errors.ApiException if the first offset cannot be read
     public static Selection of(MemoryRecords batches, List<Long> offsets, int maxBytes) {
+        return of(batches, offsets, maxBytes, ReadMemory.OF_PROCESS);
+    }
+
+    static Selection of(MemoryRecords batches, List<Long> offsets, int maxBytes, ReadMemory memory) {
         Picker picker = new Picker(new TreeSet<>(offsets), maxBytes);
-        for (RecordBatch batch : batches.batches()) if (!picker.pickFrom(batch)) break;
+        try (ReadMemory.Share share = memory.open()) {
+            for (RecordBatch batch : batches.batches()) if (!picker.pickFrom(batch, share)) break;
+        }
         long firstOffset = offsets.getFirst();
         if (picker.tooLargeOffset == firstOffset) {
             throw new RecordTooLargeException("it decompresses to more than " + BatchDecoder.MAX_RECORD_BYTES
@@ -54,13 +63,13 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
         }
 
         /// Returns whether to go on with the next batch.
-        boolean pickFrom(RecordBatch batch) {
+        boolean pickFrom(RecordBatch batch, ReadMemory.Share share) {
             Long next = wanted.ceiling(batch.baseOffset());
             if (next != null && next <= batch.lastOffset()) {
                 if (!batch.isValid() && !records.isEmpty()) return false;
                 batch.ensureValid();
                 if (records.isEmpty()) codec = batch.compressionType();
-                if (!BatchDecoder.forEach(batch, this::pick, this::onTooLarge)) return false;
+                if (!BatchDecoder.forEach(batch, this::pick, this::onTooLarge, share::resize)) return false;
             }
             endOffset = batch.nextOffset();
             return next != null;

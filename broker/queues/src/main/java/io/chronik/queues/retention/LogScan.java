@@ -1,6 +1,7 @@
 package io.chronik.queues.retention;
 
 import io.chronik.admin.record.BatchDecoder;
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -12,6 +13,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.function.IntConsumer;
 import java.util.function.Predicate;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
@@ -19,12 +21,13 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Visits the records of a range of offsets, on the disk or in the object store. Each read is a task of its own,
 /// and none waits for a download. Damaged ranges without an intact copy are skipped, because nobody can receive
-/// their records.
+/// their records. A read waits for [ReadMemory], because there are as many readers as the machine has cores.
 final class LogScan {
     private static final int READ_BYTES = 1 << 20;
 
     private final ReadOnlyReplica partition;
     private final Executor readers;
+    private final ReadMemory memory;
     private final Predicate<Record> visitor;
     private final long endOffset;
     private final List<String> dueHeaders;
@@ -37,9 +40,11 @@ final class LogScan {
     /// @param dueHeaders the only headers that are read of [LargeRecords], which come last in their batch
     record Range(long fromOffset, long endOffset, long maxBytes, List<String> dueHeaders) {}
 
-    private LogScan(ReadOnlyReplica partition, Range range, Executor readers, Predicate<Record> visitor) {
+    private LogScan(
+            ReadOnlyReplica partition, Range range, Executor readers, ReadMemory memory, Predicate<Record> visitor) {
         this.partition = partition;
         this.readers = readers;
+        this.memory = memory;
         this.visitor = visitor;
         this.offset = range.fromOffset;
         this.endOffset = range.endOffset;
@@ -50,7 +55,12 @@ final class LogScan {
     /// Goes on while `visitor` returns true. Completes with the offset reached, or fails if the log is unreadable.
     static CompletableFuture<Long> run(
             ReadOnlyReplica partition, Range range, Executor readers, Predicate<Record> visitor) {
-        LogScan scan = new LogScan(partition, range, readers, visitor);
+        return run(partition, range, readers, ReadMemory.OF_PROCESS, visitor);
+    }
+
+    static CompletableFuture<Long> run(
+            ReadOnlyReplica partition, Range range, Executor readers, ReadMemory memory, Predicate<Record> visitor) {
+        LogScan scan = new LogScan(partition, range, readers, memory, visitor);
         scan.next();
         return scan.done;
     }
@@ -76,7 +86,7 @@ final class LogScan {
         }
         switch (log.tryRead(offset, endOffset, READ_BYTES, true)) {
             case LogSlice slice -> {
-                if (visit(copyOf(slice))) next();
+                if (visit(slice)) next();
                 else done.complete(offset);
             }
             case ReadResult.Pending pending -> {
@@ -93,6 +103,14 @@ final class LogScan {
         }
     }
 
+    private boolean visit(LogSlice slice) {
+        try (ReadMemory.Share share = memory.open()) {
+            long sliceBytes = slice.sizeBytes();
+            share.resize(sliceBytes);
+            return visit(copyOf(slice), recordBytes -> share.resize(sliceBytes + recordBytes));
+        }
+    }
+
     private MemoryRecords copyOf(LogSlice slice) {
         try (slice) {
             return MemoryRecords.readableRecords(slice.copy());
@@ -101,7 +119,7 @@ final class LogScan {
         }
     }
 
-    private boolean visit(MemoryRecords batches) {
+    private boolean visit(MemoryRecords batches, IntConsumer beforeLarge) {
         long fromOffset = offset;
         leftBytes -= batches.sizeInBytes();
         Predicate<Record> inRange =
@@ -109,7 +127,7 @@ final class LogScan {
         for (RecordBatch batch : batches.batches()) {
             batch.ensureValid(); // Another replica may have it intact.
             List<Long> tooLarge = new ArrayList<>();
-            boolean goesOn = BatchDecoder.forEach(batch, inRange, tooLarge::add);
+            boolean goesOn = BatchDecoder.forEach(batch, inRange, tooLarge::add, beforeLarge);
             if (!LargeRecords.withoutValues(batch, tooLarge, dueHeaders).stream()
                             .allMatch(inRange)
                     || !goesOn) return false;

@@ -61,12 +61,18 @@ public class BatchDecoder {
     ///
     /// @throws CorruptRecordException if the batch cannot be read
     public static boolean forEach(RecordBatch any, Predicate<Record> visitor, LongConsumer onTooLarge) {
+        return forEach(any, visitor, onTooLarge, _ -> {});
+    }
+
+    /// @param beforeLarge gets the size of each record of more than 1 MiB, before its memory is allocated
+    public static boolean forEach(
+            RecordBatch any, Predicate<Record> visitor, LongConsumer onTooLarge, IntConsumer beforeLarge) {
         if (!(any instanceof DefaultRecordBatch batch) || batch.isControlBatch() || batch.countOrNull() == 0)
             return true;
         BatchDecoder decoder = new BatchDecoder();
         try {
             decoder.open(batch, null, Math.max(MAX_RECORD_BYTES, batch.sizeInBytes()), onTooLarge);
-            while (decoder.nextPiece(_ -> {})) {
+            while (decoder.nextPiece(beforeLarge)) {
                 while (decoder.nextInPiece()) if (!visitor.test(decoder.detached(batch))) return false;
             }
             return true;

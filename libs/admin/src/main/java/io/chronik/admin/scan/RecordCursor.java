@@ -7,6 +7,7 @@ import io.chronik.protocol.Failure;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
+import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
 import org.apache.kafka.common.record.internal.DefaultRecordBatch;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -26,6 +27,7 @@ public final class RecordCursor extends BatchDecoder {
     private int batchPosition;
     private long batchOffset;
     private @Nullable LongConsumer onSkipped;
+    private IntConsumer beforeLarge = _ -> {};
 
     /// `chunk` was read at the start of `range`, and is empty only if the log has no records from there on.
     public RecordCursor(String topic, OffsetRange range, PartitionSource.Chunk chunk) {
@@ -48,6 +50,11 @@ public final class RecordCursor extends BatchDecoder {
     /// Makes [#next] pass over records that exceed [BatchDecoder#MAX_RECORD_BYTES], and report their offsets.
     public void skipLargeRecords(LongConsumer listener) {
         onSkipped = listener;
+    }
+
+    /// `listener` gets the size of each large record before it is decompressed.
+    void beforeLargeRecord(IntConsumer listener) {
+        beforeLarge = listener;
     }
 
     /// Where the next read continues, once all records of this one have been seen.
@@ -84,7 +91,7 @@ public final class RecordCursor extends BatchDecoder {
         try {
             do {
                 while (!nextInPiece()) {
-                    if (!nextPiece(_ -> {}) && !nextBatch()) return false;
+                    if (!nextPiece(beforeLarge) && !nextBatch()) return false;
                 }
             } while (offset() < range.start());
             return offset() < range.end();

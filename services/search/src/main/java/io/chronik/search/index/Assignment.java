@@ -1,5 +1,6 @@
 package io.chronik.search.index;
 
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.search.embedding.EmbeddingClient;
 import io.chronik.search.protocol.IndexSpec;
@@ -17,7 +18,8 @@ record Assignment(
         IndexingSettings settings,
         Optional<EmbeddingClient> embeddings,
         long bufferBytes,
-        long mergeBytes) {
+        long mergeBytes,
+        ReadMemory readMemory) {
     /// Empty unless the index has embeddings and the node has an endpoint.
     String model(IndexSpec spec) {
         return isEmbedded(spec)

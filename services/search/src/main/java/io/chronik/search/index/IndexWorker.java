@@ -203,6 +203,7 @@ final class IndexWorker implements Runnable {
                 current.logs(),
                 embedder,
                 (int) Math.min(readBytes, current.bufferBytes() / 4),
+                current.readMemory(),
                 clock);
     }
 

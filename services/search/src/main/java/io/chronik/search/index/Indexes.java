@@ -1,5 +1,6 @@
 package io.chronik.search.index;
 
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.admin.scan.TopicSource;
 import io.chronik.api.history.LogFacts;
 import io.chronik.host.lane.Interruptible;
@@ -39,6 +40,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
 
     private final Path root;
     private final long heapBytes;
+    private final ReadMemory readMemory;
     private final Throttle throttle = new Throttle();
     private final IndexRoom room = new IndexRoom();
     private final Map<String, Running> byTopic = new ConcurrentHashMap<>();
@@ -52,6 +54,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
     public Indexes(Path root, long heapBytes) {
         this.root = root;
         this.heapBytes = heapBytes;
+        readMemory = new ReadMemory(heapBytes);
     }
 
     /// Replaces the room that the indexes may use. Until the first call, it is unlimited. Returns the room that a merge
@@ -142,7 +145,8 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
                 settings,
                 client,
                 Math.clamp(bufferBytes / Math.max(1, specs.size()), MIN_BUFFER_BYTES, MAX_BUFFER_BYTES),
-                shareBytes / Math.max(1, withVectors));
+                shareBytes / Math.max(1, withVectors),
+                readMemory);
     }
 
     private Running start(IndexSpec spec, String model) {

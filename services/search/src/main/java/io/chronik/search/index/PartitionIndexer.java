@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.schema.RecordDecoder;
@@ -230,9 +231,17 @@ final class PartitionIndexer {
         // They take turns, so that a long sweep does not let more tombstones expire unread.
         boolean sweeps = !wouldGrow();
         sweepsNext = !sweeps;
-        if (sweeps) return sweep(topic, context);
-        if (hasReturning() && hasReadRound()) return readAgain(topic, context);
-        RecordCursor cursor = context.source().read(topic, new OffsetRange(partition, next, end), context.readBytes());
+        try (ReadMemory.Share memory = context.readMemory().open()) {
+            if (sweeps) return sweep(topic, context, memory);
+            return hasReturning() && hasReadRound()
+                    ? readAgain(topic, context, memory)
+                    : readNext(topic, context, memory);
+        }
+    }
+
+    private int readNext(SourceTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
+        RecordCursor cursor =
+                memory.read(context.source(), topic, new OffsetRange(partition, next, end), context.readBytes());
         if (cursor.hasTransactions()) documents.onTransaction(context.clock().getAsLong());
         long first = next;
         List<Long> skipped = new ArrayList<>();
@@ -260,10 +269,10 @@ final class PartitionIndexer {
     }
 
     /// Indexes a record whose key another partition had taken over.
-    private int readAgain(SourceTopic topic, IndexingContext context) throws IOException {
+    private int readAgain(SourceTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
         long offset = documents.latest().returning(partition).first();
         var range = new OffsetRange(partition, offset, offset + 1);
-        RecordCursor cursor = context.source().read(topic, range, 1);
+        RecordCursor cursor = memory.read(context.source(), topic, range, 1);
         if (cursor.next()) {
             Change change = documents.prepare(
                     cursor, documents.schemas().watch(context.source().decoder()));
@@ -334,9 +343,9 @@ final class PartitionIndexer {
     }
 
     /// Deletes the documents whose records are no longer in the log.
-    private int sweep(SourceTopic topic, IndexingContext context) throws IOException {
+    private int sweep(SourceTopic topic, IndexingContext context, ReadMemory.Share memory) throws IOException {
         OffsetRange rest = unswept();
-        RecordCursor cursor = context.source().read(topic, rest, context.readBytes());
+        RecordCursor cursor = memory.read(context.source(), topic, rest, context.readBytes());
         cursor.skipLargeRecords(_ -> {});
         LongStream.Builder present = LongStream.builder();
         while (cursor.next()) present.add(cursor.offset());

@@ -1,6 +1,7 @@
 package io.chronik.search.index;
 
 import io.chronik.admin.scan.OffsetRange;
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.admin.scan.RecordCursor;
 import io.chronik.admin.scan.SourceTopic;
 import io.chronik.admin.scan.TopicSource;
@@ -164,8 +165,10 @@ final class PreviousIndex implements Closeable {
             var unread = new OffsetRange(
                             partition, log.leader().startOffset(), log.leader().stableOffset())
                     .from(harmlessEnds.getOrDefault(partition, position.next()));
-            Verdict ofKeys = judgeKeys(index.reader(), assignment.source(), topic.get(), unread);
-            if (ofKeys.compareTo(verdict) > 0) verdict = ofKeys;
+            try (ReadMemory.Share memory = assignment.readMemory().open()) {
+                Verdict ofKeys = judgeKeys(index.reader(), assignment.source(), topic.get(), unread, memory);
+                if (ofKeys.compareTo(verdict) > 0) verdict = ofKeys;
+            }
         }
         return verdict;
     }
@@ -189,12 +192,13 @@ final class PreviousIndex implements Closeable {
     }
 
     /// A later record of a key erases the value that the index has.
-    private Verdict judgeKeys(DirectoryReader reader, TopicSource source, SourceTopic topic, OffsetRange unread)
+    private Verdict judgeKeys(
+            DirectoryReader reader, TopicSource source, SourceTopic topic, OffsetRange unread, ReadMemory.Share memory)
             throws IOException {
         RecordDecoder decoder = source.decoder();
         OffsetRange rest = unread;
         for (int reads = 0; !rest.isEmpty() && !MAX_READS.isReachedBy(reads); reads++) {
-            RecordCursor cursor = source.read(topic, rest, READ_BYTES);
+            RecordCursor cursor = memory.read(source, topic, rest, READ_BYTES);
             while (cursor.next()) {
                 ByteBuffer key = cursor.key();
                 if (key == null) continue;

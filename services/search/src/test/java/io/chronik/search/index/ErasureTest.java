@@ -4,6 +4,7 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.search.MemoryLogs;
 import io.chronik.search.protocol.DiskRoom;
 import io.chronik.search.protocol.IndexSpec;
@@ -28,7 +29,8 @@ class ErasureTest {
         // Given
         MemoryTopics topics = new MemoryTopics();
         var spec = new IndexSpec("t", topics.create("t", 1).id(), isCompacted, "standard", List.of(), Optional.empty());
-        var context = new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, () -> 0);
+        var context = new IndexingContext(
+                topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, ReadMemory.OF_PROCESS, () -> 0);
         topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");
         for (int i = 0; i < 500; i++) topics.append("t", 0, 1, "k" + i, "{\"id\":" + i + "}");
         try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
@@ -66,7 +68,8 @@ class ErasureTest {
             work(
                     store,
                     indexer,
-                    new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, () -> 0),
+                    new IndexingContext(
+                            topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, ReadMemory.OF_PROCESS, () -> 0),
                     0);
 
             assertThat(store.documents()).isEqualTo(isCompacted ? 1 : 5);
@@ -77,7 +80,8 @@ class ErasureTest {
     void mergesAndErasureWaitForRoom(@TempDir Path path) throws IOException {
         MemoryTopics topics = new MemoryTopics();
         var spec = new IndexSpec("t", topics.create("t", 1).id(), false, "standard", List.of(), Optional.empty());
-        var context = new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, () -> 0);
+        var context = new IndexingContext(
+                topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, ReadMemory.OF_PROCESS, () -> 0);
         var room = new IndexRoom();
         room.grant(new DiskRoom(1 << 30, 0, 1 << 20, Optional.empty()));
         topics.append("t", 0, 1, "gone", "{\"mail\":\"zq.erased@example.org\"}");

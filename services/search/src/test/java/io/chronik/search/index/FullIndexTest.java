@@ -3,6 +3,7 @@ package io.chronik.search.index;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.scan.MemoryTopics;
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.search.MemoryLogs;
 import io.chronik.search.protocol.IndexSpec;
 import java.nio.file.Path;
@@ -19,7 +20,8 @@ class FullIndexTest {
         MemoryTopics topics = new MemoryTopics();
         var spec = new IndexSpec("t", topics.create("t", 1).id(), false, "standard", List.of(), Optional.empty());
         AtomicLong nowMs = new AtomicLong();
-        var context = new IndexingContext(topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, nowMs::get);
+        var context = new IndexingContext(
+                topics, new MemoryLogs(topics), Optional.empty(), 1 << 20, ReadMemory.OF_PROCESS, nowMs::get);
         topics.append("t", 0, 1, "k", "{}");
         try (IndexStore store = IndexStore.open(path, spec, "", new IndexRoom())) {
             var indexer = new TopicIndexer(store, new DocumentWriter(store));

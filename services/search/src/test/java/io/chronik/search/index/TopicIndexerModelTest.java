@@ -2,6 +2,7 @@ package io.chronik.search.index;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.search.index.SimulatedTopic.Entry;
 import io.chronik.search.index.SimulatedTopic.Log;
 import io.chronik.search.protocol.IndexSpec;
@@ -158,7 +159,8 @@ class TopicIndexerModelTest {
         }
 
         IndexingContext context() {
-            return new IndexingContext(topic, topic, Optional.empty(), 1 + random.nextInt(3), () -> nowMs);
+            return new IndexingContext(
+                    topic, topic, Optional.empty(), 1 + random.nextInt(3), ReadMemory.OF_PROCESS, () -> nowMs);
         }
 
         void step() throws IOException {
