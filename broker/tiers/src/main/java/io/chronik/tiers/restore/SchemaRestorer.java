@@ -9,6 +9,9 @@ import io.chronik.admin.schema.migration.Importer;
 import io.chronik.admin.schema.migration.RegistrySnapshot;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
+import io.chronik.log.batch.BatchHeader;
+import io.chronik.log.batch.RecordCursor.Caps;
+import io.chronik.log.batch.RecordReader;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
@@ -125,16 +128,30 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
         reader.read(segments, offset, (batches, end) -> {
             endOffset.set(end);
             readBytes.addAndGet(batches.remaining());
-            for (var batch : MemoryRecords.readableRecords(batches).batches()) {
-                if (batch.isControlBatch()) continue;
-                for (var record : batch) {
-                    if (record.hasKey()) onId.accept(WireFormat.prefixId(record.key()));
-                    if (record.hasValue()) onId.accept(WireFormat.prefixId(record.value()));
-                }
-            }
+            findIds(batches, onId);
             return readBytes.get() < maxBytes;
         });
         return endOffset.get();
+    }
+
+    /// Keeps only the start of each key and value, because a batch can decompress to more than the heap.
+    static void findIds(ByteBuffer batches, IntConsumer onId) {
+        for (int at = batches.position(); at < batches.limit(); at += (int) BatchHeader.sizeBytes(batches, at)) {
+            ByteBuffer batch = batches.slice(at, (int) BatchHeader.sizeBytes(batches, at));
+            int count = BatchHeader.recordCount(batch, 0);
+            if (!RecordReader.isDataBatch(batch) || count == 0) continue;
+            try (RecordReader records = RecordReader.over(batch, Caps.NONE, WireFormat.PREFIX_BYTES, List.of())) {
+                for (int i = 0; i < count; i++) {
+                    records.next();
+                    ByteBuffer key = records.key().bytes();
+                    ByteBuffer value = records.value().bytes();
+                    if (key != null) onId.accept(WireFormat.prefixId(key));
+                    if (value != null) onId.accept(WireFormat.prefixId(value));
+                }
+            } catch (RecordReader.UnreadableBatchException e) {
+                throw new Failure("the batch at offset " + BatchHeader.baseOffset(batch, 0) + " is corrupt", e);
+            }
+        }
     }
 
     private static ByteBuffer copy(ByteBuffer bytes) {
