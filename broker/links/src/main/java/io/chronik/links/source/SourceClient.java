@@ -81,7 +81,7 @@ public final class SourceClient implements AutoCloseable {
 
     private final SourceConfig source;
     private final ConnectionProblems problems;
-    private final ResponseBuffers buffers = new ResponseBuffers(POOLED_BUFFERS);
+    private final ResponseBuffers buffers;
     private final NetworkClient client;
     private final Selector selector;
     private final int requestTimeoutMs;
@@ -99,6 +99,11 @@ public final class SourceClient implements AutoCloseable {
     ///
     /// @throws SourceFailure if the keys cannot be used, or there is no token
     public SourceClient(SourceConfig source, String clientId) {
+        this(source, clientId, new ResponseBuffers(POOLED_BUFFERS));
+    }
+
+    SourceClient(SourceConfig source, String clientId, ResponseBuffers buffers) {
+        this.buffers = buffers;
         this.source = source;
         this.problems = new ConnectionProblems(source);
         try {
@@ -150,6 +155,7 @@ public final class SourceClient implements AutoCloseable {
             onPolled(client.poll(completions.isEmpty() ? waitMs : 0, System.currentTimeMillis()));
         } catch (RuntimeException unparsable) {
             // The other responses of this poll are lost with the exception.
+            for (NetworkReceive lost : selector.completedReceives()) buffers.uncount(lost.payload());
             for (Connection connection : connections.values()) reset(connection, problems.notKafka(connection.node));
         }
         // Kafka's client can return without polling the selector, which would then report these a second time.
