@@ -94,7 +94,7 @@ public final class ParquetWriter {
         for (; first.next(); records++) bytes += Math.max(0, first.keyLength()) + 2L * Math.max(0, first.valueLength());
         return records == 0
                 ? MAX_ROW_GROUP_RECORDS
-                : Math.clamp(ROW_GROUP_BYTES * records / bytes, 2_048, MAX_ROW_GROUP_RECORDS);
+                : Math.clamp(ROW_GROUP_BYTES * records / bytes, 1, MAX_ROW_GROUP_RECORDS);
     }
 
     private static String copy(TopicTable table, OffsetRange range, Path path, long rowGroupRecords) {

@@ -131,6 +131,25 @@ class CopiedTablesTest {
     }
 
     @Test
+    void largeRecordsMakeRowGroupsOfFewRows() throws Exception {
+        // Given
+        for (int i = 0; i < 48; i++) topics.append("orders", 0, 1, "k", "x".repeat(1 << 20));
+        Path file = directory.resolve("large.parquet");
+
+        // When
+        var _ = new ParquetWriter(topics, Long.MAX_VALUE).write(topic, new OffsetRange(0, 0, 48), Long.MAX_VALUE, file);
+
+        // Then
+        try (var connection = DriverManager.getConnection("jdbc:duckdb:");
+                var statement = connection.createStatement();
+                var rows = statement.executeQuery(
+                        "SELECT max(row_group_num_rows) FROM parquet_metadata('" + file + "')")) {
+            assertThat(rows.next()).isTrue();
+            assertThat(rows.getInt(1)).isLessThan(24);
+        }
+    }
+
+    @Test
     void rowsAndCountsAreThoseOfTheLogForAnyRecordsAndBounds() throws Exception {
         for (int seed = 0; seed < Integer.getInteger("test.scale", 1); seed++) {
             Random random = new Random(seed);
@@ -189,7 +208,7 @@ class CopiedTablesTest {
         startCopier();
         catchUp();
 
-        TestEngine.Result result = query("SELECT sum(length(b)) FROM orders", 40 << 20);
+        TestEngine.Result result = query("SELECT sum(length(b)) FROM orders", 20 << 20);
 
         assertThat(result.lines()).containsExactly(String.valueOf(300 * 200_013));
         assertThat(result.last().stats().parquetRecords()).isZero();
