@@ -72,6 +72,17 @@ final class Database implements AutoCloseable {
         }
     }
 
+    /// Returns false if DuckDB lacks the memory or the temporary space. The database stays usable.
+    boolean executeIfItFits(String sql) {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+            return true;
+        } catch (SQLException e) {
+            if (isOutOfMemory(e)) return false;
+            throw failure(e);
+        }
+    }
+
     interface ResultReader<T> {
         T read(ResultSet result) throws SQLException;
     }
@@ -141,11 +152,15 @@ final class Database implements AutoCloseable {
         return "{" + Field.ID_NAME + ": " + field.id() + ", " + key + ids(field.children()) + "}";
     }
 
+    private static boolean isOutOfMemory(Exception cause) {
+        return String.valueOf(cause.getMessage()).contains("Out of Memory");
+    }
+
     static Failure failure(Exception cause) {
         if (cause instanceof Failure known) return known;
         String message = String.valueOf(cause.getMessage());
         return new Failure(
-                message.contains("Out of Memory")
+                isOutOfMemory(cause)
                         ? "DuckDB needs more memory or temporary space; free disk space, or raise"
                                 + " chronik.sql.memory.bytes or chronik.sql.spill.bytes"
                         : message.lines().findFirst().orElse(""),

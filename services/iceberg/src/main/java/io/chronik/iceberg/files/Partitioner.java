@@ -49,19 +49,25 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
     /// Selects the rows of a partition, or for 0 the others. If they are sorted, each reads only its own part.
     private IntFunction<String> rowsByNumber(Database.LocalFile file) {
         String source = "(" + rows(file) + ") t";
-        if (columns.all().stream().flatMap(Field::all).count() > MAX_SORTED_FIELDS) {
-            database.execute("SET VARIABLE partitions = (SELECT list(value ORDER BY number) FROM partitions)");
-            return number -> "FROM " + source + " WHERE coalesce(list_position(getvariable('partitions'), " + key()
-                    + "), 0) = " + number;
-        }
+        Path sorted = workspace.newPath();
+        if (columns.all().stream().flatMap(Field::all).count() <= MAX_SORTED_FIELDS && trySort(source, sorted))
+            return number -> "SELECT * EXCLUDE (_partition) FROM " + ParquetText.files(List.of(sorted), "")
+                    + " WHERE _partition = " + number;
+        database.execute("SET VARIABLE partitions = (SELECT list(value ORDER BY number) FROM partitions)");
+        return number -> "FROM " + source + " WHERE coalesce(list_position(getvariable('partitions'), " + key()
+                + "), 0) = " + number;
+    }
+
+    /// False if the rows are too large: a sort keeps several thousand of them in memory, whatever their size.
+    private boolean trySort(String source, Path sorted) {
         String rows = "SELECT coalesce(p.number, 0) AS _partition, t.* FROM " + source
                 + " LEFT JOIN partitions p ON p.value = " + key();
-        Path sorted = workspace.newPath();
-        database.execute("SET preserve_insertion_order = true; COPY (" + rows + " ORDER BY 1, t._timestamp) TO "
-                + SqlNames.literal(sorted.toString())
-                + " (FORMAT parquet, ROW_GROUP_SIZE 2048); SET preserve_insertion_order = false");
-        return number -> "SELECT * EXCLUDE (_partition) FROM " + ParquetText.files(List.of(sorted), "")
-                + " WHERE _partition = " + number;
+        database.execute("SET preserve_insertion_order = true");
+        boolean isSorted = database.executeIfItFits("COPY (" + rows + " ORDER BY 1, t._timestamp) TO "
+                + SqlNames.literal(sorted.toString()) + " (FORMAT parquet, ROW_GROUP_SIZE 2048)");
+        database.execute("SET preserve_insertion_order = false");
+        if (!isSorted) Workspace.delete(sorted);
+        return isSorted;
     }
 
     /// Empty unless all rows are in one partition.

@@ -1,5 +1,6 @@
 package io.chronik.iceberg.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -10,6 +11,7 @@ import io.chronik.iceberg.call.Write;
 import io.chronik.iceberg.call.Written;
 import io.chronik.iceberg.catalog.NodeStore;
 import io.chronik.iceberg.columns.Columns;
+import io.chronik.iceberg.columns.PartitionTerm;
 import io.chronik.iceberg.state.TableKeys;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
@@ -19,10 +21,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Each file is full after one response, which has the only record of a partition.
@@ -76,6 +81,31 @@ class FileWriterTest {
         store.fail(StoreFailure.Kind.TIMEOUT, _ -> requests.incrementAndGet() == failing);
 
         assertThatThrownBy(() -> write("text", Optional.of(OPTIONS))).isInstanceOf(Failure.class);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"300, 1000000", "12000, 24000"})
+    void largeRecordsArePartitionedWithinTheMemoryLimit(int count, int valueBytes, @TempDir Path directory) {
+        // Given
+
+        for (int i = 0; i < count; i++)
+            topics.append(
+                    "t",
+                    0,
+                    Compression.lz4().build(),
+                    new SimpleRecord(i % 2 * 3_600_000L, (i + "x".repeat(valueBytes)).getBytes(UTF_8)));
+        var limits = new QueryLimits(1, 200 << 20, 1 << 30, false);
+        var spilling = new FileWriter(new Workspace(
+                keys, new NodeStore(() -> Optional.of(store)), topics, limits, Long.MAX_VALUE, directory));
+        var part = new Write.Part(new OffsetRange(0, 0, count), Optional.empty(), false);
+        var byHour = new Write.Options(false, List.of(new PartitionTerm("hour", Columns.TIMESTAMP_ID)));
+
+        // When
+        Written written =
+                spilling.write(new Write(keys, topic, List.of(part), Columns.NONE, false, Optional.of(byHour)));
+
+        // Then
+        assertThat(written.files().map(each -> each.file().records())).containsExactly(count / 2L, count / 2L);
     }
 
     private Written write(String value, Optional<Write.Options> options) {
