@@ -97,13 +97,7 @@ public final class GroupsFeature implements Feature {
 
     private static ShareGroupApis buildShares(ClusterContext cluster, Groups groups) {
         return new ShareGroupApis(
-                new ShareGroups(
-                        groups,
-                        cluster.coordinators()::shareStates,
-                        cluster.metadata()::image,
-                        cluster.node().lanes().lane("share-groups")),
-                cluster.coordinators(),
-                cluster.metadata());
+                new ShareGroups(groups, cluster.metadata()::image), cluster.coordinators(), cluster.metadata());
     }
 
     private static ApiHandler buildStreams(ClusterContext cluster, GroupApis groups) {

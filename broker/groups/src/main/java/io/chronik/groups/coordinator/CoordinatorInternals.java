@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.groups.sharestate.CoveredPartitions;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.TreeMap;
@@ -24,6 +25,11 @@ final class CoordinatorInternals {
 
     static GroupMetadataManager groups(GroupCoordinatorShard shard) {
         return field(shard, "groupMetadataManager");
+    }
+
+    static CoveredPartitions coveredPartitions(GroupCoordinatorShard shard) {
+        GroupMetadataManager groups = groups(shard);
+        return new CoveredPartitions(groups, field(groups, "shareGroupStatePartitionMetadata"));
     }
 
     /// The shard's latest offsets by group, topic name and partition.

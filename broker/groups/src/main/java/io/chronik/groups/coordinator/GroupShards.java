@@ -2,9 +2,13 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.ShardPorts;
+import io.chronik.groups.sharestate.CoverageSweeps;
+import io.chronik.groups.sharestate.ShareCoverage;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.message.ListGroupsRequestData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.utils.Time;
@@ -22,6 +26,8 @@ final class GroupShards implements CoordinatorShards {
     private final GroupConfigs configs;
     private final GroupAdmission admission;
     private final TrashedOffsets trashed;
+    private final ShareCoverage coverage;
+    private final CoverageSweeps sweeps;
     private final Time time;
     private TopicMetadata topics = new TopicMetadata();
     /// The newest image that the library did not take.
@@ -34,12 +40,21 @@ final class GroupShards implements CoordinatorShards {
             ClassicMembers members,
             GroupConfigs configs,
             GroupLedgers ledgers,
+            Supplier<ShareStateAdmin> shareStates,
             ShardPorts ports) {
         this.library = library;
         this.members = members;
         this.configs = configs;
         this.admission = new GroupAdmission(ledgers, ports.partitionCount(), ports.timer());
         this.trashed = new TrashedOffsets(library, ledgers, ports.time());
+        this.coverage = new ShareCoverage(
+                new ShareCoverage.Shards(
+                        () -> CoordinatorInternals.runtime(library),
+                        library::partitionFor,
+                        CoordinatorInternals::coveredPartitions),
+                shareStates,
+                ports.timer());
+        this.sweeps = new CoverageSweeps(coverage);
         this.time = ports.time();
         library.startup(ports::partitionCount);
     }
@@ -56,6 +71,10 @@ final class GroupShards implements CoordinatorShards {
         return trashed;
     }
 
+    ShareCoverage coverage() {
+        return coverage;
+    }
+
     long nowMs() {
         return time.milliseconds();
     }
@@ -69,10 +88,12 @@ final class GroupShards implements CoordinatorShards {
     public void load(int partition, int leaderEpoch) {
         trashed.onLoad(partition);
         library.onElection(partition, leaderEpoch);
+        sweeps.onLoad(partition);
     }
 
     @Override
     public void unload(int partition) {
+        sweeps.onUnload(partition);
         library.onResignation(partition, OptionalInt.empty());
     }
 
@@ -92,6 +113,7 @@ final class GroupShards implements CoordinatorShards {
         try {
             next.advanceTo(image).ifPresent(step -> trashed.updateLibrary(step, image));
             topics = next;
+            sweeps.onImage(image);
             return true;
         } catch (RuntimeException e) {
             LOG.atError()

@@ -35,6 +35,7 @@ final class KafkaGroupCoordinator {
                 members,
                 new GroupConfigs(nodeId, settings),
                 ledgers,
+                shares.persister().states(),
                 ports);
     }
 

@@ -37,11 +37,7 @@ record ShareAdmission(GroupAdmission admission) {
         long assignmentBytes = 0;
         long stateBytes = 0;
         for (String name : topics) {
-            int partitions = admission
-                    .image()
-                    .topic(name)
-                    .map(topic -> topic.partitions().size())
-                    .orElse(0);
+            int partitions = partitionCount(name);
             assignmentBytes += 2 * GroupCosts.assigned(partitions);
             stateBytes += states(partitions);
         }
@@ -56,10 +52,18 @@ record ShareAdmission(GroupAdmission admission) {
         GroupLedger ledger = admission.ledgerOf(groupId);
         if (ledger == null) return reset.get();
         long stateBytes = request.topics().stream()
-                .mapToLong(topic -> states(topic.partitions().size()))
+                .mapToLong(topic -> states(partitionCount(topic.topicName())))
                 .sum();
         long growth = stateBytes - ledger.bytesOf(groupId, Part.SHARE_STATES.key(""));
         return admission.admit(ledger, groupId, "An offset reset of", growth, reset);
+    }
+
+    private int partitionCount(String name) {
+        return admission
+                .image()
+                .topic(name)
+                .map(topic -> topic.partitions().size())
+                .orElse(0);
     }
 
     /// A record of a share group, as the [GroupLedger] enters it. `bytes` is 0 for a tombstone.
@@ -117,12 +121,11 @@ record ShareAdmission(GroupAdmission admission) {
                 });
     }
 
-    /// `StartOffsets` keeps each subscribed topic a second time.
     private static long member(
             String groupId, String memberId, String clientId, @Nullable String rackId, List<String> topics) {
         return GroupCosts.member(groupId, memberId, null, clientId)
                 + GroupCosts.text(rackId)
-                + 2 * GroupCosts.topicNames(topics);
+                + GroupCosts.topicNames(topics);
     }
 
     /// Of one topic.

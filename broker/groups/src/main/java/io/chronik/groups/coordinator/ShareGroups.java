@@ -1,11 +1,15 @@
 package io.chronik.groups.coordinator;
 
-import io.chronik.base.Lane;
-import io.chronik.groups.sharestate.StartOffsets;
+import io.chronik.groups.sharestate.CoveredPartitions.Gap;
+import io.chronik.groups.sharestate.ShareCoverage;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.partitions.coordinator.ShareStateAdmin;
+import io.chronik.metadata.TopicImage;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
@@ -13,24 +17,35 @@ import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseGroup;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.message.ShareGroupDescribeResponseData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.requests.AlterShareGroupOffsetsRequest;
+import org.apache.kafka.common.requests.DeleteShareGroupOffsetsRequest;
+import org.apache.kafka.coordinator.common.runtime.CoordinatorOperationExceptionHelper;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// The share groups (KIP-932) among [Groups]. Threads, futures and errors are as there.
 public final class ShareGroups {
+    private static final Logger LOG = LoggerFactory.getLogger(ShareGroups.class);
+
+    /// How long a description waits for missing states.
+    private static final long PATIENCE_MS = 1_000;
+
     private final Groups groups;
     private final Supplier<ClusterImage> image;
-    private final StartOffsets starts;
     private final ShareHeartbeats heartbeats;
 
     /// `image` is the node's current one.
-    public ShareGroups(Groups groups, Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, Lane timers) {
+    public ShareGroups(Groups groups, Supplier<ClusterImage> image) {
         this.groups = groups;
-        this.starts = new StartOffsets();
         this.image = image;
-        this.heartbeats = new ShareHeartbeats(states, image, starts, timers);
+        this.heartbeats = new ShareHeartbeats(image);
     }
 
     public CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(
@@ -39,10 +54,7 @@ public final class ShareGroups {
             RequestTexts.check(request);
             RequestTexts.check("client id", context.clientId(), 0);
             return new ShareAdmission(shards.admission())
-                    .heartbeat(
-                            request,
-                            context.clientId(),
-                            () -> heartbeats.heartbeat(shards.library(), context, request));
+                    .heartbeat(request, context.clientId(), () -> heartbeats.heartbeat(shards, context, request));
         });
     }
 
@@ -52,12 +64,53 @@ public final class ShareGroups {
         return groups.ask(shards -> shards.library().shareGroupDescribe(context, groupIds));
     }
 
-    /// `topics` null in `group` asks for every partition that has a state.
+    /// `topics` null in `group` asks for every partition of its topics.
     public CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describeOffsets(
             AuthorizableRequestContext context, DescribeShareGroupOffsetsRequestGroup group) {
-        return groups.ask(shards -> group.topics() == null
-                ? shards.library().describeShareGroupAllOffsets(context, group)
-                : shards.library().describeShareGroupOffsets(context, group));
+        return groups.ask(shards -> remainingGaps(shards.coverage(), group.groupId())
+                .thenCompose(gaps -> group.topics() == null
+                        ? shards.library()
+                                .describeShareGroupAllOffsets(context, group)
+                                .thenApply(described -> withGaps(described, gaps))
+                        : shards.library().describeShareGroupOffsets(context, group)));
+    }
+
+    /// Empty on another node than the coordinator, where Kafka's description decides what fails.
+    private static CompletableFuture<List<Gap>> remainingGaps(ShareCoverage coverage, String groupId) {
+        return coverage.gaps(groupId)
+                .thenCompose(gaps -> gaps.isEmpty()
+                        ? CompletableFuture.completedFuture(gaps)
+                        : coverage.cover(groupId, PATIENCE_MS).thenApply(covered -> covered ? List.<Gap>of() : gaps))
+                .exceptionally(_ -> List.of());
+    }
+
+    /// Kafka leaves out a partition without a state, so that the group's lag would seem complete.
+    private static DescribeShareGroupOffsetsResponseGroup withGaps(
+            DescribeShareGroupOffsetsResponseGroup described, List<Gap> gaps) {
+        if (described.errorCode() != Errors.NONE.code()) return described;
+        for (Gap gap : gaps) {
+            var topic = described.topics().stream()
+                    .filter(listed -> listed.topicId().equals(gap.topicId()))
+                    .findAny()
+                    .orElse(null);
+            if (topic == null) {
+                topic = new DescribeShareGroupOffsetsResponseTopic()
+                        .setTopicId(gap.topicId())
+                        .setTopicName(gap.topic());
+                described.topics().add(topic);
+            }
+            Set<Integer> missing = new TreeSet<>(gap.startOffsets().keySet());
+            topic.partitions().forEach(partition -> missing.remove(partition.partitionIndex()));
+            for (int partition : missing) {
+                topic.partitions()
+                        .add(new DescribeShareGroupOffsetsResponsePartition()
+                                .setPartitionIndex(partition)
+                                .setStartOffset(-1)
+                                .setErrorCode(Errors.COORDINATOR_NOT_AVAILABLE.code())
+                                .setErrorMessage("The group's state for this partition is not stored yet."));
+            }
+        }
+        return described;
     }
 
     /// Creates the group if necessary. No partition in `request` is negative: the caller has checked them.
@@ -65,26 +118,50 @@ public final class ShareGroups {
             AuthorizableRequestContext context, AlterShareGroupOffsetsRequestData request) {
         return groups.ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
-            heartbeats.sweepSubscriptions(shards.library());
+            Supplier<CompletableFuture<AlterShareGroupOffsetsResponseData>> reset =
+                    () -> shards.library().alterShareGroupOffsets(context, request.groupId(), request);
+            if (request.groupId().isEmpty()) return reset.get();
             return new ShareAdmission(shards.admission())
-                    .reset(request, () -> shards.library().alterShareGroupOffsets(context, request.groupId(), request))
-                    .thenApply(altered -> noteReset(request.groupId(), altered));
+                    .reset(request, () -> shards.coverage().whenCovered(request.groupId(), partlyReset(request), reset))
+                    .exceptionally(failure ->
+                            rejection(request, failure, AlterShareGroupOffsetsRequest::getErrorResponseData));
         });
     }
 
-    private AlterShareGroupOffsetsResponseData noteReset(String groupId, AlterShareGroupOffsetsResponseData altered) {
-        for (var result : altered.responses())
-            image.get().topic(result.topicId()).ifPresent(topic -> starts.onReset(groupId, topic));
-        return altered;
+    /// The topics of which `request` names some partitions but not all. If one is new to the group, the others must
+    /// not be taken for added partitions.
+    private List<TopicImage> partlyReset(AlterShareGroupOffsetsRequestData request) {
+        List<TopicImage> topics = new ArrayList<>();
+        for (var asked : request.topics()) {
+            image.get().topic(asked.topicName()).ifPresent(topic -> {
+                int count = topic.partitions().size();
+                long named = asked.partitions().stream()
+                        .mapToInt(partition -> partition.partitionIndex())
+                        .filter(index -> index < count)
+                        .distinct()
+                        .count();
+                if (named > 0 && named < count) topics.add(topic);
+            });
+        }
+        return topics;
     }
 
     public CompletableFuture<DeleteShareGroupOffsetsResponseData> deleteOffsets(
             AuthorizableRequestContext context, DeleteShareGroupOffsetsRequestData request) {
-        return groups.ask(shards -> shards.library().deleteShareGroupOffsets(context, request))
-                .thenApply(deleted -> {
-                    for (var topic : deleted.responses())
-                        if (topic.errorCode() == 0) starts.onOffsetsDeleted(request.groupId(), topic.topicName());
-                    return deleted;
-                });
+        return groups.ask(shards -> {
+            Supplier<CompletableFuture<DeleteShareGroupOffsetsResponseData>> delete =
+                    () -> shards.library().deleteShareGroupOffsets(context, request);
+            if (request.groupId().isEmpty()) return delete.get();
+            return shards.coverage()
+                    .whenCovered(request.groupId(), List.of(), delete)
+                    .exceptionally(failure ->
+                            rejection(request, failure, DeleteShareGroupOffsetsRequest::getErrorDeleteResponseData));
+        });
+    }
+
+    /// Turns a failed write into the error that Kafka's coordinator gives for its own.
+    private static <T> T rejection(Object request, Throwable failure, BiFunction<Errors, String, T> response) {
+        return CoordinatorOperationExceptionHelper.handleOperationException(
+                "change-share-offsets", request, failure, response, LOG);
     }
 }

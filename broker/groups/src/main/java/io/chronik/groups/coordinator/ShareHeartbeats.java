@@ -2,28 +2,17 @@ package io.chronik.groups.coordinator;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.base.Lane;
-import io.chronik.groups.sharestate.StartOffsets;
+import io.chronik.groups.sharestate.CoveredPartitions;
 import io.chronik.metadata.ClusterImage;
-import io.chronik.net.response.ErrorResponses;
-import io.chronik.partitions.coordinator.Results;
-import io.chronik.partitions.coordinator.ShareStateAdmin;
+import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
-import org.apache.kafka.common.Uuid;
-import org.apache.kafka.common.errors.GroupIdNotFoundException;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
@@ -33,15 +22,8 @@ import org.apache.kafka.coordinator.common.runtime.CoordinatorResult;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRuntime;
 import org.apache.kafka.coordinator.group.GroupCoordinator;
 import org.apache.kafka.coordinator.group.GroupCoordinatorShard;
-import org.apache.kafka.coordinator.group.GroupMetadataManager;
-import org.apache.kafka.coordinator.group.modern.share.ShareGroup;
-import org.apache.kafka.coordinator.group.modern.share.ShareGroupMember;
+import org.apache.kafka.coordinator.group.generated.ShareGroupStatePartitionMetadataKey;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
-import org.apache.kafka.server.share.SharePartitionKey;
-import org.apache.kafka.server.share.persister.GroupTopicPartitionData;
-import org.apache.kafka.server.share.persister.PartitionStateData;
-import org.apache.kafka.server.share.persister.TopicData;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -59,19 +41,11 @@ final class ShareHeartbeats {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShareHeartbeats.class);
 
-    private final Supplier<ShareStateAdmin> states;
     private final Supplier<ClusterImage> image;
-    private final Lane timers;
-    private final StartOffsets starts;
-    /// By group, the states that are being created. True if that succeeds.
-    private final Map<String, CompletableFuture<Boolean>> creations = new ConcurrentHashMap<>();
 
-    /// @param creation of states for the member's group, if one is under way
+    /// @param hasGaps whether the member's group lacks states
     /// @param awaitsTopic whether the member is subscribed to a topic that does not exist
-    private record Beat(
-            ShareGroupHeartbeatResponseData response,
-            @Nullable CompletableFuture<Boolean> creation,
-            boolean awaitsTopic) {}
+    private record Beat(ShareGroupHeartbeatResponseData response, boolean hasGaps, boolean awaitsTopic) {}
 
     /// The partition of `__consumer_offsets` that holds one group.
     private record Target(
@@ -88,25 +62,23 @@ final class ShareHeartbeats {
         }
     }
 
-    ShareHeartbeats(Supplier<ShareStateAdmin> states, Supplier<ClusterImage> image, StartOffsets starts, Lane timers) {
-        this.states = states;
+    /// `image` is the node's current one.
+    ShareHeartbeats(Supplier<ClusterImage> image) {
         this.image = image;
-        this.starts = starts;
-        this.timers = timers;
     }
 
     CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(
-            GroupCoordinator library, AuthorizableRequestContext context, ShareGroupHeartbeatRequestData request) {
-        if (leavesOrIsInvalid(request)) return library.shareGroupHeartbeat(context, request);
-        sweepSubscriptions(library);
-        Target target = Target.of(library, request.groupId());
+            GroupShards shards, AuthorizableRequestContext context, ShareGroupHeartbeatRequestData request) {
+        if (leavesOrIsInvalid(request)) return shards.library().shareGroupHeartbeat(context, request);
+        Target target = Target.of(shards.library(), request.groupId());
         return beat(target, context, request, request.memberEpoch() == 0)
-                .thenCompose(first -> first.creation() == null
+                .thenCompose(first -> !first.hasGaps()
                         ? CompletableFuture.completedFuture(responseOf(first))
-                        : patiently(first.creation())
-                                .thenCompose(created -> created
+                        : shards.coverage()
+                                .cover(request.groupId(), PATIENCE_MS)
+                                .thenCompose(covered -> covered
                                         ? beatAgain(target, context, request.groupId(), first.response())
-                                        : CompletableFuture.completedFuture(soon(first.response()))))
+                                        : CompletableFuture.completedFuture(responseOf(first))))
                 .exceptionally(failure -> CoordinatorOperationExceptionHelper.handleOperationException(
                         "share-group-heartbeat",
                         request,
@@ -115,24 +87,6 @@ final class ShareHeartbeats {
                                 .setErrorCode(error.code())
                                 .setErrorMessage(message),
                         LOG));
-    }
-
-    /// Frees the [StartOffsets] of subscriptions that have ended, if a sweep is due.
-    void sweepSubscriptions(GroupCoordinator library) {
-        for (String groupId : starts.takeGroupsToSweep()) {
-            Target target = Target.of(library, groupId);
-            var _ = target.runtime()
-                    .scheduleReadOperation("share-subscription-sweep", target.partition(), (shard, _) -> {
-                        shareGroup(CoordinatorInternals.groups(shard), groupId)
-                                .ifPresentOrElse(
-                                        group -> starts.retain(image.get(), groupId, group::isSubscribedToTopic),
-                                        () -> starts.forget(groupId));
-                        return groupId;
-                    })
-                    .whenComplete((_, notCoordinator) -> {
-                        if (notCoordinator != null) starts.forget(groupId);
-                    });
-        }
     }
 
     private static boolean leavesOrIsInvalid(ShareGroupHeartbeatRequestData request) {
@@ -146,98 +100,42 @@ final class ShareHeartbeats {
     /// @param urgent whether the assignment is computed regardless of the node's assignment interval
     private CompletableFuture<Beat> beat(
             Target target, AuthorizableRequestContext context, ShareGroupHeartbeatRequestData request, boolean urgent) {
-        CompletableFuture<Void> committed = new CompletableFuture<>();
         return target.write(shard -> {
-                    var decided = ScopedValue.where(ChangingConfig.URGENT_SHARE_ASSIGNMENT, urgent)
-                            .call(() -> shard.shareGroupHeartbeat(context, request));
-                    // Entered within the operation, so that the heartbeats behind this one find it.
-                    decided.response()
-                            .getValue()
-                            .ifPresent(wanted -> startCreation(target, wanted.groupTopicPartitionData(), committed));
-                    Beat beat = new Beat(
-                            decided.response().getKey(),
-                            creations.get(request.groupId()),
-                            noteSubscription(shard, request));
-                    return new CoordinatorResult<>(
-                            decided.records(),
-                            beat,
-                            decided.appendFuture(),
-                            decided.replayRecords(),
-                            decided.isAtomic());
-                })
-                .whenComplete((_, failure) -> {
-                    if (failure == null) committed.complete(null);
-                    else committed.completeExceptionally(failure);
-                });
+            var decided = ScopedValue.where(ChangingConfig.URGENT_SHARE_ASSIGNMENT, urgent)
+                    .call(() -> shard.shareGroupHeartbeat(context, request));
+            // The decided records are not applied yet, so this shows the group before the heartbeat.
+            CoveredPartitions covered = CoordinatorInternals.coveredPartitions(shard);
+            List<CoordinatorRecord> takenUp = covered.takeUp(request.groupId(), namedTopics(request));
+            // Kafka would list a topic that has appeared during the subscription as if the group took it up now.
+            List<CoordinatorRecord> records = new ArrayList<>(decided.records());
+            records.removeIf(record -> record.key() instanceof ShareGroupStatePartitionMetadataKey);
+            records.addAll(takenUp);
+            Beat beat = new Beat(
+                    decided.response().getKey(),
+                    !takenUp.isEmpty() || !covered.gaps(request.groupId()).isEmpty(),
+                    awaitsTopic(covered, request));
+            return new CoordinatorResult<>(
+                    records, beat, decided.appendFuture(), decided.replayRecords(), decided.isAtomic());
+        });
     }
 
-    /// Reports the member's subscription to the [StartOffsets], and returns whether one of its topics is missing.
-    /// Call it after the heartbeat is decided, and before its records are applied.
-    private boolean noteSubscription(GroupCoordinatorShard shard, ShareGroupHeartbeatRequestData request) {
-        GroupMetadataManager groups = CoordinatorInternals.groups(shard);
-        Map<String, ShareGroupMember> members =
-                shareGroup(groups, request.groupId()).map(ShareGroup::members).orElse(Map.of());
-        Collection<String> topics = request.subscribedTopicNames();
-        if (topics == null)
-            topics = requireNonNull(members.get(request.memberId())).subscribedTopicNames();
+    /// From the node's image, because the coordinator hears of a new topic a moment later.
+    private List<TopicImage> namedTopics(ShareGroupHeartbeatRequestData request) {
+        List<String> names = request.subscribedTopicNames();
         ClusterImage now = image.get();
-        topics.forEach(topic -> starts.onHeartbeat(now, request.groupId(), topic, !members.isEmpty()));
-        // The coordinator hears of a new topic a moment after the node.
+        return names == null
+                ? List.of()
+                : names.stream().flatMap(name -> now.topic(name).stream()).toList();
+    }
+
+    private static boolean awaitsTopic(CoveredPartitions covered, ShareGroupHeartbeatRequestData request) {
+        Collection<String> topics = request.subscribedTopicNames();
+        if (topics == null) {
+            var members = covered.group(request.groupId()).orElseThrow().members();
+            topics = requireNonNull(members.get(request.memberId())).subscribedTopicNames();
+        }
         return topics.stream()
-                .anyMatch(topic -> groups.image().topicMetadata(topic).isEmpty());
-    }
-
-    private static Optional<ShareGroup> shareGroup(GroupMetadataManager groups, String groupId) {
-        try {
-            return groups.group(groupId) instanceof ShareGroup group ? Optional.of(group) : Optional.empty();
-        } catch (GroupIdNotFoundException _) {
-            return Optional.empty();
-        }
-    }
-
-    private void startCreation(
-            Target target, GroupTopicPartitionData<PartitionStateData> wanted, CompletableFuture<Void> committed) {
-        String groupId = wanted.groupId();
-        CompletableFuture<Boolean> creation =
-                committed.thenCompose(_ -> create(target, wanted)).exceptionally(_ -> false);
-        CompletableFuture<Boolean> all =
-                creations.merge(groupId, creation, (one, other) -> one.thenCombine(other, Boolean::logicalAnd));
-        var _ = all.whenComplete((_, _) -> creations.remove(groupId, all));
-    }
-
-    /// A failure is recorded in the group, whose next heartbeat then tries again.
-    private CompletableFuture<Boolean> create(Target target, GroupTopicPartitionData<PartitionStateData> wanted) {
-        String groupId = wanted.groupId();
-        Map<Uuid, Set<Integer>> partitions = new HashMap<>();
-        List<CompletableFuture<Void>> created = new ArrayList<>();
-        for (TopicData<PartitionStateData> topic : wanted.topicsData()) {
-            Set<Integer> indexes = topic.partitions().stream()
-                    .map(PartitionStateData::partition)
-                    .collect(Collectors.toSet());
-            partitions.put(topic.topicId(), indexes);
-            for (PartitionStateData partition : topic.partitions()) {
-                var key = SharePartitionKey.getInstance(groupId, topic.topicId(), partition.partition());
-                created.add(states.get().create(key, partition.stateEpoch(), starts.of(image.get(), key, indexes)));
-            }
-        }
-        return Results.ofAll(created)
-                .thenCompose(_ -> target.write(shard -> shard.initializeShareGroupState(groupId, partitions)))
-                .thenApply(_ -> true)
-                .exceptionallyCompose(failure -> {
-                    LOG.atWarn()
-                            .addKeyValue("group", groupId)
-                            .addKeyValue("reason", ErrorResponses.causeOf(failure))
-                            .log(
-                                    "The state of a share group's new partitions was not stored; retrying at its next heartbeat");
-                    return target.write(shard -> shard.uninitializeShareGroupState(groupId, partitions))
-                            .thenApply(_ -> false);
-                });
-    }
-
-    private CompletableFuture<Boolean> patiently(CompletableFuture<Boolean> creation) {
-        CompletableFuture<Boolean> created = creation.copy();
-        Lane.Timer patience = timers.after(PATIENCE_MS, () -> created.complete(false));
-        return created.whenComplete((_, _) -> patience.cancel());
+                .anyMatch(topic -> covered.groups().image().topicMetadata(topic).isEmpty());
     }
 
     private CompletableFuture<ShareGroupHeartbeatResponseData> beatAgain(
@@ -253,8 +151,7 @@ final class ShareHeartbeats {
     }
 
     private static ShareGroupHeartbeatResponseData responseOf(Beat beat) {
-        boolean creating = beat.creation() != null && !beat.creation().isDone();
-        return creating || beat.awaitsTopic() ? soon(beat.response()) : beat.response();
+        return beat.hasGaps() || beat.awaitsTopic() ? soon(beat.response()) : beat.response();
     }
 
     private static ShareGroupHeartbeatResponseData soon(ShareGroupHeartbeatResponseData response) {

@@ -29,8 +29,8 @@ import org.apache.kafka.server.share.persister.TopicData;
 import org.apache.kafka.server.share.persister.WriteShareGroupStateParameters;
 import org.apache.kafka.server.share.persister.WriteShareGroupStateResult;
 
-/// Kafka's `Persister` for the group coordinator. Initializing is an offset reset here, because heartbeats create their
-/// states without it.
+/// Kafka's `Persister` for the group coordinator. Initializing is an offset reset here, because the [ShareCoverage]
+/// creates states without it.
 ///
 /// @param states called at the first use, so that consumer groups alone build no share coordinator
 public record SharePersister(Supplier<ShareStateAdmin> states) implements Persister {

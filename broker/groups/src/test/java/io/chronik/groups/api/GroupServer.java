@@ -49,6 +49,8 @@ public final class GroupServer implements AutoCloseable {
     public final MemoryPool memory = MemoryPool.unlimited(MemoryKind.GROUPS);
     final Coordinators coordinators;
     final Groups groups;
+    private volatile ApiHandler shareApis;
+    private int leaderEpoch;
     private final Lanes lanes = new Lanes((lane, failure) -> {
         throw new AssertionError(lane, failure);
     });
@@ -69,9 +71,9 @@ public final class GroupServer implements AutoCloseable {
                 apis,
                 coordinators,
                 new Lazy<>(() -> new GroupApis(groups, new GroupTimelines(), coordinators, metadata)));
-        ApiHandler shareApis = new ShareGroupApis(
-                new ShareGroups(groups, () -> shares, metadata::image, lanes.lane("shares")), coordinators, metadata);
-        ShareAuthorization.all().forEach(authorization -> apis.add(authorization, shareApis));
+        serveShareGroups();
+        ShareAuthorization.all()
+                .forEach(authorization -> apis.add(authorization, request -> shareApis.handle(request)));
         handlers.putAll(apis.freeze().forClients());
         handlers.put(
                 ApiKeys.FIND_COORDINATOR,
@@ -97,6 +99,33 @@ public final class GroupServer implements AutoCloseable {
             log.delete(new TopicPartition(Topic.GROUP_METADATA_TOPIC_NAME, partition));
             groups.coordinator().onResignation(partition, OptionalInt.empty());
         }
+    }
+
+    /// As if another node took over: the coordinator knows only its log, and misses what happens `meanwhile`.
+    public void failOver(Runnable meanwhile) {
+        TopicImage offsets =
+                metadata.image().topic(Topic.GROUP_METADATA_TOPIC_NAME).orElseThrow();
+        int count = offsets.partitions().size();
+        leaderEpoch++;
+        for (int partition = 0; partition < count; partition++) {
+            log.resign(new TopicPartition(offsets.name(), partition));
+            groups.coordinator().onResignation(partition, OptionalInt.empty());
+        }
+        groups.coordinator().shards().whenIdle().join();
+        meanwhile.run();
+        serveShareGroups();
+        for (int partition = 0; partition < count; partition++) {
+            log.lead(new TopicPartition(offsets.name(), partition), leaderEpoch);
+            groups.coordinator().onElection(offsets.id(), partition, leaderEpoch);
+            groups.coordinator()
+                    .whenLoaded(partition)
+                    .orTimeout(Deadline.ms(), TimeUnit.MILLISECONDS)
+                    .join();
+        }
+    }
+
+    private void serveShareGroups() {
+        shareApis = new ShareGroupApis(new ShareGroups(groups, metadata::image), coordinators, metadata);
     }
 
     public CompletableFuture<AbstractResponse> send(ApiKeys api, int version, ApiMessage data) {

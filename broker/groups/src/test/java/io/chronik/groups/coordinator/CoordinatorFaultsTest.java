@@ -72,6 +72,7 @@ class CoordinatorFaultsTest {
                 members,
                 new GroupConfigs(1, settings),
                 ledgers,
+                InMemoryShareStates::new,
                 ports);
     }
 

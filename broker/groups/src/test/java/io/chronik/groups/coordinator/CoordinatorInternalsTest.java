@@ -13,6 +13,8 @@ class CoordinatorInternalsTest {
             value = {
                 "GroupCoordinatorService | runtime | CoordinatorRuntime<GroupCoordinatorShard, CoordinatorRecord>",
                 "GroupCoordinatorShard | groupMetadataManager | GroupMetadataManager",
+                "GroupMetadataManager | shareGroupStatePartitionMetadata"
+                        + " | TimelineHashMap<String, ShareGroup$ShareGroupStatePartitionMetadataInfo>",
                 "GroupCoordinatorShard | offsetMetadataManager | OffsetMetadataManager",
                 "OffsetMetadataManager | offsets | OffsetMetadataManager$Offsets",
                 "OffsetMetadataManager | pendingTransactionalOffsets | TimelineHashMap<Long, OffsetMetadataManager$Offsets>",

@@ -73,6 +73,7 @@ public final class LaneGroups {
                 new InMemoryShareStates().ports().endOffsets(),
                 ports.timer(),
                 ports.time());
-        return new GroupShards(library, members, new GroupConfigs(nodeId, settings), ledgers, ports);
+        return new GroupShards(
+                library, members, new GroupConfigs(nodeId, settings), ledgers, InMemoryShareStates::new, ports);
     }
 }

@@ -6,6 +6,7 @@ import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryLimit;
 import io.chronik.groups.api.GroupServer;
 import io.chronik.groups.coordinator.InMemoryShareStates;
+import io.chronik.harness.Deadline;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
@@ -17,17 +18,23 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestPartition;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsRequestData.AlterShareGroupOffsetsRequestTopic;
 import org.apache.kafka.common.message.AlterShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DeleteGroupsRequestData;
 import org.apache.kafka.common.message.DeleteGroupsResponseData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsRequestData.DeleteShareGroupOffsetsRequestTopic;
+import org.apache.kafka.common.message.DeleteShareGroupOffsetsResponseData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsRequestData.DescribeShareGroupOffsetsRequestGroup;
 import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponsePartition;
+import org.apache.kafka.common.message.DescribeShareGroupOffsetsResponseData.DescribeShareGroupOffsetsResponseTopic;
 import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -83,7 +90,7 @@ class ShareGroupApisTest {
 
     /// The coordinator hears of a change of the metadata a moment later.
     private void beatUntilAssigned(ShareGroupHeartbeatResponseData last, int partitionCount) {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Deadline.ms());
         while (partitionsIn(last).size() < partitionCount) {
             assertThat(last.errorCode()).isZero();
             assertThat(System.nanoTime() - deadlineNs).isNegative();
@@ -146,10 +153,8 @@ class ShareGroupApisTest {
     void aPartitionThatIsAddedLaterStartsAtItsFirstRecord() {
         // Given
         var joined = heartbeat(joining("a", "orders"));
-        PartitionImage like =
-                server.metadata.image().topic(orders).orElseThrow().partitions().getFirst();
         // When
-        server.metadata.apply(new Command.AddPartitions(orders, 2, List.of(like)));
+        addPartition();
         beatUntilAssigned(joined, 3);
         // Then
         assertThat(startOffsets(orders)).isEqualTo(Map.of(0, -1L, 1, -1L, 2, 0L));
@@ -159,25 +164,168 @@ class ShareGroupApisTest {
     void aPartitionThatAResetLeavesOutStartsByTheSettingUnlessItIsAddedAfterwards() {
         // Given
         assertThat(reset(0, 30).errorCode()).isZero();
-        PartitionImage like =
-                server.metadata.image().topic(orders).orElseThrow().partitions().getFirst();
-        server.metadata.apply(new Command.AddPartitions(orders, 2, List.of(like)));
+        addPartition();
         // When
         beatUntilAssigned(heartbeat(joining("a", "orders")), 3);
         // Then
         assertThat(startOffsets(orders)).isEqualTo(Map.of(0, 30L, 1, -1L, 2, 0L));
     }
 
-    @Test
-    void aSweepOfSubscriptionsKeepsThatOfAWaitingMember() {
+    @ParameterizedTest
+    @ValueSource(strings = {"latest", "earliest"})
+    void aGroupWithoutMembersCoversAnAddedPartitionUnasked(String setting) {
         // Given
-        List<String> topics = IntStream.range(0, 1_001).mapToObj(i -> "t" + i).toList();
-        var waiting = heartbeat(joining("a", "t0").setSubscribedTopicNames(topics));
+        server.metadata.apply(new Command.SetConfig(
+                new ConfigResource(ConfigResource.Type.GROUP, GROUP),
+                new TreeMap<>(Map.of("share.auto.offset.reset", setting)),
+                List.of()));
+        joinAndLeave();
         // When
-        Uuid created = server.metadata.addTopic("t0", 1).id();
+        addPartition();
+        // Then
+        eventually(() -> startOffsets(orders).size() == 3);
+        assertThat(lags()).containsEntry(2, InMemoryShareStates.END_OFFSET);
+    }
+
+    @Test
+    void aNewCoordinatorCoversAPartitionThatWasAddedBeforeItLoaded() {
+        joinAndLeave();
+
+        server.failOver(this::addPartition);
+
+        eventually(() -> startOffsets(orders).equals(Map.of(0, -1L, 1, -1L, 2, 0L)));
+    }
+
+    @Test
+    void aPartitionWithoutAStateIsReportedAndCoveredAfterTheOutage() {
+        // Given
+        joinAndLeave();
+        server.shares.available = CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        addPartition();
+        eventually(() -> described().size() == 3);
+        var during = described();
+        // When
+        server.shares.available = CompletableFuture.completedFuture(null);
+        // Then
+        assertThat(during.getLast().errorCode()).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE.code());
+        eventually(() -> startOffsets(orders).equals(Map.of(0, -1L, 1, -1L, 2, 0L)));
+    }
+
+    @Test
+    void aTopicThatAppearsDuringAFailoverStartsAtItsFirstRecord() {
+        // Given
+        var waiting = heartbeat(joining("a", "later"));
+        // When
+        server.failOver(() -> server.metadata.addTopic("later", 1));
         beatUntilAssigned(waiting, 1);
         // Then
-        assertThat(startOffsets(created)).isEqualTo(Map.of(0, 0L));
+        assertThat(startOffsets(
+                        server.metadata.image().topic("later").orElseThrow().id()))
+                .isEqualTo(Map.of(0, 0L));
+    }
+
+    @Test
+    void aPartitionThatAResetLeavesOutStartsByTheSettingAfterAFailover() {
+        // Given
+        reset(0, 30);
+        // When
+        server.failOver(() -> {});
+        beatUntilAssigned(heartbeat(joining("a", "orders")), 2);
+        // Then
+        assertThat(startOffsets(orders)).isEqualTo(Map.of(0, 30L, 1, -1L));
+    }
+
+    @Test
+    void aPartitionThatIsAddedBeforeTheFirstStatesAreStoredStartsAtItsFirstRecord() {
+        // Given
+        server.shares.available = CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        var failed = heartbeat(joining("a", "orders"));
+        // When
+        server.failOver(this::addPartition);
+        eventually(() -> described().size() == 3);
+        server.shares.available = CompletableFuture.completedFuture(null);
+        beatUntilAssigned(failed, 3);
+        // Then
+        assertThat(startOffsets(orders)).isEqualTo(Map.of(0, -1L, 1, -1L, 2, 0L));
+    }
+
+    @Test
+    void anUndeletedTopicIsCoveredWhenItGrows() {
+        // Given
+        joinAndLeave();
+        trashOrders();
+        server.metadata.apply(new TrashCommand.RestoreTopic(orders, orders, "orders", new TreeMap<>()));
+        // When
+        addPartition();
+        // Then
+        eventually(() -> startOffsets(orders).equals(Map.of(0, -1L, 1, -1L, 2, 0L)));
+    }
+
+    @Test
+    void deletedOffsetsIncludeAnAddedPartitionAndStayDeleted() {
+        // Given
+        joinAndLeave();
+        addPartition();
+        eventually(() -> described().size() == 3);
+        var request = new DeleteShareGroupOffsetsRequestData()
+                .setGroupId(GROUP)
+                .setTopics(List.of(new DeleteShareGroupOffsetsRequestTopic().setTopicName("orders")));
+        // When
+        server.ask(ApiKeys.DELETE_SHARE_GROUP_OFFSETS, 0, request, DeleteShareGroupOffsetsResponseData.class);
+        // Then
+        assertThat(listedTopics()).isEmpty();
+        assertThat(server.shares.startOffsets).isEmpty();
+    }
+
+    @Test
+    void aGroupThatIsDeletedWhileAPartitionIsCoveredLeavesNoState() {
+        // Given
+        joinAndLeave();
+        CompletableFuture<Void> stored = new CompletableFuture<>();
+        server.shares.available = stored;
+        addPartition();
+        eventually(() -> stored.getNumberOfDependents() > 0);
+        server.shares.available = CompletableFuture.completedFuture(null);
+        // When
+        short deleted = deleteGroup();
+        stored.complete(null);
+        // Then
+        assertThat(deleted).isZero();
+        eventually(server.shares.startOffsets::isEmpty);
+    }
+
+    @Test
+    void aResetOfAnUnknownPartitionCoversNothing() {
+        reset(7, 0);
+
+        assertThat(listedTopics()).isEmpty();
+        assertThat(server.shares.startOffsets).isEmpty();
+    }
+
+    private void joinAndLeave() {
+        List<PartitionImage> like =
+                server.metadata.image().topic(orders).orElseThrow().partitions();
+        server.metadata.apply(
+                new Command.CreateTopic(Topic.SHARE_GROUP_STATE_TOPIC_NAME, Uuid.randomUuid(), like, new TreeMap<>()));
+        beatUntilAssigned(heartbeat(joining("a", "orders")), 2);
+        heartbeat("a", -1);
+    }
+
+    private void addPartition() {
+        List<PartitionImage> known =
+                server.metadata.image().topic(orders).orElseThrow().partitions();
+        server.metadata.apply(new Command.AddPartitions(orders, known.size(), List.of(known.getFirst())));
+    }
+
+    private Map<Integer, Long> lags() {
+        return described().stream()
+                .collect(Collectors.toMap(partition -> partition.partitionIndex(), partition -> partition.lag()));
+    }
+
+    private List<DescribeShareGroupOffsetsResponsePartition> described() {
+        return describedTopics().stream()
+                .flatMap(topic -> topic.partitions().stream())
+                .toList();
     }
 
     @Test
@@ -213,15 +361,7 @@ class ShareGroupApisTest {
         // When
         assertThat(reset(1, 30).errorCode()).isZero();
         // Then
-        var request = new DescribeShareGroupOffsetsRequestData()
-                .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
-                        .setGroupId(GROUP)
-                        .setTopics(null)));
-        var described = server.ask(
-                ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 1, request, DescribeShareGroupOffsetsResponseData.class);
-        assertThat(described.groups().getFirst().topics().getFirst().partitions())
-                .extracting(partition -> partition.lag())
-                .containsExactlyInAnyOrder(-1L, InMemoryShareStates.END_OFFSET - 30);
+        assertThat(lags()).isEqualTo(Map.of(0, -1L, 1, InMemoryShareStates.END_OFFSET - 30));
     }
 
     @Test
@@ -291,22 +431,22 @@ class ShareGroupApisTest {
     }
 
     private List<String> listedTopics() {
+        return describedTopics().stream().map(topic -> topic.topicName()).toList();
+    }
+
+    private List<DescribeShareGroupOffsetsResponseTopic> describedTopics() {
         var request = new DescribeShareGroupOffsetsRequestData()
                 .setGroups(List.of(new DescribeShareGroupOffsetsRequestGroup()
                         .setGroupId(GROUP)
                         .setTopics(null)));
-        return server
-                .ask(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 1, request, DescribeShareGroupOffsetsResponseData.class)
+        return server.ask(ApiKeys.DESCRIBE_SHARE_GROUP_OFFSETS, 1, request, DescribeShareGroupOffsetsResponseData.class)
                 .groups()
                 .getFirst()
-                .topics()
-                .stream()
-                .map(topic -> topic.topicName())
-                .toList();
+                .topics();
     }
 
     private static void eventually(BooleanSupplier condition) {
-        long deadlineNs = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
+        long deadlineNs = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(Deadline.ms());
         while (!condition.getAsBoolean()) {
             assertThat(System.nanoTime() - deadlineNs).isNegative();
             Thread.onSpinWait();

@@ -222,7 +222,7 @@ public final class QueueHolds implements HoldSource {
                 .thenApply(peek -> mayBeUnread && peek instanceof StateStore.Peek.Absent ? UNREAD : peek);
     }
 
-    /// A partition that was added to a topic of the group has no state at first, and is unread.
+    /// An added partition is unread until the group coordinator, which may be down, has created its state.
     private CompletableFuture<StateStore.Peek> stored(QueueUses.Group group, TopicIdPartition id, long endOffset) {
         if (ports.image.get().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME).isEmpty())
             return CompletableFuture.completedFuture(new StateStore.Peek.Absent());
