@@ -27,6 +27,7 @@ import io.chronik.tiers.restore.plan.RestoreSource;
 import io.chronik.tiers.restore.plan.SchemaPlanner;
 import io.chronik.tiers.restore.plan.TopicPlan;
 import java.nio.ByteBuffer;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -90,7 +91,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
             }
             return true;
         });
-        return state;
+        return Collections.unmodifiableMap(state);
     }
 
     /// From the start and from the last segment of some partitions, and so from all records of a small topic.

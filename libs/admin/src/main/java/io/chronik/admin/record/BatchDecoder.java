@@ -7,6 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.IntConsumer;
 import java.util.function.LongConsumer;
@@ -254,7 +255,7 @@ public class BatchDecoder {
         List<Header> headers = new ArrayList<>();
         for (int left = ByteUtils.readVarint(in); left > 0; left--)
             headers.add(new RecordHeader(requireNonNull(field(in)), field(in)));
-        return headers;
+        return Collections.unmodifiableList(headers);
     }
 
     private static @Nullable ByteBuffer field(ByteBuffer in) {

@@ -10,6 +10,7 @@ import io.chronik.sql.syntax.SqlNames;
 import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,7 +44,7 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
         Invariant.check(
                 files.values().stream().mapToLong(Database.LocalFile::records).sum() == file.records(),
                 "the partitions have other rows than their file");
-        return files;
+        return Collections.unmodifiableMap(files);
     }
 
     /// Selects the rows of a partition, or for 0 the others. If they are sorted, each reads only its own part.

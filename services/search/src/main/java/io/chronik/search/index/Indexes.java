@@ -91,7 +91,7 @@ public final class Indexes implements IndexView.Source, AutoCloseable {
             statuses.add(running.index().status(settings.nodeId()));
         }
         deleteOthers();
-        return statuses;
+        return List.copyOf(statuses);
     }
 
     @Override
