@@ -1,6 +1,6 @@
 package io.chronik.groups.coordinator;
 
-import io.chronik.groups.sharestate.CoveredPartitions;
+import io.chronik.groups.coordinator.coverage.CoveredPartitions;
 import java.lang.reflect.Field;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,8 +2,8 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.ShardPorts;
-import io.chronik.groups.sharestate.CoverageSweeps;
-import io.chronik.groups.sharestate.ShareCoverage;
+import io.chronik.groups.coordinator.coverage.CoverageSweeps;
+import io.chronik.groups.coordinator.coverage.ShareCoverage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.OptionalInt;

@@ -1,7 +1,7 @@
 package io.chronik.groups.coordinator;
 
-import io.chronik.groups.sharestate.CoveredPartitions.Gap;
-import io.chronik.groups.sharestate.ShareCoverage;
+import io.chronik.groups.coordinator.coverage.CoveredPartitions.Gap;
+import io.chronik.groups.coordinator.coverage.ShareCoverage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.chronik.groups.coordinator;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.groups.sharestate.CoveredPartitions;
+import io.chronik.groups.coordinator.coverage.CoveredPartitions;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import java.util.ArrayList;

@@ -29,7 +29,7 @@ import org.apache.kafka.server.share.persister.TopicData;
 import org.apache.kafka.server.share.persister.WriteShareGroupStateParameters;
 import org.apache.kafka.server.share.persister.WriteShareGroupStateResult;
 
-/// Kafka's `Persister` for the group coordinator. Initializing is an offset reset here, because the [ShareCoverage]
+/// Kafka's `Persister` for the group coordinator. Initializing is an offset reset here, because the `ShareCoverage`
 /// creates states without it.
 ///
 /// @param states called at the first use, so that consumer groups alone build no share coordinator

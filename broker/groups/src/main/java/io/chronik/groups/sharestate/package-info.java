@@ -1,5 +1,4 @@
-/// What the group coordinator needs to know of share partitions: their stored state, the end offsets for their lag,
-/// and where a new one starts.
+/// What the group coordinator needs to know of share partitions: their stored state, and the end offsets for their lag.
 @NullMarked
 package io.chronik.groups.sharestate;
 

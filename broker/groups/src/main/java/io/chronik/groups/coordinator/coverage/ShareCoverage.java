@@ -1,6 +1,6 @@
-package io.chronik.groups.sharestate;
+package io.chronik.groups.coordinator.coverage;
 
-import io.chronik.groups.sharestate.CoveredPartitions.Gap;
+import io.chronik.groups.coordinator.coverage.CoveredPartitions.Gap;
 import io.chronik.metadata.TopicImage;
 import io.chronik.net.response.ErrorResponses;
 import io.chronik.partitions.coordinator.Results;

@@ -1,4 +1,4 @@
-package io.chronik.groups.sharestate;
+package io.chronik.groups.coordinator.coverage;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
