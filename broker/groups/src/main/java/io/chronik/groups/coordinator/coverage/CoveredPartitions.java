@@ -102,7 +102,7 @@ public record CoveredPartitions(
                     || initializing.stream().anyMatch(index -> index < topic.partitionCount()))
                 gaps.add(new Gap(id, topic.name(), group.groupEpoch(), startOffsets(topic, initialized, initializing)));
         }
-        return gaps;
+        return List.copyOf(gaps);
     }
 
     /// Partition 0 is never added, so only a partial reset by an earlier release can have left it out.
