@@ -90,8 +90,7 @@ public final class OffsetCuts {
     /// was stopped, has been copied again, or lagged when another was promoted.
     ///
     /// @param failed topics. A stopped mirror counts if no cut has its end: its source may be another topic now, or
-    the
-    ///     cuts were an earlier controller's.
+    ///     the cuts were an earlier controller's.
     public SortedSet<String> overtaken(Map<TopicPartition, MirroredRange> mirrors, Set<String> failed) {
         SortedSet<String> topics = new TreeSet<>();
         mirrors.forEach((partition, mirror) -> {

@@ -195,6 +195,6 @@ public record IdentityService(
             for (var acl : revoked.acls())
                 changes.add(SecurityChanges.acl("ACL deleted", none, CreateAclsRequest.aclCreation(acl.binding())));
         }
-        return changes;
+        return List.copyOf(changes);
     }
 }

@@ -189,8 +189,9 @@ public final class NewerCopies {
     private RemoteLog lastUpload(PartitionKey key, RemoteLog log) {
         int endEpoch = key.in(known).orElseThrow().leaderEpoch() + RecoveryPlanner.EPOCH_SKIP;
         // Earlier owners of the store, and recovered or restored clusters, have other histories.
-Predicate<ObjectKey> isOwn = manifest -> manifest.leaderEpoch() < endEpoch && manifest.generation() >= known.tiers().generation();
-return BackupPoints.await(NewestManifest.find(stores, ObjectKey.directory(key.topicId(), key.index()), isOwn))
+        Predicate<ObjectKey> isOwn = manifest -> manifest.leaderEpoch() < endEpoch
+                && manifest.generation() >= known.tiers().generation();
+        return BackupPoints.await(NewestManifest.find(stores, ObjectKey.directory(key.topicId(), key.index()), isOwn))
                 .filter(last -> last.endOffset() >= log.endOffset() && last.endOffset() > log.startOffset())
                 .map(last -> copyOf(last, log))
                 .orElse(log);

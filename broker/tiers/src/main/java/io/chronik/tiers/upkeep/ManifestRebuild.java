@@ -24,7 +24,9 @@ record ManifestRebuild(UpkeepContext context) {
         String directory =
                 ObjectKey.directory(context.id().topicId(), context.id().partition());
         return NewestManifest.find(context.stores(), directory, _ -> true)
-.thenCompose(own -> own.isPresent() ? CompletableFuture.completedFuture(own) : NewestManifest.findSuccessor(context.stores(), directory))
+                .thenCompose(own -> own.isPresent()
+                        ? CompletableFuture.completedFuture(own)
+                        : NewestManifest.findSuccessor(context.stores(), directory))
                 .thenCompose(found -> found.filter(
                                 later -> later.startOffset() < log.endOffset() && later.endOffset() >= log.endOffset())
                         .filter(later -> later.manifest()

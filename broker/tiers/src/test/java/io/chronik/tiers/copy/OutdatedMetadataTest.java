@@ -1,16 +1,13 @@
 package io.chronik.tiers.copy;
 
-import io.chronik.metadata.TierCommand;
-import io.chronik.metadata.tier.StoreClaim;
-import org.apache.kafka.common.Uuid;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.metadata.TierCommand;
 import io.chronik.metadata.tier.RemoteLog;
+import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.recovery.NewerCopies;
@@ -18,9 +15,12 @@ import io.chronik.tiers.upkeep.UpkeepSettings;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// The metadata of a recovered cluster names a manifest that later uploads have replaced, and the collector has
 /// deleted.
@@ -94,7 +94,8 @@ class OutdatedMetadataTest extends CopyingNode {
 
     @Test
     void aRecoveryIgnoresTheUploadsOfTheStoresFormerOwner() {
-        outdated = outdated.apply(new TierCommand.SetStoreClaim(new StoreClaim(store.url(), outdated.tiers().generation() + 9, new Uuid(1, 1), new Uuid(1, 2))));
+        outdated = outdated.apply(new TierCommand.SetStoreClaim(
+                new StoreClaim(store.url(), outdated.tiers().generation() + 9, new Uuid(1, 1), new Uuid(1, 2))));
 
         assertThat(adopted()).isEqualTo(known);
     }
@@ -105,8 +106,14 @@ class OutdatedMetadataTest extends CopyingNode {
         // Given
         if (wasRenamed) {
             String key = remote().manifest().orElseThrow().key();
-            store.objects().put(key.replace(partition().id().topicId().toString(), new Uuid(9, 9).toString()), store.objects().get(key));
-            store.objects().keySet().removeIf(other -> other.endsWith(".manifest") && other.contains(partition().id().topicId().toString()));
+            store.objects()
+                    .put(
+                            key.replace(partition().id().topicId().toString(), new Uuid(9, 9).toString()),
+                            store.objects().get(key));
+            store.objects()
+                    .keySet()
+                    .removeIf(other -> other.endsWith(".manifest")
+                            && other.contains(partition().id().topicId().toString()));
         }
         mayWrite = false;
         setRemote(known);

@@ -22,7 +22,8 @@ public enum Protection {
     HTTP_TLS("https:// in chronik.http.listener");
 
     /// Those that mean nothing without an authorizer, and that a certificate does not bring.
-    public static final Set<Protection> OF_DENIAL = Set.of(DENY_BY_DEFAULT, ACL_REQUIRED, NO_ANONYMOUS_SUPER_USER, SQL_GRANT);
+    public static final Set<Protection> OF_DENIAL =
+            Set.of(DENY_BY_DEFAULT, ACL_REQUIRED, NO_ANONYMOUS_SUPER_USER, SQL_GRANT);
 
     private final String description;
 
@@ -40,8 +41,9 @@ public enum Protection {
         Set<Protection> all = EnumSet.noneOf(Protection.class);
         if (!settings.text("authorizer.class.name").orElse("").isBlank()) all.add(AUTHORIZATION);
         if (!settings.flag("allow.everyone.if.no.acl.found")) all.add(ACL_REQUIRED);
-        if (Boolean.parseBoolean(settings.set().getOrDefault("chronik.sql.grant.required", "").strip())) all.add(SQL_GRANT);
-if (!hasAnonymousSuperUser(settings)) all.add(NO_ANONYMOUS_SUPER_USER);
+        if (Boolean.parseBoolean(
+                settings.set().getOrDefault("chronik.sql.grant.required", "").strip())) all.add(SQL_GRANT);
+        if (!hasAnonymousSuperUser(settings)) all.add(NO_ANONYMOUS_SUPER_USER);
         if (all.contains(ACL_REQUIRED) && all.contains(NO_ANONYMOUS_SUPER_USER)) all.add(DENY_BY_DEFAULT);
         if (clients.stream().allMatch(listener -> authenticates(listener, settings))) all.add(CLIENT_AUTHENTICATION);
         if (clients.stream().allMatch(Protection::encrypts)) all.add(CLIENT_TLS);
