@@ -25,7 +25,10 @@ final class LinkProblems {
         CONFIGS,
         GROUPS,
         DUE_HEADERS,
-        ACCESS
+        ACCESS,
+
+        /// What an earlier controller has found, until this one has read the source.
+        EARLIER
     }
 
     private final Map<Job, List<Problem>> byJob = new EnumMap<>(Job.class);
@@ -39,6 +42,12 @@ final class LinkProblems {
         if (problems.size() > MAX_PER_JOB)
             kept.add(Problem.ofLink("There are " + (problems.size() - MAX_PER_JOB) + " more problems of this kind."));
         byJob.put(job, kept);
+    }
+
+    /// Takes over what the metadata has. A source that is lost cannot tell it again.
+    void inherit(List<Problem> stored) {
+        set(Job.GROWTH, SourceGrowth.among(stored));
+        byJob.put(Job.EARLIER, stored);
     }
 
     void add(Job job, List<Problem> more) {
@@ -57,7 +66,7 @@ final class LinkProblems {
     }
 
     List<Problem> all() {
-        return byJob.values().stream().flatMap(List::stream).toList();
+        return byJob.values().stream().flatMap(List::stream).distinct().toList();
     }
 
     /// Empty if the metadata has `problems` already.

@@ -68,13 +68,8 @@ final class LinkSupervisor implements AutoCloseable {
     Countdown work(Link link) {
         LinkDecisions decisions = new LinkDecisions(cluster, link);
         if (followed == null)
-            problems.set(
-                    Job.GROWTH,
-                    SourceGrowth.among(cluster.metadata()
-                            .image()
-                            .links()
-                            .syncOf(link.name())
-                            .problems()));
+            problems.inherit(
+                    cluster.metadata().image().links().syncOf(link.name()).problems());
         if (!link.equals(followed)) {
             followed = link;
             roundsSinceFull = 0;
@@ -110,6 +105,7 @@ final class LinkSupervisor implements AutoCloseable {
             encryptCredentials(decisions);
             if (link.state() == Link.State.PAUSED) problems.clear(Job.values());
             else follower.round(connect(link, () -> isOutdated(link)), decisions, roundsSinceFull == 0);
+            problems.clear(Job.EARLIER);
             roundsSinceFull = (roundsSinceFull + 1) % ROUNDS_PER_FULL_ROUND;
             long tookMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
             pauseMs = Math.clamp(tookMs * PAUSE_PER_ROUND_TIME, intervalMs, intervalMs * MAX_PAUSE_INTERVALS);
@@ -118,7 +114,7 @@ final class LinkSupervisor implements AutoCloseable {
             if (problem.kind() != SourceProblem.Kind.TIMEOUT) disconnect();
             if (link.state() == Link.State.PROMOTED) {
                 pauseMs = intervalMs * MAX_PAUSE_INTERVALS;
-                problems.clear(Job.TOPICS, Job.CONFIGS, Job.GROUPS, Job.ACCESS);
+                problems.clear(Job.TOPICS, Job.CONFIGS, Job.GROUPS, Job.ACCESS, Job.EARLIER);
             } else {
                 problems.setTexts(Job.SOURCE, List.of(problem.text()));
             }

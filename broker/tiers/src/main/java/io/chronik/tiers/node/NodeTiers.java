@@ -70,6 +70,15 @@ public final class NodeTiers implements TierPart {
         cluster.node()
                 .health()
                 .add(
+                        FindingKind.RESTORE,
+                        () -> stores.own()
+                                .filter(_ -> cluster.metadata().controllerId() == cluster.nodeId())
+                                .map(own -> RestoreReports.trashedElsewhere(
+                                        cluster.metadata().image(), own.url()))
+                                .orElse(List.of()));
+        cluster.node()
+                .health()
+                .add(
                         FindingKind.OBJECT_STORE,
                         () -> cluster.metadata().controllerId() == cluster.nodeId()
                                 ? UnfinishedTiering.findings(cluster.metadata().image())

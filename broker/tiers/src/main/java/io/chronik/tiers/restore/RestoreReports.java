@@ -4,7 +4,9 @@ import io.chronik.admin.restore.RestoreReport;
 import io.chronik.host.config.NodeConfig;
 import io.chronik.host.config.NodeSettings;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TrashedTopic;
 import io.chronik.metadata.tier.ClusterRestore;
+import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.TopicOrigin;
 import io.chronik.server.feature.ClusterContext;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.Uuid;
 
 /// Builds [RestoreReport]s from the metadata.
@@ -111,5 +114,23 @@ public final class RestoreReports {
         return List.of(
                 "this cluster was restored from one with ACLs or TLS, but lets every client read and write:"
                         + " run `chronik security init --directory NEW-DIR --admin NEW-USER`, and then `chronik security finish`");
+    }
+
+    /// Only a topic's leaders copy its records from another store, and a topic in the trash has none.
+    public static List<String> trashedElsewhere(ClusterImage image, String ownUrl) {
+        List<String> findings = new ArrayList<>();
+        for (TrashedTopic topic : image.trash().oldestFirst()) {
+            IntStream.range(0, topic.partitions().size())
+                    .mapToObj(index -> image.tiers().remoteLog(topic.id(), index))
+                    .flatMap(log -> log.manifest().stream())
+                    .map(ObjectAddress::url)
+                    .filter(url -> !url.isEmpty() && !url.equals(ownUrl))
+                    .findFirst()
+                    .ifPresent(
+                            url -> findings.add(
+                                    "the deleted topic " + topic.name() + " has its records only in " + url
+                                            + ": keep that store until the topic has left the trash, or undelete it so that they are copied"));
+        }
+        return findings;
     }
 }

@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// A later version may only append fields.
 ///
 /// @param nodeId of the controller, or -1 if its settings are unknown
-/// @param nodeSettings its static settings that topics and groups inherit
+/// @param nodeSettings its static settings that topics, groups and subjects inherit
 /// @param isCut whether the partitions end at a consistent cut
 /// @param traits of the partitions that are not [Traits#PLAIN]
 /// @param protections those of the controller; absent in the points of earlier releases
@@ -54,7 +54,8 @@ public record PointDetails(
     }
 
     public static PointDetails ofNode(NodeConfig config) {
-        Set<String> inherited = new HashSet<>(Set.of("offsets.retention.minutes", "chronik.backup.retention.ms"));
+        Set<String> inherited = new HashSet<>(
+                Set.of("offsets.retention.minutes", "chronik.registry.compatibility", "chronik.backup.retention.ms"));
         for (ConfigResource.Type type : List.of(ConfigResource.Type.TOPIC, ConfigResource.Type.GROUP)) {
             new KafkaConfigCatalog().keys(type).forEach(key -> inherited.addAll(key.synonyms()));
         }

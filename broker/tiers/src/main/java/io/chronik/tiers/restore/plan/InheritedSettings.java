@@ -58,8 +58,8 @@ final class InheritedSettings {
         return value < 0 ? Long.MAX_VALUE : value;
     }
 
-    /// The old nodes' settings for groups that differ here. Groups are not in the metadata, so they cannot be given
-    /// these as their own.
+    /// The old nodes' settings for groups and subjects that differ here. Those are not in the metadata, so they
+    /// cannot be given these as their own.
     SortedMap<String, String> ofGroups() {
         SortedMap<String, String> differing = new TreeMap<>();
         for (String name : details.nodeSettings().keySet()) {

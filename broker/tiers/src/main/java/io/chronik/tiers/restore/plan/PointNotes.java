@@ -32,7 +32,7 @@ final class PointNotes {
                     "The backup does not record the old nodes' settings, such as log.retention.ms. Topics inherit those of the new nodes, so give them the same.");
         }
         if (!inherited.ofGroups().isEmpty()) {
-            notes.add("The old nodes had other settings for groups. To keep them, start all nodes with "
+            notes.add("The old nodes had other settings for groups or subjects. To keep them, start all nodes with "
                     + InheritedSettings.text(inherited.ofGroups()) + ".");
         }
         inherited
