@@ -7,6 +7,7 @@ import io.chronik.net.response.SliceRecords;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import org.apache.kafka.common.message.FetchResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.ApiMessage;
@@ -26,6 +27,7 @@ public final class RecordedRequest implements ClientRequest {
     private final ClientConnection connection;
     private final CompletableFuture<AbstractResponse> answer = new CompletableFuture<>();
     private boolean lost;
+    private LongSupplier throttleMs = () -> 0;
 
     public RecordedRequest(AbstractRequest body, ClientConnection connection) {
         this.body = body;
@@ -137,5 +139,14 @@ public final class RecordedRequest implements ClientRequest {
     @Override
     public void close(String reason) {
         answer.completeExceptionally(new AssertionError("closed: " + reason));
+    }
+
+    public void throttle(LongSupplier remainingMs) {
+        throttleMs = remainingMs;
+    }
+
+    @Override
+    public long throttleMs() {
+        return throttleMs.getAsLong();
     }
 }

@@ -217,6 +217,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
         final ShareRequests requests;
         final RecordedConnection connection = new RecordedConnection();
         int version = 2;
+        long throttledUntilMs;
 
         private Member(String id) {
             requests = new ShareRequests(GROUP, id, TOPIC_ID);
@@ -232,6 +233,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
 
         private RecordedRequest send(ApiKeys api, ApiMessage data, ApiHandler handler) {
             RecordedRequest request = new RecordedRequest(RecordedRequest.received(api, version, data), connection);
+            request.throttle(() -> Math.max(0, throttledUntilMs - time.nowMs()));
             handler.handle(request);
             time.settle();
             return request;

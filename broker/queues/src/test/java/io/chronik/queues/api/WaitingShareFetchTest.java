@@ -13,6 +13,7 @@ import io.chronik.metadata.link.LinkSource;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.net.RecordedRequest;
+import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +22,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
@@ -223,5 +225,19 @@ class WaitingShareFetchTest extends OnQueueNode {
         SimpleRecord[] records = new SimpleRecord[count];
         for (int i = 0; i < count; i++) records[i] = new SimpleRecord(node.nowMs(), null, new byte[valueBytes], due);
         return MemoryRecords.withRecords(Compression.NONE, records);
+    }
+
+    @Test
+    void aThrottledMemberAcquiresNothingUntilItsTimeIsOver() {
+        node.produce(0, 1, 10);
+        ann.throttledUntilMs = node.time.nowMs() + 40_000;
+
+        RecordedRequest waiting = ann.await();
+        node.time.advance(39_999);
+        assertThat(waiting.sent()).isNotDone();
+        node.time.advance(1);
+
+        assertThat(waiting.sent()).isDone();
+        assertThat(ann.acknowledge(0, 0, Acknowledgement.ACCEPT)).isEqualTo(Errors.NONE);
     }
 }

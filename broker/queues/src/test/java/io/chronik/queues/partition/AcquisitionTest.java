@@ -155,4 +155,30 @@ class AcquisitionTest {
         assertThat(queue.status().stall()).isEqualTo(Stall.WINDOW_FULL);
         assertThat(queue.partition.canAcquire(queue.log.endOffset, queue.nowMs)).isFalse();
     }
+
+    @Test
+    void aStrictFetchGetsNoOffsetThatCompactionHasRemoved() {
+        DrivenPartition compacted = DrivenPartition.withDefaults();
+        compacted.flush();
+        compacted.log.appendCompacted(50);
+
+        assertThat(DrivenPartition.text(compacted.fetch(new Acquisition("a", 1, 1, true))))
+                .isEqualTo("49x1");
+    }
+
+    @Test
+    void recordsThatCannotBeReadLeaveTheirRoomToNewOnes() {
+        DrivenPartition full = new DrivenPartition(tuning -> tuning.maxRecordLocks = 2);
+        full.flush();
+        full.log.appendBatches(2);
+        full.fetch();
+        full.release(0, 1);
+        full.log.appendBatches(1);
+        Acquisition acquisition = new Acquisition("a", 9, 9, true);
+
+        full.partition.setReadableOffset(2, full.nowMs);
+        acquisition.skipTo(2);
+
+        assertThat(DrivenPartition.text(full.fetch(acquisition))).isEqualTo("2x1");
+    }
 }

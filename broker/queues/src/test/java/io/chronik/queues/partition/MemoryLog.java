@@ -12,6 +12,7 @@ import java.util.TreeMap;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.record.TimestampType;
 import org.apache.kafka.common.record.internal.ControlRecordType;
 import org.apache.kafka.common.record.internal.EndTransactionMarker;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -78,6 +79,14 @@ final class MemoryLog {
     /// Removes the batch that ends at `lastOffset`, as compaction does.
     void compact(long lastOffset) {
         byLastOffset.remove(lastOffset);
+    }
+
+    /// Appends a batch of `count` offsets of which compaction has left the last record.
+    void appendCompacted(int count) {
+        var batch =
+                MemoryRecords.builder(ByteBuffer.allocate(200), Compression.NONE, TimestampType.CREATE_TIME, endOffset);
+        batch.appendWithOffset(endOffset + count - 1, plain());
+        add(batch.build(), count);
     }
 
     LogRead read(long offset) {

@@ -17,20 +17,30 @@ import io.chronik.net.listener.TestServer;
 import io.chronik.net.tls.Encryption;
 import io.chronik.net.transport.EventLoops;
 import java.time.Duration;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.message.ProduceRequestData;
 import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
+import org.apache.kafka.common.message.ShareFetchRequestData;
+import org.apache.kafka.common.message.ShareFetchResponseData;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.requests.ProduceRequest;
 import org.apache.kafka.common.requests.ProduceResponse;
+import org.apache.kafka.common.requests.ShareFetchRequest;
+import org.apache.kafka.common.requests.ShareFetchResponse;
 import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -120,5 +130,38 @@ class ThrottledClientTest {
             long leastNs = (requests - 1) * takenNs * 5 - Duration.ofSeconds(1).toNanos();
             assertThat(Duration.ofNanos(System.nanoTime() - beginNs)).isGreaterThan(Duration.ofNanos(leastNs));
         }
+    }
+
+    @Test
+    void aShareConsumerThatExceedsItsQuotaCanAcknowledgeButNotAcquire() throws Exception {
+        ListenerSecurity security = new ListenerSecurity(
+                SecurityProtocol.PLAINTEXT,
+                Encryption.NONE,
+                limits("consumer_byte_rate", 1).after(ConnectionAuthenticator.NONE));
+        Queue<Long> throttleTimes = new ConcurrentLinkedQueue<>();
+        RequestHandler delivering = request -> {
+            throttleTimes.add(request.throttleMs());
+            var partitions = new LinkedHashMap<TopicIdPartition, ShareFetchResponseData.PartitionData>();
+            partitions.put(
+                    new TopicIdPartition(new Uuid(1, 1), 0, "t"),
+                    new ShareFetchResponseData.PartitionData()
+                            .setRecords(
+                                    MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[BYTES]))));
+            request.reply(ShareFetchResponse.of(Errors.NONE, 0, partitions, List.of(), 30_000));
+        };
+        AbstractRequest fetch = new ShareFetchRequest.Builder(
+                        new ShareFetchRequestData().setGroupId("g").setMemberId("m"))
+                .build();
+
+        try (TestServer server = new TestServer(EventLoops.start(1), NetworkSettings.defaults(), security, delivering);
+                RawClient client = server.client()) {
+            for (int i = 0; i < 2; i++) {
+                client.send(fetch, i);
+                client.receive();
+            }
+        }
+
+        assertThat(throttleTimes.remove()).isZero();
+        assertThat(throttleTimes.remove()).isGreaterThan(3_600_000);
     }
 }
