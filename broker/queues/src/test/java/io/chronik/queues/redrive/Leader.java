@@ -2,8 +2,6 @@ package io.chronik.queues.redrive;
 
 import io.chronik.base.Lane;
 import io.chronik.queues.partition.AcknowledgeResult;
-/// A share partition with its redrive queue, driven as the runtime does. Its own records begin at the end that the
-/// source had when it was created, and only its ledger is stored.
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.Acquisition;
 import io.chronik.queues.partition.DeadLetterRange;
@@ -21,6 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.requests.ApiError;
 
+/// A share partition with its redrive queue, driven as the runtime does. Its own records begin at the end that the
+/// source had when it was created, and only its ledger is stored.
 final class Leader implements RedriveQueue.Owner {
     final SharePartition partition;
     final RedriveQueue queue;

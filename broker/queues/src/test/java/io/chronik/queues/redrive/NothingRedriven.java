@@ -1,12 +1,12 @@
 package io.chronik.queues.redrive;
 
 import io.chronik.metadata.ClusterImage;
-/// For a share partition to which nobody returns dead letters.
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.KeptReads;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
+/// For a share partition to which nobody returns dead letters.
 public final class NothingRedriven implements LedgerClient {
     private NothingRedriven() {}
 
