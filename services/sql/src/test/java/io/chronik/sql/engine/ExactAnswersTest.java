@@ -269,7 +269,7 @@ class ExactAnswersTest {
 
         assertThat(late.lines()).containsExactly("2024-03-04 11:00:00.123456789+00");
         TestEngine.Result far = engine.run("SELECT count(*) FROM t WHERE v < TIMESTAMPTZ '9999-12-31 00:00:00Z'");
-        assertThat(far.lines()).containsExactly("2");
+        assertThat(far.lines()).containsExactly("" + RECORDS);
         assertThat(far.last().stats().topics().getFirst().notes()).anyMatch(note -> note.contains("microseconds"));
         assertThat(engine.lines("SELECT count(*) FROM t WHERE v = '2024-03-04 11:00:00.123456789Z'"))
                 .containsExactly("1");
