@@ -61,12 +61,15 @@ public final class RestoredPartitions {
     /// The state of a partition whose replicas `complete`, at least one, have all its committed records. It has no
     /// leader yet if none of those is both alive and in the ISR.
     public PartitionImage clean(PartitionImage trashed, List<Integer> complete) {
-        List<Integer> inSync = trashed.isr().stream().filter(complete::contains).toList();
+        PartitionImage placed = onRegisteredNodes(trashed);
+        // An only replica has no other log to be compared with.
+        List<Integer> inSync = placed.replicas().size() == 1
+                ? complete
+                : trashed.isr().stream().filter(complete::contains).toList();
         List<Integer> alive = inSync.stream().filter(elections::mayLead).toList();
         int leader = alive.contains(trashed.leader())
                 ? trashed.leader()
                 : alive.stream().findFirst().orElse(PartitionImage.NO_LEADER);
-        PartitionImage placed = onRegisteredNodes(trashed);
         PartitionImage state = new PartitionImage(
                 placed.replicas(),
                 placed.adding(),
@@ -77,7 +80,8 @@ public final class RestoredPartitions {
                 trashed.partitionEpoch() + 1,
                 trashed.uncleanEpoch(),
                 (trashed.elr().isEmpty() || alive.isEmpty() ? trashed.elr() : trashed.outside(alive))
-                        .filter(complete::contains));
+                        .filter(node ->
+                                complete.contains(node) && placed.replicas().size() > 1));
         return Reassignments.next(state, elections::mayLead).orElse(state);
     }
 
