@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -88,15 +87,8 @@ public final class OffsetCuts {
 
     /// The topics that lack records which groups may have written before they had their offsets here. Such a mirror
     /// was stopped, has been copied again, or lagged when another was promoted.
-    ///
-    /// @param failed topics. A stopped mirror counts if no cut has its end: its source may be another topic now, or
-    ///     the cuts were an earlier controller's.
-    public SortedSet<String> overtaken(Map<TopicPartition, MirroredRange> mirrors, Set<String> failed) {
+    public SortedSet<String> overtaken(Map<TopicPartition, MirroredRange> mirrors) {
         SortedSet<String> topics = new TreeSet<>();
-        mirrors.forEach((partition, mirror) -> {
-            boolean isStopped = mirror.kind() == MirroredRange.Kind.STOPPED || failed.contains(partition.topic());
-            if (isStopped && !released.ends.containsKey(partition)) topics.add(partition.topic());
-        });
         released.ends.forEach((partition, end) -> {
             MirroredRange mirror = mirrors.get(partition);
             if (end > 0 && (mirror == null || mirror.stableOffset() < end)) topics.add(partition.topic());

@@ -15,8 +15,10 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.LinkDefinitions;
+import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.controller.links.Names;
 import io.chronik.metadata.link.AccessEntry;
+import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
@@ -28,6 +30,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclBinding;
 
@@ -51,6 +54,7 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                     .obstacles(mirrors, isWholeLink);
             if (!obstacles.isEmpty()) return new Promotion(link.name(), promoted(mirrors), obstacles, List.of());
         }
+        ClusterImage before = image();
         List<Uuid> topicIds = mirrors.stream().map(Mirror::topicId).toList();
         LinkChanges.DECISION.await(
                 cluster.metadata(), new LinkChange.BeginPromotion(topicIds, request.force(), request.skipVerify()));
@@ -67,7 +71,8 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                 link.name(),
                 promoted,
                 notPromoted,
-                warnings(ended, mirrors),
+                Stream.concat(warnings(ended, mirrors).stream(), groupsAhead(before).stream())
+                        .toList(),
                 notPromoted.isEmpty() ? Optional.of(compareState(link, promoted)) : Optional.empty());
     }
 
@@ -133,6 +138,24 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                         .orElse("its promotion was cancelled, because something would have been lost; run the command"
                                 + " again");
         };
+    }
+
+    /// Offsets are copied past a stopped mirror, and no later controller knows how far.
+    private Optional<String> groupsAhead(ClusterImage before) {
+        List<String> stopped = MirrorTransitions.liveMirrors(before, request.name()).stream()
+                .filter(mirror ->
+                        mirror.state() instanceof MirrorState.Paused || mirror.state() instanceof MirrorState.Failed)
+                .map(Mirror::topic)
+                .toList();
+        List<String> groups = before.links().syncOf(request.name()).offsets().keySet().stream()
+                .map(CopiedOffset.Key::group)
+                .distinct()
+                .sorted()
+                .toList();
+        if (!request.force() || stopped.isEmpty() || groups.isEmpty()) return Optional.empty();
+        return Optional.of(
+                "The copying of " + Names.some(stopped) + " had stopped, so the offsets of " + Names.some(groups)
+                        + " may be from after records that are missing. If a group has written those, move it back with chronik group reset.");
     }
 
     /// `before` are the mirrors as they were when the request arrived.

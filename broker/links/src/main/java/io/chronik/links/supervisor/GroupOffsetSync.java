@@ -18,7 +18,6 @@ import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
-import io.chronik.metadata.link.MirrorState;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.EnumSet;
@@ -96,18 +95,13 @@ final class GroupOffsetSync {
         Map<TopicPartition, MirroredRange> ranges = ranges(decisions);
         apply(decisions, mirrors, ranges, cuts.advance(ranges, nowMs()), EnumSet.allOf(Extra.class));
         List<Problem> problems = new ArrayList<>();
-        SortedSet<String> overtaken = cuts.overtaken(
-                ranges,
-                decisions.mirrors().stream()
-                        .filter(mirror -> mirror.state() instanceof MirrorState.Failed)
-                        .map(Mirror::topic)
-                        .collect(Collectors.toSet()));
+        SortedSet<String> overtaken = cuts.overtaken(ranges);
         SortedSet<String> groups = new TreeSet<>();
         copied.load(decisions).keySet().forEach(key -> groups.add(key.group()));
         if (!overtaken.isEmpty() && !groups.isEmpty())
             problems.add(ofGroups(
                     groups,
-                    "The offsets may be from after records that are missing from " + Names.some(overtaken)
+                    "The offsets are from after records that are missing from " + Names.some(overtaken)
                             + ". If a group has written those, move it back with chronik group reset."));
         SortedSet<String> awaited = cuts.awaited(ranges, nowMs());
         awaited.removeAll(overtaken);

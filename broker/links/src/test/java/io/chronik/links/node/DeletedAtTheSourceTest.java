@@ -85,6 +85,29 @@ class DeletedAtTheSourceTest {
         }
     }
 
+    @Test
+    void aForcedPromotionAfterARestartNamesTheGroupsThatMayBeAheadOfAPausedMirror(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given
+            for (String topic : List.of("orders", "invoices")) {
+                source.createTopic(topic, 1, Map.of());
+                source.produce(topic, 10);
+            }
+            source.commit("invoicing", "orders", new OffsetAndMetadata(2));
+            target.links.create("dr", LinkSpec.of(source.address(), Map.of()));
+            eventually(() -> assertThat(target.committed("invoicing", "orders")).isEqualTo(new OffsetAndMetadata(2)));
+            target.links.pause("dr", List.of("invoices"));
+
+            // When
+            target.restart();
+
+            // Then
+            assertThat(target.links.promote("dr", List.of(), true).warnings())
+                    .anyMatch(warning -> warning.contains("invoices had stopped") && warning.contains("invoicing"));
+        }
+    }
+
     private static void deleteBefore(LocalCluster cluster, String topic, long offset) {
         await(cluster.admin
                 .deleteRecords(Map.of(new TopicPartition(topic, 0), RecordsToDelete.beforeOffset(offset)))

@@ -87,37 +87,21 @@ class CopiedOffsetsTest {
         copyInvoices(20, 20);
         round(10L, 20);
         round(50L, 100);
-        assertThat(cuts.overtaken(mirrors, Set.of()))
-                .as("while the offset waits")
-                .isEmpty();
+        assertThat(cuts.overtaken(mirrors)).as("while the offset waits").isEmpty();
 
         copyInvoices(5, 5);
-        assertThat(cuts.overtaken(mirrors, Set.of()))
-                .as("while it is copied again")
-                .containsExactly("invoices");
+        assertThat(cuts.overtaken(mirrors)).as("while it is copied again").containsExactly("invoices");
 
         copyInvoices(20, 20);
         cuts.onNewestCommitted();
-        assertThat(cuts.overtaken(mirrors, Set.of()))
-                .as("after the input's promotion")
-                .containsExactly("invoices");
+        assertThat(cuts.overtaken(mirrors)).as("after the input's promotion").containsExactly("invoices");
 
         copyInvoices(100, 100);
-        assertThat(cuts.overtaken(mirrors, Set.of())).isEmpty();
+        assertThat(cuts.overtaken(mirrors)).isEmpty();
 
         mirrors.put(INVOICES, new MirroredRange(Kind.STOPPED, 0, 100, 100));
         round(60L, 120);
-        assertThat(cuts.overtaken(mirrors, Set.of())).as("while it is paused").containsExactly("invoices");
-    }
-
-    @Test
-    void aStoppedMirrorWhoseEndNoCutHasMayLackRecords() {
-        copyInvoices(20, 20);
-        assertThat(cuts.overtaken(mirrors, Set.of())).isEmpty();
-        assertThat(cuts.overtaken(mirrors, Set.of("invoices"))).containsExactly("invoices");
-
-        mirrors.put(INVOICES, new MirroredRange(Kind.STOPPED, 0, 20, 20));
-        assertThat(cuts.overtaken(mirrors, Set.of())).containsExactly("invoices");
+        assertThat(cuts.overtaken(mirrors)).as("while it is paused").containsExactly("invoices");
     }
 
     @Test
