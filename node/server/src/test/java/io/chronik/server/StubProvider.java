@@ -197,14 +197,14 @@ public final class StubProvider implements AutoCloseable {
     }
 
     private Map<String, ?> redeem(Map<String, String> form, @Nullable String basic) {
-        if (!isClient(form, basic)) return Map.of("error", "invalid_client");
+        if (!isClient(form, basic)) return new HashMap<>(Map.of("error", "invalid_client"));
         String error = errors.poll();
-        if (error != null) return Map.of("error", error);
+        if (error != null) return new HashMap<>(Map.of("error", error));
         Map<String, String> asked = codes.remove(form.getOrDefault("code", form.getOrDefault("device_code", "")));
         if (asked == null
                 || !Objects.equals(asked.get("redirect_uri"), form.get("redirect_uri"))
                 || !hash(form.getOrDefault("code_verifier", "")).equals(asked.get("code_challenge")))
-            return Map.of("error", "invalid_grant");
+            return new HashMap<>(Map.of("error", "invalid_grant"));
         Map<String, Object> tokens = new HashMap<>(Map.of(
                 "access_token",
                 "opaque",

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -102,12 +103,12 @@ final class RunTable {
         return nextOffset(uninspected, offset);
     }
 
-    private static long nextOffset(TreeMap<Long, Run> index, long offset) {
+    private static long nextOffset(NavigableMap<Long, Run> index, long offset) {
         Run run = next(index, offset);
         return run == null ? Long.MAX_VALUE : Math.max(offset, run.firstOffset());
     }
 
-    private static @Nullable Run next(TreeMap<Long, Run> index, long offset) {
+    private static @Nullable Run next(NavigableMap<Long, Run> index, long offset) {
         Run floor = valueOf(index.floorEntry(offset));
         return floor != null && floor.lastOffset() >= offset ? floor : valueOf(index.higherEntry(offset));
     }

@@ -175,7 +175,7 @@ public final class MemoryTopics implements TopicSource {
                                 : part);
             }
         }
-        return kept;
+        return List.copyOf(kept);
     }
 
     @Override

@@ -60,7 +60,7 @@ public final class Pruning {
         Pruning pruning = new Pruning(statement, references, facts, Map.of());
         if (!pruning.missing.isEmpty())
             pruning = new Pruning(statement, references, facts, facts.evaluate(List.copyOf(pruning.missing)));
-        if (pruning.steps > MAX_STEPS) return Map.of();
+        if (pruning.steps > MAX_STEPS) return new HashMap<>();
         Map<SyntaxNode, ScanBounds> bounds = new HashMap<>();
         pruning.scans.forEach((table, all) -> bounds.put(
                 table, Bounds.any(all.stream().map(scan -> scan.bounds).toList())));

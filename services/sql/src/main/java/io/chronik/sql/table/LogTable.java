@@ -168,7 +168,7 @@ final class LogTable implements TopicTable {
     /// Why the columns may not be what the user expects.
     List<String> columnNotes() {
         ScanLayout now = layout;
-        if (now == null) return List.of();
+        if (now == null) return new ArrayList<>();
         List<String> notes = new ArrayList<>();
         List<String> mixed = now.mentioned(now.table()).stream()
                 .filter(column -> SqlTypes.contains(column.type(), DataType.Scalar.MIXED))

@@ -16,7 +16,7 @@ public record Regressions(Results results) {
 
     /// In words. Only headline figures are judged, but a case that no pair has measured always counts as lost.
     public List<String> of(String caseName) {
-        if (ratios(caseName).isEmpty()) return List.of("LOST " + caseName + ": not measured");
+        if (ratios(caseName).isEmpty()) return new ArrayList<>(List.of("LOST " + caseName + ": not measured"));
         List<String> lost = new ArrayList<>();
         for (HeadlineTable.Row row : HeadlineTable.ROWS) {
             if (!row.caseName().equals(caseName)) continue;

@@ -53,7 +53,7 @@ public record CompiledClass(String name, Set<String> usedTypes, Set<String> used
     }
 
     private static List<CompiledClass> read(Path directory) throws IOException {
-        if (!Files.isDirectory(directory)) return List.of();
+        if (!Files.isDirectory(directory)) return new ArrayList<>();
         List<CompiledClass> classes = new ArrayList<>();
         try (Stream<Path> files = Files.walk(directory)) {
             for (Path file : files.toList()) {

@@ -70,7 +70,7 @@ final class MessageSamples {
     }
 
     private List<JsonNode> records(Class<?> type, ObjectNode start) {
-        if (!open.add(type)) return List.of();
+        if (!open.add(type)) return new ArrayList<>();
         Map<String, List<JsonNode>> components = new LinkedHashMap<>();
         for (RecordComponent component : type.getRecordComponents())
             components.put(component.getName(), samples(component.getGenericType()));

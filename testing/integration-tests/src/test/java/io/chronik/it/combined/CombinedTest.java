@@ -54,6 +54,6 @@ class CombinedTest {
             return Stream.of(named.split(",")).map(Step::valueOf).toList();
         List<Step> all = new ArrayList<>(List.of(Step.values()));
         Collections.shuffle(all, random);
-        return all;
+        return List.copyOf(all);
     }
 }

@@ -75,7 +75,7 @@ record Launch(List<String> command, String readyText, boolean isChronik) {
     private static List<String> chronikCommand(String aotCache, List<String> jvmArguments) {
         String launcher = System.getProperty("it.chronik");
         if (launcher != null) {
-            return List.of(launcher);
+            return new ArrayList<>(List.of(launcher));
         }
         List<String> command = new ArrayList<>();
         command.add(Program.java().toString());
