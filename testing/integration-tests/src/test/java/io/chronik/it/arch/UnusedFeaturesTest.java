@@ -82,6 +82,7 @@ class UnusedFeaturesTest {
                             "io.chronik.queues.deadletter.DeadLetterResumption",
                             "io.chronik.queues.deadletter.DeadLetters",
                             "io.chronik.queues.deadletter.Destination",
+                            "io.chronik.queues.deadletter.KeptReads",
                             "io.chronik.queues.deadletter.Outbox",
                             "io.chronik.queues.deadletter.TopicClient",
                             "io.chronik.queues.redrive.RedriveQueue",
