@@ -65,6 +65,7 @@ class RecoverFromStoreTest {
         // Given
         cluster.start().awaitHealthy(3);
         TOPICS.forEach(this::fill);
+        TOPICS.keySet().forEach(this::commit);
         chronik("backup", "now");
         cluster.ids().forEach(id -> cluster.node(id).kill());
 
@@ -140,6 +141,9 @@ class RecoverFromStoreTest {
         try (var producer = Clients.producer(cluster)) {
             for (int i = 0; i < 3; i++) Clients.get(producer.send(new ProducerRecord<>(topic, "k" + i, "v" + i)));
         }
+    }
+
+    private void commit(String topic) {
         var commit = Map.of(new TopicPartition(topic, 0), new OffsetAndMetadata(2, Optional.of(0), ""));
         for (String group : GROUPS)
             Clients.get(cluster.admin().alterConsumerGroupOffsets(group, commit).all());
