@@ -59,9 +59,7 @@ final class Searches {
                                 bucket.path("key").asLong())
                                 .stream())
                 .toList();
-        List<Entry> decoded = expected().stream()
-                .filter(entry -> !row.schemas().isUnknown(entry))
-                .toList();
+        List<Entry> decoded = expected().stream().filter(this::hasValue).toList();
         Check.assertSame(what, serials, Entry.serials(decoded));
     }
 
@@ -161,15 +159,17 @@ final class Searches {
                 .toList();
     }
 
+    /// Without compaction, a tombstone is a record like any other, as it is in SQL.
     private List<Entry> expected() {
-        return row.isCompacted()
-                ? Entry.latest(row.entries())
-                : row.entries().stream().filter(entry -> !entry.isTombstone()).toList();
+        return row.isCompacted() ? Entry.latest(row.entries()) : row.entries();
+    }
+
+    private boolean hasValue(Entry entry) {
+        return !entry.isTombstone() && !row.schemas().isUnknown(entry);
     }
 
     private String hitOf(Entry entry) {
-        return entry.partition() + "-" + entry.offset() + " "
-                + (row.schemas().isUnknown(entry) ? "null" : entry.serial());
+        return entry.partition() + "-" + entry.offset() + " " + (hasValue(entry) ? entry.serial() : "null");
     }
 
     private static List<String> hits(JsonNode first, List<RegistryHttp.Reply> later) {
