@@ -267,7 +267,11 @@ public final class Cluster {
 
     /// Runs until nothing is `remaining`, and fails if that takes too long.
     public void await(String failure, Supplier<Optional<?>> remaining) {
-        await(failure, remaining, PATIENCE_MS, () -> 0);
+        await(failure, remaining, () -> 0);
+    }
+
+    public void await(String failure, Supplier<Optional<?>> remaining, LongSupplier progress) {
+        await(failure, remaining, PATIENCE_MS, progress);
     }
 
     /// The time limit begins again whenever `progress` rises.

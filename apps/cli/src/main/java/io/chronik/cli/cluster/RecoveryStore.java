@@ -50,7 +50,7 @@ final class RecoveryStore {
             if (url.isEmpty()) return unread(image, claimed.get(), "its settings are not given");
             try (var stores = new NodeStores(url, any -> ObjectStores.open(any, StoreSettings.options(settings)))) {
                 NewerCopies.Found found = NewerCopies.find(stores, clusterId, image, usesBackup);
-                return new StoreSurvey.Result(found.image(), laterTopics(found.laterTopics()));
+                return new StoreSurvey.Result(found.image(), warnings(found));
             }
         } catch (StoreFailure | BackupFailure | Failure failure) {
             if (!isGiven) return unread(image, claimed.get(), String.valueOf(failure.getMessage()));
@@ -69,7 +69,8 @@ final class RecoveryStore {
                         + " --config with a node's configuration."));
     }
 
-    private static List<String> laterTopics(List<String> names) {
+    private static List<String> warnings(NewerCopies.Found found) {
+        List<String> names = found.laterTopics();
         List<String> own =
                 names.stream().filter(name -> !InternalTopics.contains(name)).toList();
         List<String> warnings = new ArrayList<>();
@@ -84,6 +85,9 @@ final class RecoveryStore {
                             .distinct()
                             .collect(Collectors.joining(", "))
                     + " of which this metadata has none. Only a restore of the cluster keeps those.");
+        if (!found.trimmedTopics().isEmpty())
+            warnings.add("The object store no longer has the oldest records of " + Names.some(found.trimmedTopics())
+                    + ", so they count as deleted. If it has lost objects, put them back before you recover.");
         return warnings;
     }
 }

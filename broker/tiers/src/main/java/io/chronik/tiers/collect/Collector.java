@@ -1,5 +1,6 @@
 package io.chronik.tiers.collect;
 
+import java.util.Comparator;
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.metadata.tier.TiersImage;
@@ -16,6 +17,8 @@ import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.TreeMap;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -241,12 +244,13 @@ public final class Collector implements AutoCloseable {
         }
 
         CompletableFuture<Void> onPage(List<ObjectStore.Entry> entries) {
-            List<ObjectStore.Entry> garbage = new ArrayList<>();
+            Map<String, List<ObjectStore.Entry>> garbage = new TreeMap<>();
             for (ObjectStore.Entry entry : entries) {
                 Optional<ObjectKey> key = ObjectKey.parse(entry.key());
                 if (key.isPresent() && marks.expected().contains(key.get().id())) expectedObjects++;
                 if (key.filter(this::isGarbage).isPresent()) {
-                    garbage.add(entry);
+                    garbage.computeIfAbsent(key.get().directory(), _ -> new ArrayList<>())
+                            .add(entry);
                 } else {
                     objects++;
                     sizeBytes += entry.sizeBytes();
@@ -256,13 +260,22 @@ public final class Collector implements AutoCloseable {
             return steps.then(claims.confirm(), claim -> {
                 if (claim.generation() != generation || !isController())
                     throw new ClaimProtocol.NotOwner("The claim or the controller changed during the cleanup.");
-                return steps.forEach(
-                        garbage,
-                        entry -> steps.accept(store.delete(entry.key()), _ -> {
-                            deletedObjects++;
-                            deletedBytes += entry.sizeBytes();
-                        }));
+                return steps.forEach(List.copyOf(garbage.values()), this::deleteInOrder);
             });
+        }
+
+        /// An interrupted sweep leaves no gap in a partition, so a recovery can start at the first segment that it
+        /// finds.
+        private CompletableFuture<Void> deleteInOrder(List<ObjectStore.Entry> ofPartition) {
+            return steps.forEach(
+                    ofPartition.stream()
+                            .sorted(Comparator.comparing(ObjectStore.Entry::key))
+                            .toList(),
+                    1,
+                    entry -> steps.accept(store.delete(entry.key()), _ -> {
+                        deletedObjects++;
+                        deletedBytes += entry.sizeBytes();
+                    }));
         }
 
         private boolean isGarbage(ObjectKey key) {

@@ -79,7 +79,7 @@ final class CutMarks {
     private boolean settle(Pending first, LogView local, RemoteLog log, long copiedEnd, Optional<Manifest> manifest) {
         Goal goal = first.goal;
         if (goal.startOffset() >= goal.endOffset()) {
-            reached.add(first.mark.reachedBy(RemoteLogs.emptyAt(log, goal.startOffset()), 0));
+            reached.add(first.mark.reachedBy(log.emptyAt(goal.startOffset()), 0));
             return true;
         }
         if (first.isOvertakenIn(local)) return true;

@@ -219,7 +219,7 @@ final class LedPartition {
         if (!view.tiered()) failDeletions(Errors.NOT_LEADER_OR_FOLLOWER.exception("Tiering has been switched off."));
         if (deletions.isEmpty()) return false;
         long offset = deletions.stream().mapToLong(Deletion::offset).max().orElseThrow();
-        RemoteLog stable = log.endOffset() > view.lastStableOffset() ? RemoteLogs.emptyAt(log, 0) : log;
+        RemoteLog stable = log.endOffset() > view.lastStableOffset() ? log.emptyAt(0) : log;
         RemoteLog served = log.mode().isServed() ? log : RemoteLogs.tiered(stable, view.log(), manifest(log));
         commit(log, RemoteLogs.from(served, offset, served.isEmpty() ? Optional.empty() : manifest(log)));
         return true;
@@ -486,7 +486,7 @@ final class LedPartition {
         if (result.isPresent()) transfer = new Transfer.Stored(result.get(), step.replacesCopy());
         else if (!isCurrent(planned)) return;
         else if (step.extent() == Step.Extent.APPEND || base.isEmpty()) emptyEnd = step.limitOffset();
-        else commit(base, RemoteLogs.emptyAt(base, planned.view().log().startOffset()));
+        else commit(base, base.emptyAt(planned.view().log().startOffset()));
     }
 
     private Optional<Manifest> manifest(RemoteLog log) {

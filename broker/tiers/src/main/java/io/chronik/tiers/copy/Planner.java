@@ -107,7 +107,7 @@ final class Planner {
     }
 
     private Step emptied() {
-        return new Step.Change(RemoteLogs.emptyAt(log, local.startOffset()));
+        return new Step.Change(log.emptyAt(local.startOffset()));
     }
 
     private boolean isBloated() {

@@ -32,14 +32,14 @@ final class RemoteLogs {
     static RemoteLog tiered(RemoteLog backup, LogView local, Optional<Manifest> manifest) {
         boolean isUsable = !backup.isEmpty() && !backup.compacted() && matches(backup, local);
         RemoteLog usable =
-                isUsable ? from(backup, local.startOffset(), manifest) : emptyAt(backup, local.startOffset());
+                isUsable ? from(backup, local.startOffset(), manifest) : backup.emptyAt(local.startOffset());
         return usable.withMode(RemoteLog.Mode.TIERED);
     }
 
     /// Raises the start offset. Without the manifest, the size and the newest timestamp remain as upper bounds.
     static RemoteLog from(RemoteLog log, long offset, Optional<Manifest> manifest) {
         long startOffset = Math.max(log.startOffset(), offset);
-        if (startOffset >= log.endOffset()) return emptyAt(log, startOffset);
+        if (startOffset >= log.endOffset()) return log.emptyAt(startOffset);
         long sizeBytes = manifest.isPresent() ? 0 : log.sizeBytes();
         long newestMs = manifest.isPresent() ? -1 : log.newestMs();
         for (RemoteSegment segment : manifest.orElse(Manifest.EMPTY).segmentsFrom(startOffset)) {
@@ -47,11 +47,6 @@ final class RemoteLogs {
             newestMs = Math.max(newestMs, segment.newestMs());
         }
         return log.withStart(startOffset, sizeBytes, newestMs);
-    }
-
-    static RemoteLog emptyAt(RemoteLog log, long offset) {
-        return new RemoteLog(
-                log.version(), log.mode(), offset, offset, -1, 0, -1, Optional.empty(), List.of(), false, false, -1);
     }
 
     static RemoteLog asCompacted(RemoteLog log) {

@@ -18,6 +18,8 @@ import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
+import io.chronik.tiers.owner.OwnerMarker;
+import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.store.NewestManifest;
 import io.chronik.tiers.store.Stores;
@@ -50,16 +52,25 @@ public final class NewerCopies {
 
     /// @param image the survivors' metadata with the newer copies, and the partitions that were added since
     /// @param laterTopics those that only the backup knows
-    public record Found(ClusterImage image, List<String> laterTopics) {}
+    /// @param trimmedTopics those whose first tiered records the store no longer has
+    public record Found(ClusterImage image, List<String> laterTopics, List<String> trimmedTopics) {}
 
     private final Stores stores;
     private final ClusterImage known;
     private final Optional<BackupPoint> point;
 
+    /// The oldest that an upload can have which the survivors do not know.
+    private final long firstGeneration;
+
     private NewerCopies(Stores stores, ClusterImage known, Optional<BackupPoint> point) {
         this.stores = stores;
         this.known = known;
         this.point = point;
+        // The controller commits uploads of the generation before its own, unless that was a former owner's.
+        long generation = known.tiers().generation();
+        boolean isTakeover = BackupPoints.await(Takeover.list(stores.of(""))).stream()
+                .anyMatch(takeover -> takeover.generation() == generation);
+        firstGeneration = isTakeover ? generation : generation - 1;
     }
 
     /// `stores` has the cluster's store as its own.
@@ -79,7 +90,7 @@ public final class NewerCopies {
                             .skip(all.size())
                             .toList()
                             .forEach(all::add));
-            while (isTiered(known, topic) && hasObjects(stores, ObjectKey.directory(topic.id(), all.size())))
+            while (isTiered(known, topic) && hasObjects(stores, ObjectKey.directory(topic.id(), all.size()) + "/"))
                 all.add(all.getFirst());
             int first = topic.partitions().size();
             ImageSnapshot.add(topic.id(), first, all.subList(first, all.size()), commands::add);
@@ -89,10 +100,8 @@ public final class NewerCopies {
         return image;
     }
 
-    private static boolean hasObjects(Stores stores, String directory) {
-        return !BackupPoints.await(stores.of("").list(directory + "/", ""))
-                .entries()
-                .isEmpty();
+    private static boolean hasObjects(Stores stores, String prefix) {
+        return !BackupPoints.await(stores.of("").list(prefix, "")).entries().isEmpty();
     }
 
     private static boolean isTiered(ClusterImage image, TopicImage topic) {
@@ -134,7 +143,18 @@ public final class NewerCopies {
                 .map(TopicImage::name)
                 .sorted()
                 .toList();
-        return new Found(image, laterTopics);
+        List<String> trimmedTopics = changes.stream()
+                .filter(this::trims)
+                .map(change -> known.topic(change.topicId()).orElseThrow().name())
+                .distinct()
+                .sorted()
+                .toList();
+        return new Found(image, laterTopics, trimmedTopics);
+    }
+
+    private boolean trims(TierCommand.SetRemoteLog change) {
+        RemoteLog before = known.tiers().remoteLog(change.topicId(), change.partition());
+        return before.mode().isServed() && change.log().startOffset() > before.startOffset();
     }
 
     /// An outdated retention or cleanup policy would delete the adopted records at once.
@@ -189,12 +209,29 @@ public final class NewerCopies {
     private RemoteLog lastUpload(PartitionKey key, RemoteLog log) {
         int endEpoch = key.in(known).orElseThrow().leaderEpoch() + RecoveryPlanner.EPOCH_SKIP;
         // Earlier owners of the store, and recovered or restored clusters, have other histories.
-        Predicate<ObjectKey> isOwn = manifest -> manifest.leaderEpoch() < endEpoch
-                && manifest.generation() >= known.tiers().generation();
+        Predicate<ObjectKey> isLater =
+                manifest -> manifest.leaderEpoch() < endEpoch && manifest.generation() >= firstGeneration;
+        // The known one is read too, because the lost nodes may have deleted its first segments.
+        Predicate<ObjectKey> isOwn =
+                isLater.or(manifest -> log.manifest().equals(Optional.of(new ObjectAddress("", manifest.toString()))));
         return BackupPoints.await(NewestManifest.find(stores, ObjectKey.directory(key.topicId(), key.index()), isOwn))
                 .filter(last -> last.endOffset() >= log.endOffset() && last.endOffset() > log.startOffset())
                 .map(last -> copyOf(last, log))
-                .orElse(log);
+                .orElseGet(() -> isDeleted(key, log) ? log.emptyAt(log.endOffset()) : log);
+    }
+
+    /// Whether the lost nodes have deleted the whole copy. A store without a claim may be the wrong one.
+    private boolean isDeleted(PartitionKey key, RemoteLog log) {
+        String directory = ObjectKey.directory(key.topicId(), key.index());
+        return log.mode().isServed()
+                && log.manifest()
+                        .filter(at -> at.url().isEmpty() && at.key().startsWith(directory + "/"))
+                        .isPresent()
+                && BackupPoints.await(stores.of("").listAll(directory + "/")).stream()
+                        .flatMap(entry -> ObjectKey.parse(entry.key()).stream())
+                        .noneMatch(object ->
+                                object.kind() == ObjectKey.Kind.SEGMENT && object.baseOffset() < log.endOffset())
+                && hasObjects(stores, OwnerMarker.PREFIX);
     }
 
     private RemoteLog copyOf(NewestManifest last, RemoteLog log) {

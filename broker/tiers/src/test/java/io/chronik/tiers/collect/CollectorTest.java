@@ -1,5 +1,6 @@
 package io.chronik.tiers.collect;
 
+import io.chronik.objectstore.StoreMeter.Operation;
 import static io.chronik.tiers.collect.TestCluster.INTERVAL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -57,6 +58,23 @@ class CollectorTest {
         assertThat(node.collector.status().objects())
                 .isEqualTo(copy.keys().size() + 2)
                 .isEqualTo(TestCopy.keysIn(store).size());
+    }
+
+    @Test
+    void sweepThatStallsLeavesNoGapInAPartition() {
+        append(TestCopy.empty(TOPIC), 30).from(205).commit(cluster);
+        List<String> before = segmentKeys();
+        store.hold(call -> call.operation() == Operation.DELETE && call.key().equals(before.get(3)));
+
+        time.advance(3 * INTERVAL_MS);
+
+        assertThat(segmentKeys()).isEqualTo(before.subList(3, before.size()));
+    }
+
+    private List<String> segmentKeys() {
+        return store.objects().keySet().stream()
+                .filter(key -> key.endsWith(".segment"))
+                .toList();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.tiers.owner.OwnerMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -10,6 +11,7 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.recovery.NewerCopies;
 import io.chronik.tiers.upkeep.UpkeepSettings;
 import java.util.List;
@@ -93,9 +95,38 @@ class OutdatedMetadataTest extends CopyingNode {
     }
 
     @Test
-    void aRecoveryIgnoresTheUploadsOfTheStoresFormerOwner() {
-        outdated = outdated.apply(new TierCommand.SetStoreClaim(
-                new StoreClaim(store.url(), outdated.tiers().generation() + 9, new Uuid(1, 1), new Uuid(1, 2))));
+    void aRecoveryStartsBehindTheExpiredObjectsOfTheManifestThatItKnows() {
+        outdated = image;
+        advanceClaim(9);
+        store.objects().remove(segments(remote()).getFirst().key());
+
+        assertThat(copied(adopted())).isEqualTo(written(PER_SEGMENT, KNOWN + 3));
+    }
+
+    @Test
+    void aRecoveryStartsBehindACopyThatWasDeletedAsAWholeAndSaysSo() {
+        store.objects().clear();
+        assertThat(adopted()).as("in a store that may be the wrong one").isEqualTo(known);
+
+        store.objects().put(OwnerMarker.PREFIX + "1", new byte[1]);
+
+        assertThat(adopted()).isEqualTo(known.emptyAt(KNOWN));
+        assertThat(NewerCopies.find(this, "cluster", outdated, true).trimmedTopics())
+                .containsExactly(TOPIC);
+    }
+
+    @Test
+    void aRecoveryAdoptsAnUploadThatBeganBeforeTheLastRotation() {
+        advanceClaim(1);
+
+        assertThat(copied(adopted())).isEqualTo(written(0, KNOWN + 3));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 9})
+    void aRecoveryIgnoresTheUploadsOfTheStoresFormerOwner(int generations) {
+        advanceClaim(generations);
+        Takeover.record(store, outdated.tiers().generation(), nowMs(), 1).join();
 
         assertThat(adopted()).isEqualTo(known);
     }
@@ -132,6 +163,12 @@ class OutdatedMetadataTest extends CopyingNode {
         configure(log);
         time.advance(UPLOAD_MS + TASK_MS);
         assertThat(copied(remote())).isEqualTo(written(0, KNOWN + 3));
+    }
+
+    private void advanceClaim(int generations) {
+        long generation = outdated.tiers().generation() + generations;
+        outdated = outdated.apply(
+                new TierCommand.SetStoreClaim(new StoreClaim(store.url(), generation, new Uuid(1, 1), new Uuid(1, 2))));
     }
 
     private RemoteLog adopted() {

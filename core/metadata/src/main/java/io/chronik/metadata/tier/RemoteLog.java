@@ -68,6 +68,10 @@ public record RemoteLog(
         return open.stream().mapToLong(OpenTransaction::firstOffset).reduce(endOffset, Math::min);
     }
 
+    public RemoteLog emptyAt(long offset) {
+        return new RemoteLog(version, mode, offset, offset, -1, 0, -1, Optional.empty(), List.of(), false, false, -1);
+    }
+
     public RemoteLog withMode(Mode other) {
         return new RemoteLog(
                 version,

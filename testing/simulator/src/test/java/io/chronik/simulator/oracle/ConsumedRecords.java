@@ -17,7 +17,6 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;
 
 /// Reads a partition as a `read_committed` consumer does, also from the object store.
-
 public final class ConsumedRecords {
     private static final int FETCH_BYTES = 4_000;
 
@@ -26,6 +25,10 @@ public final class ConsumedRecords {
 
     public NavigableMap<Long, SimpleRecord> records() {
         return records;
+    }
+
+    public long position() {
+        return position;
     }
 
     public void seek(long offset) {

@@ -26,6 +26,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 
@@ -92,7 +93,11 @@ public final class RecoveredTiers {
     public void claimStore(int node) {
         CompletableFuture<Long> claimed = requireNonNull(processes.get(node)).takeOver(HOLD_MS);
         next.awaitThat("R9: the store cannot be claimed", claimed::isDone);
-        check(!claimed.isCompletedExceptionally(), "R9: the claim of the store fails: %s", claimed);
+        if (!claimed.isCompletedExceptionally()) return;
+        // A cluster that has found the store empty owns it already, and may have rotated its claim meanwhile.
+        String reason = String.valueOf(claimed.exceptionNow().getMessage());
+        check(reason.endsWith("Try again."), "R9: the claim of the store fails: %s", reason);
+        claimStore(node);
     }
 
     /// When the recovered cluster is at rest.
@@ -121,7 +126,7 @@ public final class RecoveredTiers {
     private NavigableMap<Long, SimpleRecord> consume(int index) {
         ConsumedRecords consumed = new ConsumedRecords();
         if (!readsStore) consumed.seek(tiers.releasedEndOffset(index));
-        next.await("R9: partition " + index + " cannot be read", () -> {
+        Supplier<Optional<?>> obstacle = () -> {
             try {
                 return next.replicas(index).stream()
                                 .map(replica -> replica.partition().view())
@@ -132,7 +137,8 @@ public final class RecoveredTiers {
             } catch (LogFailure | LogDamaged failure) {
                 return Optional.of(failure);
             }
-        });
+        };
+        next.await("R9: partition " + index + " cannot be read", obstacle, consumed::position);
         return consumed.records();
     }
 
