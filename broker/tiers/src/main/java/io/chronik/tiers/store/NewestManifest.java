@@ -1,5 +1,6 @@
 package io.chronik.tiers.store;
 
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.objectstore.ObjectStore;
 import io.chronik.tiers.format.Manifest;
@@ -27,12 +28,20 @@ public record NewestManifest(ObjectKey key, Manifest manifest, long startOffset)
     /// Lists `directory` in the cluster's own store, and does not block.
     public static CompletableFuture<Optional<NewestManifest>> find(
             Stores stores, String directory, Predicate<ObjectKey> isCandidate) {
-        return keysIn(stores, directory)
-                .thenCompose(keys -> keys.stream()
-                        .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST && isCandidate.test(key))
-                        .max(ORDER)
-                        .map(key -> read(stores, key, keys))
-                        .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty())));
+        return keysIn(stores, directory).thenCompose(keys -> newest(stores, keys, isCandidate));
+    }
+
+    /// A sweep may have deleted the pages of a manifest that was no longer used.
+    private static CompletableFuture<Optional<NewestManifest>> newest(
+            Stores stores, List<ObjectKey> keys, Predicate<ObjectKey> isCandidate) {
+        return keys.stream()
+                .filter(key -> key.kind() == ObjectKey.Kind.MANIFEST && isCandidate.test(key))
+                .max(ORDER)
+                .map(key -> read(stores, key, keys)
+                        .exceptionallyCompose(failure -> StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_OBJECT)
+                                ? newest(stores, keys, isCandidate.and(other -> !other.equals(key)))
+                                : CompletableFuture.failedFuture(failure)))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /// The newest manifest of another topic that continues the segments in `directory`, as one does that was undeleted

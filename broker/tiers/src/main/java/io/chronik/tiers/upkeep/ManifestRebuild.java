@@ -39,6 +39,9 @@ record ManifestRebuild(UpkeepContext context) {
     }
 
     private CompletableFuture<Manifest> shortened(NewestManifest later) {
+        // It was damaged only on the way, and other nodes may know its pages.
+        if (later.key().toString().equals(context.log().manifest().orElseThrow().key()))
+            return CompletableFuture.completedFuture(later.manifest());
         long endOffset = context.log().endOffset();
         List<RemoteSegment> segments = later.manifest().segmentsFrom(later.startOffset());
         List<RemoteSegment> whole = segments.stream()
