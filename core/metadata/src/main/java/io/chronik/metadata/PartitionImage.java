@@ -54,6 +54,10 @@ public record PartitionImage(
         return new PartitionImage(replicas, isr, isr.getFirst(), 0, 0);
     }
 
+    public PartitionImage withLeaderEpoch(int epoch) {
+        return new PartitionImage(replicas, adding, removing, isr, leader, epoch, partitionEpoch, uncleanEpoch, elr);
+    }
+
     public boolean hasLeader() {
         return leader != NO_LEADER;
     }

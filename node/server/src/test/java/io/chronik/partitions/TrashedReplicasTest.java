@@ -46,6 +46,11 @@ class TrashedReplicasTest extends OneRegistry {
     }
 
     private void trashWithAnOpenTransaction() {
+        createWithAnOpenTransaction();
+        publish(new TrashCommand.TrashTopic(ORDERS.topicId(), 0));
+    }
+
+    private void createWithAnOpenTransaction() {
         var state = new PartitionImage(List.of(SELF, 2), List.of(SELF), SELF, 0, 0);
         publish(new Command.CreateTopic("orders", ORDERS.topicId(), List.of(state), new TreeMap<>()));
         Partition partition = registry.find(ORDERS).orElseThrow();
@@ -57,7 +62,6 @@ class TrashedReplicasTest extends OneRegistry {
             partition.append(batch, Acks.ALL, 20_000, outcome::complete);
         });
         assertThat(outcome.join()).isInstanceOf(AppendOutcome.Committed.class);
-        publish(new TrashCommand.TrashTopic(ORDERS.topicId(), 0));
     }
 
     private void restore(TopicIdPartition as, int uncleanEpoch) {
@@ -103,6 +107,22 @@ class TrashedReplicasTest extends OneRegistry {
 
         await().until(() -> view(ORDERS).lastStableOffset() == 2);
         assertThat(view(ORDERS).log().aborted(0, 2)).hasSize(1);
+    }
+
+    @Test
+    void aPartitionThatAnEarlierReleaseHasAddedAfterTheRestoreKeepsItsTransaction() {
+        createWithAnOpenTransaction();
+        publish(new TrashCommand.AddTopicDeletion(ORDERS.topicId(), ORDERS.topicId(), "orders", 0, 5));
+        nowMs = ABORT_AFTER_MS + 1;
+
+        publish(new Command.AssignPartition(
+                ORDERS.topicId(), 0, new PartitionImage(List.of(SELF, 2), List.of(SELF), SELF, 1, 1)));
+
+        await().until(() -> view(ORDERS).leaderEpoch() == 1 && view(ORDERS).leading());
+        CompletableFuture<Long> endOffset = new CompletableFuture<>();
+        Partition partition = registry.find(ORDERS).orElseThrow();
+        partition.lane().execute(() -> endOffset.complete(partition.view().log().endOffset()));
+        assertThat(endOffset.join()).isEqualTo(1);
     }
 
     @ParameterizedTest

@@ -52,7 +52,10 @@ public record RestoredTransactions(Supplier<ClusterImage> image, WallClock clock
         PartitionView view = partition.view();
         if (!view.leading() || view.leaderEpoch() != leaderEpoch) return;
         ClusterImage now = image.get();
-        List<TopicDeletion> history = now.trash().deletionsOf(partition.id().topicId());
+        // An earlier release has added partitions with lower epochs than a restored one can have.
+        List<TopicDeletion> history = now.trash().deletionsOf(partition.id().topicId()).stream()
+                .filter(deletion -> deletion.endEpoch() <= leaderEpoch)
+                .toList();
         if (history.isEmpty()) return;
         boolean anyOpen = false;
         for (ActiveProducer producer : view.log().producers()) {

@@ -1,5 +1,6 @@
 package io.chronik.metadata.controller.topics;
 
+import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
@@ -87,13 +88,22 @@ public final class CreatePartitions {
                             () -> new UnknownTopicOrPartitionException(Errors.UNKNOWN_TOPIC_OR_PARTITION.message()));
             MirrorRules.checkNewPartitions(image.links(), topic.id());
             int additional = additional(requested, topic.partitions().size());
-            List<PartitionImage> added = partitions(requested, topic, additional);
+            int leaderEpoch = firstLeaderEpoch(topic);
+            List<PartitionImage> added = partitions(requested, topic, additional).stream()
+                    .map(partition -> partition.withLeaderEpoch(leaderEpoch))
+                    .toList();
             admission.admitPartitions(topic.name(), added, () -> quota.take(additional));
             ImageSnapshot.add(topic.id(), topic.partitions().size(), added, commands::add);
             return ApiError.NONE;
         } catch (ApiException rejected) {
             return ApiError.fromThrowable(rejected);
         }
+    }
+
+    /// In an undeleted topic, a lower one marks the transactions that its deletion has interrupted.
+    private int firstLeaderEpoch(TopicImage topic) {
+        List<TopicDeletion> deletions = image.trash().deletionsOf(topic.id());
+        return deletions.isEmpty() ? 0 : deletions.getLast().endEpoch();
     }
 
     private int additional(CreatePartitionsTopic requested, int present) {

@@ -1,5 +1,8 @@
 package io.chronik.metadata.controller.topics;
 
+import io.chronik.metadata.controller.trash.MissedMarkers;
+import io.chronik.metadata.TrashCommand;
+import org.apache.kafka.common.Uuid;
 import static io.chronik.metadata.controller.Images.applied;
 import static io.chronik.metadata.controller.Images.nodes;
 import static io.chronik.metadata.controller.Images.withTopic;
@@ -39,6 +42,24 @@ class CreatePartitionsTest {
                         image.topic("orders").orElseThrow().partitions().get(0),
                         image.topic("orders").orElseThrow().partitions().get(1))
                 .allSatisfy(partition -> assertThat(partition.replicas()).hasSize(2));
+    }
+
+    @Test
+    void aPartitionOfAnUndeletedTopicStartsBeyondTheEpochsOfTheDeletion() {
+        // Given
+        Uuid id = image.topic("orders").orElseThrow().id();
+        ClusterImage undeleted = image.apply(new TrashCommand.AddTopicDeletion(id, id, "orders", 0, 7));
+
+        // When
+        ClusterImage after = applied(
+                undeleted,
+                CreatePartitions.decide(
+                        request(topic("orders", 3)), undeleted, PartitionMutationQuota.NONE, Images.SETTINGS));
+
+        // Then
+        int leaderEpoch = after.topic(id).orElseThrow().partitions().get(2).leaderEpoch();
+        assertThat(MissedMarkers.interruptedBy(after.trash().deletionsOf(id), leaderEpoch))
+                .isEmpty();
     }
 
     @Test
