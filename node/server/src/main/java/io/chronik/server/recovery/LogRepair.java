@@ -176,11 +176,7 @@ public final class LogRepair {
                 && !commit.topicId().equals(consumed.id().topicId())) return Optional.empty();
         // A downloaded log has new leader epochs, so a consumer would take it for truncated at the commit's.
         if (commit.offset() <= consumed.log().endOffset() && !isFromStore(consumed)) return Optional.empty();
-        TopicImage topic = plan.image().topic(consumed.id().topicId()).orElseThrow();
-        return Optional.of(formats.offsets()
-                .withOffset(
-                        value,
-                        rewinds.ofCommit(key.group(), topic, key.partition().partition(), commit)));
+        return Optional.of(formats.offsets().withOffset(value, rewinds.ofCommit(key.group(), consumed.id(), commit)));
     }
 
     private void rewindShareStates(RecoveredPartition partition, PartitionLog log) throws IOException {

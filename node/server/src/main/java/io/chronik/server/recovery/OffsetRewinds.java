@@ -1,5 +1,6 @@
 package io.chronik.server.recovery;
 
+import org.apache.kafka.common.TopicIdPartition;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.history.LogPosition;
@@ -56,14 +57,15 @@ public final class OffsetRewinds {
     }
 
     /// For a commit that is about to lose its leader epoch, by which its consumer would find an earlier election.
-    long ofCommit(String group, TopicImage topic, int partition, InternalFormats.Offsets.Commit commit) {
+    long ofCommit(String group, TopicIdPartition id, InternalFormats.Offsets.Commit commit) {
+        int partition = id.partition();
         long offset = Math.min(
-                endOffsets.applyAsLong(topic.id(), partition),
+                endOffsets.applyAsLong(id.topicId(), partition),
                 commit.leaderEpoch() < 0
-                        ? validOffset(image, topic.id(), partition, commit.offset(), commit.timeMs())
-                        : validOffsetInEpoch(image, topic.id(), partition, commit.offset(), commit.leaderEpoch()));
+                        ? validOffset(image, id.topicId(), partition, commit.offset(), commit.timeMs())
+                        : validOffsetInEpoch(image, id.topicId(), partition, commit.offset(), commit.leaderEpoch()));
         if (offset < commit.offset())
-            rewound.add(new RewoundOffset(group, topic.name(), partition, commit.offset(), offset));
+            rewound.add(new RewoundOffset(group, id.topic(), partition, commit.offset(), offset));
         return offset;
     }
 

@@ -1,5 +1,6 @@
 package io.chronik.server.recovery;
 
+import org.apache.kafka.common.TopicIdPartition;
 import io.chronik.host.isolation.JarAccess;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
@@ -49,20 +50,27 @@ public final class RestoreRepair {
     public static Result of(
             String topic, LogView log, ClusterImage image, ToLongBiFunction<Uuid, Integer> endOffsets, long nowMs)
             throws IOException {
+        if (topic.equals(Topic.GROUP_METADATA_TOPIC_NAME))
+            return ofGroups(NewestValues.of(log), image, endOffsets, nowMs);
+        if (!topic.equals(Topic.SHARE_GROUP_STATE_TOPIC_NAME)) return new Result(List.of(), List.of());
+        OffsetRewinds rewinds = new OffsetRewinds(image, endOffsets);
+        return new Result(
+                rewinds.ofShareStates(log, format(InternalFormats.ShareStates.class), nowMs), rewinds.rewound());
+    }
+
+    /// @param state the newest value of each key in a partition of `__consumer_offsets`
+    public static Result ofGroups(
+            Map<ByteBuffer, ByteBuffer> state,
+            ClusterImage image,
+            ToLongBiFunction<Uuid, Integer> endOffsets,
+            long nowMs) {
         RestoreRepair repair = new RestoreRepair(image, endOffsets, nowMs);
-        switch (topic) {
-            case Topic.GROUP_METADATA_TOPIC_NAME -> repair.repairGroups(log);
-            case Topic.SHARE_GROUP_STATE_TOPIC_NAME ->
-                repair.records.addAll(
-                        repair.rewinds.ofShareStates(log, format(InternalFormats.ShareStates.class), nowMs));
-            default -> {}
-        }
+        repair.repairGroups(state);
         return new Result(repair.records, repair.rewinds.rewound());
     }
 
-    private void repairGroups(LogView log) throws IOException {
+    private void repairGroups(Map<ByteBuffer, ByteBuffer> state) {
         InternalFormats.Groups groups = format(InternalFormats.Groups.class);
-        Map<ByteBuffer, ByteBuffer> state = NewestValues.of(log);
         records.addAll(groups.removeMembers(state, nowMs));
         Map<ByteBuffer, ByteBuffer> kept = new LinkedHashMap<>();
         List<ByteBuffer> vacated = new ArrayList<>();
@@ -70,24 +78,31 @@ public final class RestoreRepair {
             var commit = LogRepair.parsed(() -> groups.key(key.duplicate())
                             .map(of -> new StoredCommit(of, groups.commit(value.duplicate()))))
                     .orElse(null);
-            // A topic that was deleted since the restore is left to the coordinator.
-            if (commit == null || image.trash().currentIds().containsKey(commit.value.topicId())) return;
+            if (commit == null) return;
+            String name = commit.key.partition().topic();
+            // The coordinator moves the commits of a topic that is in the trash, or has got another id there.
+            Uuid id = image.trash().currentId(commit.value.topicId());
+            if (image.trash().topic(id).isPresent() || !id.equals(commit.value.topicId())) {
+                kept.put(key, renewed(groups, commit, value, id, name));
+                return;
+            }
             TopicImage topic = topicOf(commit).orElse(null);
-            boolean stays =
-                    topic != null && topic.name().equals(commit.key.partition().topic());
+            boolean stays = topic != null && topic.name().equals(name);
             if (!stays) vacated.add(key);
             if (topic == null) return;
-            ByteBuffer renewed = groups.renewed(
-                    value.duplicate(),
-                    rewinds.ofCommit(
-                            commit.key.group(), topic, commit.key.partition().partition(), commit.value),
-                    nowMs);
+            ByteBuffer renewed = renewed(groups, commit, value, topic.id(), topic.name());
             // An undelete may not have moved it back under its topic's name yet.
             if (stays) kept.put(key, renewed);
             else kept.putIfAbsent(groups.withTopic(key.duplicate(), topic.name()), renewed);
         });
         kept.forEach((key, value) -> records.add(new SimpleRecord(nowMs, key, value)));
         for (ByteBuffer key : vacated) if (!kept.containsKey(key)) records.add(new SimpleRecord(nowMs, key, null));
+    }
+
+    private ByteBuffer renewed(
+            InternalFormats.Groups groups, StoredCommit commit, ByteBuffer value, Uuid topicId, String topic) {
+        var id = new TopicIdPartition(topicId, commit.key.partition().partition(), topic);
+        return groups.renewed(value.duplicate(), rewinds.ofCommit(commit.key.group(), id, commit.value), nowMs);
     }
 
     private record StoredCommit(InternalFormats.Offsets.Key key, InternalFormats.Offsets.Commit value) {}
