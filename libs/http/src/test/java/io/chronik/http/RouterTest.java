@@ -161,6 +161,14 @@ class RouterTest {
     }
 
     @Test
+    void pyicebergWithoutACredentialIsAnonymous() throws IOException {
+        start(AnonymousAccess.EVERYBODY);
+
+        assertThat(send("GET /v1/things/a", "Authorization", "Bearer None")).startsWith("200 {} {'user':'ANONYMOUS'");
+        assertThat(send("GET /v1/things/a", "Authorization", "Bearer 00")).startsWith("401");
+    }
+
+    @Test
     void crossSiteRequestsAreRejectedBeforeTheMethodIsChecked() throws IOException {
         start(AnonymousAccess.EVERYBODY);
 

@@ -181,10 +181,12 @@ public final class Authenticator {
         return sessionToken(request).or(() -> bearerToken(request));
     }
 
+    /// pyiceberg sends the token `None` if it has no credential.
     private static Optional<String> bearerToken(Request request) {
         return Optional.of(request.header("Authorization"))
                 .filter(header -> header.regionMatches(true, 0, BEARER, 0, BEARER.length()))
-                .map(header -> header.substring(BEARER.length()).strip());
+                .map(header -> header.substring(BEARER.length()).strip())
+                .filter(token -> !token.equals("None"));
     }
 
     private static Optional<String> sessionToken(Request request) {
