@@ -96,6 +96,7 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
     public static final short WHOLE_QUEUES = WHOLE_COPIES;
     public static final short UNKNOWN_GROUPS = WHOLE_COPIES;
     public static final short SUBJECT_BASES = WHOLE_COPIES;
+    public static final short RESTORE_SOURCES = WHOLE_COPIES;
     public static final short EMPTY_MIRRORS = WHOLE_COPIES;
     public static final short SHARED_ACCESS = WHOLE_COPIES;
 
@@ -151,10 +152,8 @@ public record MetadataVersions(Supported supported, ToIntFunction<Command> requi
                     LinkCommand.TrackLinkQuotas _ -> LINKS;
             case BalancingCommand.SetRebalance _, BalancingCommand.BeginResize _, BalancingCommand.EndResize _ ->
                 BALANCING;
-            case TierCommand.SetRemoteLog _,
-                    TierCommand.SetStoreClaim _,
-                    TierCommand.SetClusterRestore _,
-                    TierCommand.SetTopicOrigin _ -> TIERS;
+            case TierCommand.SetTopicOrigin set -> set.origin().sourceIds().isEmpty() ? TIERS : RESTORE_SOURCES;
+            case TierCommand.SetRemoteLog _, TierCommand.SetStoreClaim _, TierCommand.SetClusterRestore _ -> TIERS;
             case RecoveryCommand.RecordRecovery _, RecoveryCommand.BeginRegrowth _, RecoveryCommand.EndRegrowth _ ->
                 CLUSTER_RECOVERY;
             case TrashCommand.TrashTopic _,

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 
-/// Changes to what the metadata knows about the object store. All require [MetadataVersions#TIERS].
+/// Changes to what the metadata knows about the object store. All require at least [MetadataVersions#TIERS].
 public sealed interface TierCommand extends Command {
     /// Replaces a partition's remote log. A restore sets it before it creates the topic, so that no replica leads
     /// without it.

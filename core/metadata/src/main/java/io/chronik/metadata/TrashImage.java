@@ -2,6 +2,7 @@ package io.chronik.metadata;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 import org.pcollections.HashTreePMap;
 import org.pcollections.HashTreePSet;
@@ -56,6 +57,12 @@ public record TrashImage(
                 .map(TopicDeletion::topicId)
                 .filter(id -> !id.equals(currentId))
                 .distinct()
+                .toList();
+    }
+
+    /// `currentId`, and then its [#formerIds].
+    public List<Uuid> allIds(Uuid currentId) {
+        return Stream.concat(Stream.of(currentId), formerIds(currentId).stream())
                 .toList();
     }
 

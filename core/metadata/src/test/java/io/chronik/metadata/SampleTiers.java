@@ -43,6 +43,10 @@ final class SampleTiers {
                                 6,
                                 9,
                                 List.of(new TopicOrigin.Range(10, 900, 5, tiered.open())),
-                                List.of("A note."))));
+                                List.of("A note."))),
+                new TierCommand.SetTopicOrigin(
+                        TOPIC,
+                        new TopicOrigin(
+                                "", "orders", 6, 9, List.of(), List.of(), Optional.of(List.of(new Uuid(5, 6))))));
     }
 }

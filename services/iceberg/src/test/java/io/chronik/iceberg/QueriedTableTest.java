@@ -165,7 +165,7 @@ class QueriedTableTest {
         assertUses(0, ROWS);
 
         t.epochs = epochs;
-        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, List.of(1L, 0L), List.of()));
+        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, List.of(1L, 0L), List.of(), List.of()));
         t.clusterId = "second";
         assertUses(0, ROWS);
         commit(6, 7);

@@ -286,7 +286,7 @@ class SchemaChangesTest {
         loseVersion2("[1]");
         t.topics.create("t", 2);
         t.clusterId = "second";
-        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, List.of(), List.of()));
+        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, List.of(), List.of(), List.of()));
         commitRecord("{'name':'a','type':'long'}", "{'a':3}");
 
         assertThat(t.rows("a")).containsExactlyInAnyOrder("1", "1", "1", "1", "3");

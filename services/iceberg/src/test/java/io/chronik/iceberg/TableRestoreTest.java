@@ -16,6 +16,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +29,7 @@ class TableRestoreTest {
     private int restores;
     private long nowMs = System.currentTimeMillis();
     private long completeMs = 1;
+    private List<Uuid> sourceIds = List.of();
 
     TableRestoreTest(@TempDir Path directory) {
         t = new TestTable(directory);
@@ -47,8 +49,9 @@ class TableRestoreTest {
         t.topics.create("t", 2);
         produce(values);
         t.clusterId = to;
+        List<Long> ends = List.of((long) values.length, 0L);
         t.restore = Optional.of(new LogOrigin.Restore(
-                ++restores, restores, from, false, List.of((long) values.length, 0L), List.of(completeMs, completeMs)));
+                ++restores, restores, from, false, ends, List.of(completeMs, completeMs), List.of()));
     }
 
     /// The topic gets another id, and is from the backup of one that had its name at `pointMs`.
@@ -56,7 +59,7 @@ class TableRestoreTest {
         t.topic = t.topics.create("t", 2);
         produce(values);
         t.restore = Optional.of(new LogOrigin.Restore(
-                ++restores, pointMs, t.clusterId, true, List.of((long) values.length, 0L), List.of()));
+                ++restores, pointMs, t.clusterId, true, List.of((long) values.length, 0L), List.of(), sourceIds));
     }
 
     private void assertRows(Integer... values) {
@@ -225,7 +228,7 @@ class TableRestoreTest {
         produce(1, 2);
         t.clusterId = "second";
         List<Long> ends = List.of(2L, 0L).subList(0, restoredPartitions);
-        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, ends, List.of()));
+        t.restore = Optional.of(new LogOrigin.Restore(1, 1, "first", false, ends, List.of(), List.of()));
         commit(3);
 
         // Then
@@ -366,6 +369,30 @@ class TableRestoreTest {
         restoreTopic(System.currentTimeMillis() + 1, 1, 2);
 
         assertThat(resume(2, Map.of())).singleElement().asString().contains("continues at 2");
+        commit(4);
+
+        assertRows(1, 2, 3, 4);
+    }
+
+    @Test
+    void theBackupOfALaterTopicWithTheSameNameIsReadFromItsStart() {
+        commit(1, 2, 3);
+        sourceIds = List.of(Uuid.randomUuid());
+        restoreTopic(System.currentTimeMillis() + 1, 11, 12);
+
+        resume(2, Map.of());
+        t.round();
+
+        assertRows(1, 2, 3, 11, 12);
+    }
+
+    @Test
+    void aBackupThatIsOlderThanTheTableIsKnownByTheIdsOfItsTopic() {
+        commit(1, 2, 3);
+        sourceIds = List.of(Uuid.randomUuid(), t.topic.id());
+        restoreTopic(1, 1, 2);
+
+        resume(2, Map.of());
         commit(4);
 
         assertRows(1, 2, 3, 4);

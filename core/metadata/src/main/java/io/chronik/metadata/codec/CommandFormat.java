@@ -177,7 +177,7 @@ final class CommandFormat {
     private static int newestVersion(String type) {
         return switch (type) {
             case "CreateTopic", "AddPartitions", "AssignPartition", "SetPartitionLeader" -> 3;
-            case "AddNode", "SetMirror", "UpdateIsr", "SetTrashedPartitions", "SetToken" -> 2;
+            case "AddNode", "SetMirror", "UpdateIsr", "SetTrashedPartitions", "SetToken", "SetTopicOrigin" -> 2;
             default -> 1;
         };
     }
@@ -189,6 +189,7 @@ final class CommandFormat {
         boolean v1 = switch (command) {
             case Command.AddNode _ -> false;
             case SecurityCommand.SetToken set -> set.token().groups().isEmpty();
+            case TierCommand.SetTopicOrigin set -> set.origin().sourceIds().isEmpty();
             case LinkCommand.SetMirror set -> !set.mirror().state().hasComparison();
             case Command.CreateTopic create -> create.partitions().stream().allMatch(PartitionFormat::fitsV1);
             case Command.AddPartitions add -> add.partitions().stream().allMatch(PartitionFormat::fitsV1);

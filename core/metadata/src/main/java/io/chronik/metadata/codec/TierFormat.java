@@ -82,6 +82,7 @@ final class TierFormat {
             fields.objects("cut", range.cut(), TierFormat::writeOpen);
         });
         out.strings("notes", origin.notes());
+        origin.sourceIds().ifPresent(ids -> out.objects("sources", ids, (fields, id) -> fields.uuid("topicId", id)));
     }
 
     /// Null if `type` belongs to another family.
@@ -153,6 +154,9 @@ final class TierFormat {
                                 range.number("endOffset"),
                                 range.number("completeMs"),
                                 range.objects("cut", TierFormat::open))),
-                in.strings("notes"));
+                in.strings("notes"),
+                in.has("sources")
+                        ? Optional.of(in.objects("sources", source -> source.uuid("topicId")))
+                        : Optional.empty());
     }
 }

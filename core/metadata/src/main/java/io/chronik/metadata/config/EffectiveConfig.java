@@ -43,6 +43,10 @@ public final class EffectiveConfig {
         this.staticNode = staticNode;
     }
 
+    public ClusterImage image() {
+        return image;
+    }
+
     /// All settings of a topic, sorted by name.
     public List<EffectiveSetting> topic(String name) {
         return inherited(new ConfigResource(ConfigResource.Type.TOPIC, name));

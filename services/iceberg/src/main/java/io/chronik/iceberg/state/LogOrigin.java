@@ -19,13 +19,15 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
     /// @param isOfSameName whether only this topic was restored, from one of its name
     /// @param endOffsets by partition. The records from there on are new.
     /// @param completeMs by partition. It has all records that were stable at this time, which is -1 if unknown.
+    /// @param sourceIds all ids of the topic in the backup; empty if they were not recorded
     public record Restore(
             long timeMs,
             long pointMs,
             String sourceClusterId,
             boolean isOfSameName,
             List<Long> endOffsets,
-            List<Long> completeMs) {
+            List<Long> completeMs,
+            List<Uuid> sourceIds) {
         boolean isCompleteAt(int partition, long atMs) {
             return partition < completeMs.size() && completeMs.get(partition) > atMs;
         }
@@ -58,7 +60,8 @@ public record LogOrigin(Uuid topicId, String clusterId, Optional<Restore> restor
                 cause.map(ClusterRestore::sourceClusterId).orElse(clusterId),
                 cause.isEmpty() && !isRecovery && topic.name().equals(name),
                 topic.partitions().stream().map(TopicOrigin.Range::endOffset).toList(),
-                topic.partitions().stream().map(TopicOrigin.Range::completeMs).toList());
+                topic.partitions().stream().map(TopicOrigin.Range::completeMs).toList(),
+                topic.sourceIds().orElse(List.of()));
     }
 
     Optional<Long> restoredMs() {

@@ -35,7 +35,7 @@ public record ResumePlan(Progress progress, List<String> effects) {
         Optional<LogOrigin.Restore> ofSameName =
                 origin.restore().filter(restore -> isNewTopic && restore.isOfSameName());
         Optional<LogOrigin.Restore> own =
-                ofSameName.filter(restore -> isOfOwnTopic(restore, state.progress(), logs, hasLast));
+                ofSameName.filter(restore -> isOfOwnTopic(restore, state, logs, hasLast));
         Progress before = isNewTopic
                 ? state.progress()
                         .with(lineage.leftFor(origin, state.progress().positions(), nowMs)
@@ -94,13 +94,14 @@ public record ResumePlan(Progress progress, List<String> effects) {
         return new ResumePlan(after.following(logs, false, nowMs), effects);
     }
 
-    /// A restore does not record the id of its source. The last records that the table has read decide. If the backup
-    /// ends before them, it must at least not be older than the table's topic.
+    /// The backup must not have other records in place of the table's last ones. If the restore has not recorded the
+    /// ids of its source, it must have those records, or at least not be older than the table's topic.
     private static boolean isOfOwnTopic(
             LogOrigin.Restore restore,
-            Progress progress,
+            TableState state,
             Collection<LeaderLog> logs,
             BiPredicate<LeaderLog, Position> hasLast) {
+        Progress progress = state.progress();
         boolean isConfirmed = false;
         for (LeaderLog log : logs) {
             Position position = progress.of(log);
@@ -110,6 +111,8 @@ public record ResumePlan(Progress progress, List<String> effects) {
             if (hasLast.test(log, position)) isConfirmed = true;
             else if (log.cleanEndOffset() < 0) return false;
         }
+        if (!restore.sourceIds().isEmpty())
+            return restore.sourceIds().stream().anyMatch(id -> state.isOfTopic(id, List.of()));
         return isConfirmed
                 || progress.lineage()
                         .flatMap(Lineage::beganMs)

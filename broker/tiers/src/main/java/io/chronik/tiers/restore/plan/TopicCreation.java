@@ -116,15 +116,13 @@ public final class TopicCreation {
         int minInSync = Integer.parseInt(settings.effective(catalog, image)
                 .valueIf(ConfigResource.Type.TOPIC, plan.configs(), TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG)
                 .strip());
-        List<String> notes = new ArrayList<>(origin.notes());
-        notes.add("Its replication factor was lowered from " + plan.replicationFactor() + " to " + factor
+        String note = "Its replication factor was lowered from " + plan.replicationFactor() + " to " + factor
                 + ", the number of nodes."
                 + (minInSync > factor
                         ? " Its min.insync.replicas of " + minInSync + " acts as " + factor
                                 + " until it has more replicas."
-                        : ""));
-        return new TopicOrigin(
-                origin.url(), origin.name(), origin.pointMs(), origin.restoredMs(), origin.partitions(), notes);
+                        : "");
+        return origin.withNotes(List.of(note));
     }
 
     /// A download must not fill the disks of a cluster that serves other topics.

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
 
 /// A topic as it is to be restored, before its replicas are placed.
@@ -39,17 +38,7 @@ public record TopicPlan(
     public TopicPlan with(Map<String, String> moreConfigs, List<String> moreNotes) {
         SortedMap<String, String> all = new TreeMap<>(configs);
         all.putAll(moreConfigs);
-        List<String> notes =
-                Stream.concat(origin.notes().stream(), moreNotes.stream()).toList();
-        return new TopicPlan(
-                name,
-                id,
-                replicationFactor,
-                all,
-                partitions,
-                new TopicOrigin(
-                        origin.url(), origin.name(), origin.pointMs(), origin.restoredMs(), origin.partitions(), notes),
-                awaitedGroups);
+        return new TopicPlan(name, id, replicationFactor, all, partitions, origin.withNotes(moreNotes), awaitedGroups);
     }
 
     TopicPlan without(String config) {

@@ -2,6 +2,7 @@ package io.chronik.tiers.restore.plan;
 
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.TieringConfig;
@@ -120,8 +121,12 @@ public final class TopicPlanner {
         }
         if (!target.configs().containsKey(TopicConfig.RETENTION_MS_CONFIG))
             checkRetention(configs, starts).ifPresent(notes::add);
+        // A controller of an earlier release would reject a plan that has them.
+        Optional<List<Uuid>> sourceIds = Optional.of(image.trash().allIds(topic.id()))
+                .filter(_ -> !target.id().equals(topic.id())
+                        && MetadataVersions.finalized(defaults.image()) >= MetadataVersions.RESTORE_SOURCES);
         TopicOrigin origin =
-                new TopicOrigin(source.url(), topic.name(), source.point().timeMs(), nowMs, ranges, notes);
+                new TopicOrigin(source.url(), topic.name(), source.point().timeMs(), nowMs, ranges, notes, sourceIds);
         return new TopicPlan(
                 target.name(), target.id(), replicationFactor(topic), configs, starts, origin, Optional.empty());
     }

@@ -295,6 +295,33 @@ class ClusterPlannerTest {
                 .containsEntry("chronik.iceberg.enable", "true");
     }
 
+    @ParameterizedTest
+    @ValueSource(shorts = {MetadataVersions.LONG_ABSENCES, MetadataVersions.RESTORE_SOURCES})
+    void aRestoredTopicRecordsTheIdsOfItsSourceOnceAllNodesCanReadThem(short version) {
+        // Given
+        TopicImage events = topic(backup(), "events");
+        Uuid former = new Uuid(77, 77);
+        ClusterImage backup = backup().apply(new TrashCommand.AddTopicDeletion(events.id(), former, "old", 5, 1));
+        ClusterImage cluster = cluster(1).apply(new Command.SetFeature(MetadataVersions.FEATURE, version));
+        var target = new TopicPlanner.Target("events", new Uuid(78, 78), Map.of(), Map.of(), false);
+
+        // When
+        TopicPlan plan = new TopicPlanner(source(backup, ""), SETTINGS.effective(CATALOG, cluster), NOW_MS)
+                .plan(events, target)
+                .with(Map.of(), List.of("A note."));
+        var origin =
+                TopicCreation.decide(plan, cluster, SETTINGS, CATALOG, Map.of()).reply();
+
+        // Then
+        boolean isFinalized = version == MetadataVersions.RESTORE_SOURCES;
+        assertThat(origin.sourceIds())
+                .isEqualTo(Optional.of(List.of(events.id(), former)).filter(_ -> isFinalized));
+        assertThat(MetadataVersions.OF_THIS_RELEASE
+                        .requiredVersion()
+                        .applyAsInt(new TierCommand.SetTopicOrigin(plan.id(), origin)))
+                .isEqualTo(isFinalized ? version : MetadataVersions.TIERS);
+    }
+
     @Test
     void aTopicThatWouldFillADiskIsRejected() {
         // Given
