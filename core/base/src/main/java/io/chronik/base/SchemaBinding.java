@@ -16,16 +16,18 @@ import java.util.stream.Stream;
 public record SchemaBinding(String context, List<String> names, String part, Strategy strategy) {
     public static final String CONTEXT = "chronik.schema.validation.context";
     public static final String BASE_NAME = "chronik.schema.subject.base";
+    public static final String RESTORED_CONTEXTS = "chronik.schema.restored.contexts";
     public static final String DEFAULT_CONTEXT = ".";
 
-    /// Starts the name of a context into which a restore puts a topic's schemas if their ids are taken. A topic of the
-    /// default context also finds its subjects there.
+    /// With a topic's id, the name of the context into which its restore puts its schemas if their ids are taken. A
+    /// topic of the default context also finds its subjects in those that are [its own][#restoredContexts].
     public static final String RESTORED_CONTEXT = ".restored-";
 
     /// The topic settings that a binding follows from.
     public static final List<String> SETTINGS = List.of(
             CONTEXT,
             BASE_NAME,
+            RESTORED_CONTEXTS,
             "chronik.key.subject.name.strategy",
             "confluent.key.subject.name.strategy",
             "chronik.value.subject.name.strategy",
@@ -89,10 +91,22 @@ public record SchemaBinding(String context, List<String> names, String part, Str
     }
 
     private static List<String> namesOf(String topic, Map<String, String> settings) {
-        Stream<String> bases = find(settings, BASE_NAME).stream().flatMap(list -> Stream.of(list.split(",", -1)));
-        return Stream.concat(bases.map(String::strip), Stream.of(topic))
+        return Stream.concat(listed(settings, BASE_NAME), Stream.of(topic))
                 .distinct()
                 .toList();
+    }
+
+    /// The restored contexts that belong to a topic, if they exist: those in its settings, and those of its `ids`.
+    public static List<String> restoredContexts(Map<String, String> settings, List<?> ids) {
+        return Stream.concat(listed(settings, RESTORED_CONTEXTS), ids.stream().map(id -> RESTORED_CONTEXT + id))
+                .distinct()
+                .toList();
+    }
+
+    private static Stream<String> listed(Map<String, String> settings, String name) {
+        return find(settings, name).stream()
+                .flatMap(list -> Stream.of(list.split(",", -1)))
+                .map(String::strip);
     }
 
     /// The subjects of [Strategy#TOPIC]. Like all subjects here, they have the prefix of a context other than the

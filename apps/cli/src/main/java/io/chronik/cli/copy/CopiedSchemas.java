@@ -46,6 +46,8 @@ final class CopiedSchemas {
         try {
             Map<String, String> settings = new HashMap<>(from.settings());
             settings.remove(SchemaBinding.BASE_NAME);
+            List<String> restored = from.restoredContexts();
+            if (!restored.isEmpty()) settings.put(SchemaBinding.RESTORED_CONTEXTS, String.join(",", restored));
             if (from.exists(RecordPart.VALUE)
                     || from.exists(RecordPart.KEY)
                     || from.hasAnySubject()
@@ -59,16 +61,17 @@ final class CopiedSchemas {
         }
     }
 
-    /// The base name that an existing target lacks to read renamed fields and keys as the source does. Empty if it has
-    /// subjects or settings of its own, or needs more settings than that.
-    Optional<String> missingBaseName() {
+    /// The base name and the restored contexts that an existing target lacks to read records as the source does. Empty
+    /// if it has subjects or settings of its own, or needs more settings than those.
+    Map<String, String> missingSettings() {
         Map<String, String> wanted = settingsOfTarget();
         try {
-            return Optional.ofNullable(wanted.get(SchemaBinding.BASE_NAME))
-                    .filter(_ -> wanted.size() == 1 && to.settings().isEmpty() && !to.hasAnySubject());
+            boolean needsOnlyThose = wanted.containsKey(SchemaBinding.BASE_NAME)
+                    && wanted.size() == (wanted.containsKey(SchemaBinding.RESTORED_CONTEXTS) ? 2 : 1);
+            return needsOnlyThose && to.settings().isEmpty() && !to.hasAnySubject() ? wanted : Map.of();
         } catch (Failure e) {
             if (RegistryError.isOutage(e)) throw e;
-            return Optional.empty();
+            return Map.of();
         }
     }
 
@@ -83,8 +86,9 @@ final class CopiedSchemas {
                 throw RecordChanges.failure(
                         record,
                         new Failure("the schema " + id + " of its " + part.field() + " is another schema or none in "
-                                + target + ". Give that topic the same " + SchemaBinding.CONTEXT + " and "
-                                + SchemaBinding.BASE_NAME + " as " + source + ", or pass --raw"));
+                                + target + ". Give that topic the same " + SchemaBinding.CONTEXT + ", "
+                                + SchemaBinding.BASE_NAME + " and " + SchemaBinding.RESTORED_CONTEXTS + " as " + source
+                                + ", or pass --raw"));
             else if (!hasWarned && losesSubject(part, id, meant.get())) {
                 hasWarned = true;
                 warnings.accept(

@@ -320,15 +320,14 @@ public final class TopicCopy extends ClientCommand {
     }
 
     private void bindEmptyTarget(Admin admin, CopiedSchemas schemas) {
-        schemas.missingBaseName().ifPresent(base -> {
-            var change = new AlterConfigOp(new ConfigEntry(SchemaBinding.BASE_NAME, base), AlterConfigOp.OpType.SET);
+        schemas.missingSettings().forEach((name, value) -> {
+            var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
             var resource = new ConfigResource(ConfigResource.Type.TOPIC, target);
             try {
                 AdminResults.await(admin.incrementalAlterConfigs(Map.of(resource, List.of(change)))
                         .all());
             } catch (Failure e) {
-                output.warn("could not set " + SchemaBinding.BASE_NAME + "=" + base + " on " + target + ": "
-                        + e.getMessage());
+                output.warn("could not set " + name + "=" + value + " on " + target + ": " + e.getMessage());
             }
         });
     }

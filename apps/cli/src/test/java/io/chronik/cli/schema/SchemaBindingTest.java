@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -353,10 +354,63 @@ class SchemaBindingTest {
                 .contains("total");
 
         // When a restore has put the topic's schemas apart
-        register(":.restored-x:orders-value", TOTAL, ID);
+        Uuid id = node.cluster
+                .node(1)
+                .context()
+                .image()
+                .topic("orders")
+                .orElseThrow()
+                .id();
+        register(":.restored-" + id + ":orders-value", TOTAL, ID);
+        node.run("topic delete orders").ok();
+        node.run("topic restore orders --as undeleted").ok();
+        node.run("topic copy undeleted copy").ok();
 
         // Then
-        assertThat(typed("orders")).containsExactly("{total:7,id:50}", "{}");
+        for (String topic : List.of("undeleted", "copy"))
+            eventually(() -> assertThat(typed(topic)).as(topic).containsExactly("{total:7,id:50}", "{}"));
+    }
+
+    @Test
+    void aRestoredContextDecodesWhatDerivesFromItsTopicButNotTheNextTopicOfItsName() throws IOException {
+        // Given a topic whose id 1 is taken where it is restored
+        try (SecuredNode old = new SecuredNode(
+                        directory.resolve("old"),
+                        "chronik.backup.enable=true",
+                        "chronik.storage.url=file://" + directory.resolve("old-store"));
+                RegistryConnection ofOld = new RegistryConnection(old.cluster.properties())) {
+            register(new RegistryClient(ofOld::send), "orders-value", ID, AMOUNT);
+            old.run("topic create orders -p 1").ok();
+            Path file = Files.writeString(directory.resolve("line"), "{\"id\":7,\"amount\":50}\n");
+            old.run("produce orders --schema -f " + file).ok();
+            old.run("backup now").ok();
+        }
+        register("Order", AMOUNT, ID);
+        node.run("topic restore orders --from file://" + directory.resolve("old-store"))
+                .ok();
+        register("orders-value", ID);
+        eventually(() -> assertThat(typed("orders")).containsExactly("{id:7,amount:50}"));
+
+        // When
+        node.run("topic copy orders copy").ok();
+        node.run("topic create existing -p 1").ok();
+        node.run("topic copy orders existing").ok();
+        node.run("backup now").ok();
+        node.run("topic restore orders --backup --as again").ok();
+        node.run("topic delete orders").ok();
+        node.run("topic restore orders --as undeleted").ok();
+        node.run("topic create orders -p 1 -c " + SchemaBinding.CONTEXT + "=.").ok();
+        produce("orders --subject Order", "{'id':8,'amount':60}");
+        node.run("backup now").ok();
+        node.run("topic restore orders --backup --as next").ok();
+
+        // Then
+        for (String topic : List.of("copy", "existing", "again", "undeleted"))
+            eventually(() -> assertThat(typed(topic)).as(topic).containsExactly("{id:7,amount:50}"));
+        for (String topic : List.of("orders", "next"))
+            eventually(() -> assertThat(typed(topic)).as(topic).containsExactly("{amount:60,id:8}"));
+        node.run("topic alter orders --delete-config " + SchemaBinding.CONTEXT).ok();
+        assertThat(typed("orders")).containsExactly("{}");
     }
 
     @Test

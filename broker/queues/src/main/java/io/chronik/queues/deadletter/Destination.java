@@ -84,8 +84,15 @@ public sealed interface Destination {
         Map<String, String> settings = new TreeMap<>(ownConfigs(image, source));
         Optional<String> base = SchemaBinding.baseNameAfterRename(source, topic, settings);
         settings.keySet().retainAll(SchemaBinding.SETTINGS);
-        if (image.topic(InternalTopics.SCHEMAS).isPresent() && SchemaValidationCheck.allowsBaseName(image))
+        if (image.topic(InternalTopics.SCHEMAS).isPresent() && SchemaValidationCheck.allowsBaseName(image)) {
             base.ifPresent(names -> settings.put(SchemaBinding.BASE_NAME, names));
+            // A restore before metadata version 10 has not listed its context.
+            image.topic(source)
+                    .filter(found -> image.tiers().restores().topics().containsKey(found.id()))
+                    .map(found -> SchemaBinding.restoredContexts(
+                            settings, image.trash().allIds(found.id())))
+                    .ifPresent(all -> settings.putIfAbsent(SchemaBinding.RESTORED_CONTEXTS, String.join(",", all)));
+        }
         int sourceBytes = maxMessageBytes(configs, source);
         if (sourceBytes > maxMessageBytes(configs, topic))
             settings.put("max.message.bytes", Integer.toString(sourceBytes));

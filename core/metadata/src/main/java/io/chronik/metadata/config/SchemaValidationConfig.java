@@ -2,6 +2,7 @@ package io.chronik.metadata.config;
 
 import io.chronik.base.SchemaBinding;
 import io.chronik.base.SchemaBinding.Strategy;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -64,7 +65,12 @@ public record SchemaValidationConfig(Rule key, Rule value, boolean rejects) {
                                         .map(String::strip)
                                         .allMatch(Topic::isValid))
                         .map(_ -> "Invalid value for " + SchemaBinding.BASE_NAME
-                                + ": write the name of a topic, or several with commas"));
+                                + ": write the name of a topic, or several with commas"))
+                .or(() -> SchemaBinding.restoredContexts(own, List.of()).stream()
+                        .filter(context -> !context.startsWith(SchemaBinding.RESTORED_CONTEXT) || context.contains(":"))
+                        .findFirst()
+                        .map(_ -> "Invalid value for " + SchemaBinding.RESTORED_CONTEXTS
+                                + ": write a context as .restored-TOPIC_ID, or several with commas"));
     }
 
     /// The settings of keys or of values, each under Chronik's name and Confluent's.

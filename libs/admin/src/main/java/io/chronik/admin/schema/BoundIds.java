@@ -17,8 +17,13 @@ import java.util.function.BooleanSupplier;
 /// @param binding empty for the default context
 /// @param isSettled whether a setting names the context
 /// @param acceptsAnyContext whether neither a setting nor a subject of its name puts the topic in the default context
+/// @param restoredContexts those that belong to the topic; empty for all
 record BoundIds(
-        RegistryClient client, Optional<SchemaBinding> binding, boolean isSettled, BooleanSupplier acceptsAnyContext) {
+        RegistryClient client,
+        Optional<SchemaBinding> binding,
+        boolean isSettled,
+        BooleanSupplier acceptsAnyContext,
+        Optional<List<String>> restoredContexts) {
     SchemaDefinition schema(SchemaId id) {
         RegistryClient.Located found = client.locate(id, scope());
         return found.subject()
@@ -45,10 +50,10 @@ record BoundIds(
         return binding.map(SchemaBinding::scopeOfIds).orElse("");
     }
 
-    /// The subject that a restore has put apart, as it would be named in the default context.
-    static Optional<String> restoredAs(String subject) {
+    /// The subject that a restore has put apart for this topic, as it would be named in the default context.
+    Optional<String> restoredAs(String subject) {
         String context = Subjects.contextOf(subject);
-        return context.startsWith(":" + SchemaBinding.RESTORED_CONTEXT)
+        return Subjects.isRestoredContext(context, restoredContexts)
                 ? Optional.of(subject.substring(context.length()))
                 : Optional.empty();
     }

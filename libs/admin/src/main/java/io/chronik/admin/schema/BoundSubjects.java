@@ -1,5 +1,6 @@
 package io.chronik.admin.schema;
 
+import io.chronik.admin.carrier.BindingRequest.Binding;
 import io.chronik.base.SchemaBinding;
 import io.chronik.protocol.Failure;
 import io.chronik.schemas.ParsedSchema;
@@ -22,7 +23,7 @@ public final class BoundSubjects {
     private final String topic;
     private final Map<String, Optional<String>> targets = new ConcurrentHashMap<>();
     private final boolean ignoresSettings;
-    private volatile @Nullable Map<String, String> settings;
+    private volatile @Nullable Binding ofTopic;
     private volatile @Nullable Boolean hasContexts;
 
     /// @param topic empty for the default context
@@ -67,7 +68,8 @@ public final class BoundSubjects {
                 client,
                 topic.isEmpty() ? Optional.empty() : Optional.of(binding(part)),
                 settings().containsKey(SchemaBinding.CONTEXT),
-                () -> isUnbound(part));
+                () -> isUnbound(part),
+                ofTopic().restoredContexts());
     }
 
     /// Whether nothing says that the topic is in the default context: neither a setting, nor a subject of its name.
@@ -124,7 +126,7 @@ public final class BoundSubjects {
                     .or(() -> last(
                             usages,
                             other -> other.endsWith(":" + subject)
-                                    && (BoundIds.restoredAs(other).isPresent() || isUnbound(part))));
+                                    && (ids(part).restoredAs(other).isPresent() || isUnbound(part))));
             if (found.isPresent()) return found;
         }
         return Optional.empty();
@@ -140,7 +142,7 @@ public final class BoundSubjects {
     List<String> successors(RecordPart part, String subject) {
         SchemaBinding binding = binding(part);
         Optional<String> restored =
-                BoundIds.restoredAs(subject).filter(_ -> binding.context().equals(SchemaBinding.DEFAULT_CONTEXT));
+                ids(part).restoredAs(subject).filter(_ -> binding.context().equals(SchemaBinding.DEFAULT_CONTEXT));
         List<String> next = new ArrayList<>(restored.stream().toList());
         List<String> prefixes = binding.prefixes();
         for (int i = 0; i < prefixes.size() - 1; i++) {
@@ -201,10 +203,22 @@ public final class BoundSubjects {
 
     /// The topic's settings that its binding follows from.
     public Map<String, String> settings() {
-        Map<String, String> known = settings;
+        return ofTopic().settings();
+    }
+
+    /// The restored contexts that the topic lists, and those of its ids that exist.
+    public List<String> restoredContexts() {
+        List<String> listed = SchemaBinding.restoredContexts(settings(), List.of());
+        return ofTopic().restoredContexts().orElse(List.of()).stream()
+                .filter(context -> listed.contains(context) || client.contexts().contains(":" + context + ":"))
+                .toList();
+    }
+
+    private Binding ofTopic() {
+        Binding known = ofTopic;
         if (known == null) {
-            known = topic.isEmpty() || ignoresSettings ? Map.of() : client.bindingSettings(topic);
-            settings = known;
+            known = topic.isEmpty() || ignoresSettings ? Binding.NONE : client.binding(topic);
+            ofTopic = known;
         }
         return known;
     }

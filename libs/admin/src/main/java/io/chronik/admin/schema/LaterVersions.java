@@ -1,5 +1,6 @@
 package io.chronik.admin.schema;
 
+import io.chronik.base.SchemaBinding;
 import io.chronik.schemas.FormChange;
 import io.chronik.schemas.InvalidPayloadException;
 import io.chronik.schemas.ParsedSchema;
@@ -173,7 +174,7 @@ public final class LaterVersions {
 
     /// A digest of the binding, and of the versions in the topic's subjects and in `others`.
     public String digest(Collection<String> others) {
-        List<String> facts = new ArrayList<>();
+        List<String> facts = new ArrayList<>(SchemaBinding.restoredContexts(subjects.settings(), List.of()));
         Set<String> all = new TreeSet<>(others);
         for (RecordPart part : RecordPart.values()) {
             facts.add(subjects.binding(part).toString());

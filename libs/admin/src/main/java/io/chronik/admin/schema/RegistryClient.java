@@ -131,9 +131,9 @@ public final class RegistryClient {
     }
 
     /// The topic's settings that its [io.chronik.base.SchemaBinding] follows from.
-    Map<String, String> bindingSettings(String topic) {
-        return RegistryCalls.ifFound(() -> calls.call(BindingRequest.of(topic), BindingRequest::settingsIn))
-                .orElse(Map.of());
+    BindingRequest.Binding binding(String topic) {
+        return RegistryCalls.ifFound(() -> calls.call(BindingRequest.of(topic), BindingRequest::bindingIn))
+                .orElse(BindingRequest.Binding.NONE);
     }
 
     /// See [RegistryQueries#usages].

@@ -1,5 +1,9 @@
 package io.chronik.admin.schema;
 
+import io.chronik.base.SchemaBinding;
+import java.util.List;
+import java.util.Optional;
+
 /// Qualified subject names: `orders-value` in the default context, and `:.staging:orders-value` in another.
 public final class Subjects {
     private Subjects() {}
@@ -20,5 +24,14 @@ public final class Subjects {
     public static boolean mayBeNamedAfterRecord(String subject, SchemaDefinition schema) {
         String name = subject.substring(contextOf(subject).length());
         return !name.contains("-") && schema.text().contains(name.substring(name.lastIndexOf('.') + 1));
+    }
+
+    /// Whether `prefix` is that of a context into which a restore has put a topic's schemas.
+    ///
+    /// @param own the topic's [restored contexts][SchemaBinding#restoredContexts]; empty if any may be its own
+    public static boolean isRestoredContext(String prefix, Optional<List<String>> own) {
+        return prefix.startsWith(":" + SchemaBinding.RESTORED_CONTEXT)
+                && own.map(contexts -> contexts.contains(prefix.substring(1, prefix.length() - 1)))
+                        .orElse(true);
     }
 }

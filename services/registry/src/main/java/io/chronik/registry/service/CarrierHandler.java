@@ -5,13 +5,19 @@ import io.chronik.admin.carrier.RegistryCodec;
 import io.chronik.api.authorization.Caller;
 import io.chronik.api.authorization.ClientSecurity;
 import io.chronik.api.authorization.Permission;
+import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.controller.configs.SchemaValidationCheck;
 import io.chronik.metadata.source.ClusterMetadata;
 import io.chronik.net.ClientRequest;
 import io.chronik.schemas.protocol.RegistryRequest;
 import io.chronik.schemas.protocol.RegistryResponse;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.requests.DescribeClusterResponse;
@@ -76,6 +82,15 @@ public final class CarrierHandler {
         if (!security.permissionsOf(caller).isAllowed(DESCRIBE_TOPIC.on(topic))) {
             return RegistryResponse.error(403, "Not authorized: this needs DESCRIBE on the topic " + topic + ".");
         }
-        return BindingRequest.response(metadata.image().configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic)));
+        ClusterImage image = metadata.image();
+        List<Uuid> ids = new ArrayList<>();
+        image.topic(topic).ifPresent(found -> {
+            ids.addAll(image.trash().allIds(found.id()));
+            image.links().mirror(found.id()).ifPresent(mirror -> ids.add(mirror.sourceTopicId()));
+        });
+        // Until a copy can list the restored contexts of its source, each topic has them all.
+        return BindingRequest.response(
+                image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic)),
+                SchemaValidationCheck.allowsBaseName(image) ? Optional.of(ids) : Optional.empty());
     }
 }

@@ -51,6 +51,8 @@ public final class SchemaPlanner {
     private final SchemaBinding keys;
     private final SchemaBinding values;
     private final boolean allowsBaseName;
+    /// Those of the topic in the backup; empty for all.
+    private final Optional<List<String>> restoredContexts;
 
     public SchemaPlanner(TopicPlan topic, Backup backup, RegistrySnapshot existing, boolean allowsBaseName) {
         this.topic = topic;
@@ -61,6 +63,7 @@ public final class SchemaPlanner {
         this.existing = existing;
         this.existingById = existing.versions().stream().collect(Collectors.groupingBy(SchemaVersion::id));
         this.allowsBaseName = allowsBaseName;
+        restoredContexts = topic.origin().sourceIds().map(ids -> SchemaBinding.restoredContexts(topic.configs(), ids));
         keys = SchemaBinding.ofKeys(topic.origin().name(), topic.configs());
         values = SchemaBinding.ofValues(topic.origin().name(), topic.configs());
     }
@@ -81,7 +84,20 @@ public final class SchemaPlanner {
                 : all.stream().filter(each -> !isForeign(each)).toList();
         Plan placed = place(names, own, shared);
         List<SchemaVersion> restored = join(own.stream().map(Own::version).toList(), shared);
-        return new Plan(placed.topic.with(Map.of(), unsampledMeanings(restored)), placed.imports);
+        TopicPlan listed = listing(placed.topic, own.stream().map(Own::context).filter(this::isApart));
+        return new Plan(listed.with(Map.of(), unsampledMeanings(restored)), placed.imports);
+    }
+
+    /// Adds restored contexts to the setting, which copies and mirrors of the topic inherit.
+    private TopicPlan listing(TopicPlan plan, Stream<String> prefixes) {
+        String contexts = Stream.concat(
+                        SchemaBinding.restoredContexts(plan.configs(), List.of()).stream(),
+                        prefixes.map(prefix -> prefix.substring(1, prefix.length() - 1)))
+                .distinct()
+                .collect(Collectors.joining(","));
+        return allowsBaseName && !contexts.isEmpty()
+                ? plan.with(Map.of(SchemaBinding.RESTORED_CONTEXTS, contexts), List.of())
+                : plan;
     }
 
     /// @param names those of the topic's names that have subjects
@@ -153,7 +169,7 @@ public final class SchemaPlanner {
                     Map.of(),
                     List.of(
                             "All its records are read in that context. Its producers must register their schemas there too, or new records are rejected or decoded with the wrong schema."));
-        return new Plan(placed, imports(moved));
+        return new Plan(listing(placed, Stream.of(":" + apart + ":")), imports(moved));
     }
 
     private static List<SchemaVersion> join(List<SchemaVersion> some, List<SchemaVersion> more) {
@@ -165,8 +181,8 @@ public final class SchemaPlanner {
         return Subjects.contextOf(values.topicSubjects().getFirst());
     }
 
-    private static boolean isApart(String context) {
-        return context.startsWith(":" + SchemaBinding.RESTORED_CONTEXT);
+    private boolean isApart(String context) {
+        return Subjects.isRestoredContext(context, restoredContexts);
     }
 
     private boolean isForeign(Own own) {
@@ -181,6 +197,7 @@ public final class SchemaPlanner {
         boolean needsSetting = !context.equals(values.context())
                 && (SchemaValidationConfig.isEnabled(plan.configs())
                         || SchemaBinding.SETTINGS.stream()
+                                .filter(name -> !name.equals(SchemaBinding.RESTORED_CONTEXTS))
                                 .anyMatch(plan.configs().keySet()::contains));
         return plan.with(needsSetting ? Map.of(SchemaBinding.CONTEXT, context) : Map.of(), notes);
     }

@@ -4,6 +4,7 @@ import io.chronik.base.SchemaBinding;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.SchemaValidationConfig;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.kafka.common.errors.InvalidConfigurationException;
@@ -20,7 +21,7 @@ public final class SchemaValidationCheck {
         if (after.isEmpty()) return;
         Optional<String> problem = SchemaValidationConfig.problem(after);
         if (problem.isPresent()) throw new InvalidConfigurationException(problem.get());
-        checkBaseName(image, after);
+        checkBinding(image, after);
         if (!SchemaValidationConfig.isEnabled(after) || SchemaValidationConfig.isEnabled(before)) return;
         if (MetadataVersions.finalized(image) < MetadataVersions.SCHEMA_REGISTRY) {
             throw new InvalidConfigurationException(
@@ -28,16 +29,17 @@ public final class SchemaValidationCheck {
         }
     }
 
-    /// Whether every node knows [SchemaBinding#BASE_NAME].
+    /// Whether every node knows [SchemaBinding#BASE_NAME] and [SchemaBinding#RESTORED_CONTEXTS].
     public static boolean allowsBaseName(ClusterImage image) {
         return MetadataVersions.finalized(image) >= MetadataVersions.SUBJECT_BASES;
     }
 
-    /// @throws InvalidConfigurationException if the configs have a base name that they must not have yet
-    public static void checkBaseName(ClusterImage image, Map<String, String> configs) {
-        if (configs.containsKey(SchemaBinding.BASE_NAME) && !allowsBaseName(image)) {
-            throw new InvalidConfigurationException(
-                    MetadataVersions.notFinalized(image, MetadataVersions.SUBJECT_BASES, SchemaBinding.BASE_NAME));
+    /// @throws InvalidConfigurationException if the configs have one of those, and must not have it yet
+    public static void checkBinding(ClusterImage image, Map<String, String> configs) {
+        for (String name : List.of(SchemaBinding.BASE_NAME, SchemaBinding.RESTORED_CONTEXTS)) {
+            if (configs.containsKey(name) && !allowsBaseName(image))
+                throw new InvalidConfigurationException(
+                        MetadataVersions.notFinalized(image, MetadataVersions.SUBJECT_BASES, name));
         }
     }
 }

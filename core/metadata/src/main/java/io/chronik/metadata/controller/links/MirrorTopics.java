@@ -160,7 +160,7 @@ public final class MirrorTopics {
         source.configs().stream().filter(MirrorConfigs::isBinding).forEach(config -> after.remove(config.name()));
         after.putAll(configs.followed(source));
         if (after.equals(before)) return;
-        SchemaValidationCheck.checkBaseName(image, after);
+        SchemaValidationCheck.checkBinding(image, after);
         admission.admitConfigs(resource, before, after);
         SortedMap<String, String> set = new TreeMap<>(after);
         set.entrySet().removeIf(config -> config.getValue().equals(before.get(config.getKey())));

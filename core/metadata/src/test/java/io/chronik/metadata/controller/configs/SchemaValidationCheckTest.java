@@ -46,9 +46,10 @@ class SchemaValidationCheckTest {
                         true));
     }
 
-    @Test
-    void aBaseNameWaitsUntilNoNodeWouldIgnoreIt() {
-        Map<String, String> based = Map.of(SchemaBinding.BASE_NAME, "orders");
+    @ParameterizedTest
+    @CsvSource({SchemaBinding.BASE_NAME + ",orders", SchemaBinding.RESTORED_CONTEXTS + ",.restored-x"})
+    void aSettingOfTheBindingWaitsUntilNoNodeWouldIgnoreIt(String name, String value) {
+        Map<String, String> based = Map.of(name, value);
 
         assertThatThrownBy(() -> SchemaValidationCheck.check(FINALIZED, Map.of(), based))
                 .hasMessageContaining("chronik cluster upgrade finalize");
