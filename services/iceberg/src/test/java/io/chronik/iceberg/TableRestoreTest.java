@@ -235,6 +235,32 @@ class TableRestoreTest {
         assertRows(1, 2, 3);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLostRecordDoesNotBeatOneThatIsReadAgainAfterItsOffset(boolean isRestore) {
+        // Given
+        t.settings.put("chronik.iceberg.mode", "latest");
+        produce(1, 2, 3, 4, 5);
+        t.topics.append("t", 1, 2_000, "k4", null);
+        t.topics.append("t", 1, 2_000, "k5", "{\"n\":666}");
+        t.round();
+
+        // When partition 1 is past its lost offsets, a commit before the keys' surviving records are read
+        if (isRestore) restore("first", "second", 1, 2, 3, 4, 5);
+        else {
+            t.topic = t.topics.create("t", 2);
+            produce(1, 2, 3, 4, 5);
+            resume(5, Map.of());
+        }
+        t.topics.append("t", 1, 3_000, "k6", "{\"n\":6}");
+        t.topics.append("t", 1, 3_000, "k3", "{\"n\":33}");
+        t.maxOffsets = 2;
+        for (int i = 0; i < 3; i++) t.round();
+
+        // Then
+        assertRows(1, 2, 33, 4, 5, 6);
+    }
+
     @Test
     void aRestoreThatGivesATopicItsFormerIdBackContinuesItsTable() {
         commit(1);

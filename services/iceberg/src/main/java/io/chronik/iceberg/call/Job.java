@@ -61,8 +61,9 @@ public sealed interface Job {
     /// Creates the table, or loads and checks it.
     record Open() implements Action {}
 
+    /// @param start where the files begin, which is before the table's progress if it reads records again
     /// @param mayConvert whether the first step of a new conversion is part of the same commit
-    record Append(List<PartitionFile> files, Progress progress, Decoding decoding, boolean mayConvert)
+    record Append(List<PartitionFile> files, Progress start, Progress progress, Decoding decoding, boolean mayConvert)
             implements Action {}
 
     /// Does one step of a conversion, and completes it after the last.

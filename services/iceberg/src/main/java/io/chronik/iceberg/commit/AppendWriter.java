@@ -41,7 +41,12 @@ record AppendWriter(
         TableState state,
         Map<Integer, LeaderLog> logs) {
     /// @param problem why some partitions were left out
-    record Result(List<PartitionFile> files, Progress progress, Decoding decoding, Optional<String> problem) {}
+    record Result(
+            List<PartitionFile> files,
+            Progress start,
+            Progress progress,
+            Decoding decoding,
+            Optional<String> problem) {}
 
     Result run() {
         Progress stored = node.allowsFormat2()
@@ -114,7 +119,7 @@ record AppendWriter(
     }
 
     private static Result emptyResult(Progress progress, Decoding decoding) {
-        return new Result(List.of(), progress, decoding, Optional.empty());
+        return new Result(List.of(), progress, progress, decoding, Optional.empty());
     }
 
     private Result resultOf(List<Written> written, Progress start, Decoding decoding, Optional<String> problem) {
@@ -129,6 +134,7 @@ record AppendWriter(
                 files.stream().mapToLong(each -> each.file().errorRecords()).sum();
         return new Result(
                 files,
+                start,
                 advanced.isEmpty()
                         ? start
                         : start.with(advanced).readAt(node.clock().nowMs()),

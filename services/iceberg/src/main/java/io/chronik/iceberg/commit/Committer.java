@@ -109,7 +109,8 @@ public final class Committer {
             ResumePlan plan = planner.apply(state);
             if (!plan.effects().isEmpty())
                 version = table.apply(
-                        settings, new Job.Append(List.of(), plan.progress(), state.upgradedDecoding(), false));
+                        settings,
+                        new Job.Append(List.of(), plan.progress(), plan.progress(), state.upgradedDecoding(), false));
             return plan.effects();
         });
     }
@@ -216,7 +217,8 @@ public final class Committer {
         private boolean append(AppendWriter.Result written) {
             if (written.progress().equals(before.state().progress())
                     && written.decoding().equals(before.state().decoding())) return false;
-            var append = new Job.Append(written.files(), written.progress(), written.decoding(), !hasAppendFailed);
+            var append = new Job.Append(
+                    written.files(), written.start(), written.progress(), written.decoding(), !hasAppendFailed);
             hasAppendFailed = true;
             version = table.apply(settings, append);
             hasAppendFailed = false;

@@ -11,8 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Writes the position deletes that leave the latest row of each key. A tombstone is a row that is deleted at once.
@@ -20,22 +18,25 @@ import java.util.stream.Stream;
 public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns columns) {
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions. Offsets
     /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has
-    /// survived. A stored row that the table has yet to read again may be of a lost record, and beats no other.
+    /// survived. A stored row may be of a lost record, and then beats no other: if the table has yet to read its offset
+    /// again, or has done so since it wrote the row.
     private static final String FIND_LOSERS =
             """
             CREATE TABLE rivals AS
                 WITH touched AS (FROM keys SEMI JOIN new_keys USING ($KEY))
-                SELECT *, EXISTS (FROM deleted d WHERE d.file = touched.file AND d.pos = touched.pos) AS is_deleted
+                SELECT *, EXISTS (FROM deleted d WHERE d.file = touched.file AND d.pos = touched.pos) AS is_deleted,
+                    file >= $OUTDATED AND _offset >= coalesce($STARTS[_kafka_partition + 1], 0) AS is_outdated
                 FROM touched;
             INSERT INTO losers
                 WITH lasts AS (
                     FROM rivals WHERE is_tombstone OR NOT is_deleted
-                    QUALIFY rank() OVER (PARTITION BY $KEY, _kafka_partition ORDER BY file >= $ADDED, is_deleted, _offset DESC) = 1),
+                    QUALIFY rank() OVER (
+                        PARTITION BY $KEY, _kafka_partition ORDER BY file >= $ADDED, is_deleted, is_outdated, _offset DESC) = 1),
                 firsts AS (SELECT _kafka_partition, min(_offset) AS first_new FROM new_keys GROUP BY ALL),
                 winners AS (
                     FROM lasts LEFT JOIN firsts USING (_kafka_partition) QUALIFY NOT is_tombstone AND rank() OVER (
                         PARTITION BY $KEY ORDER BY
-                            file >= $ADDED AND _offset >= coalesce(first_new, list_value($ENDS)[_kafka_partition + 1], 0),
+                            is_outdated OR (file >= $ADDED AND _offset >= coalesce(first_new, $ENDS[_kafka_partition + 1], 0)),
                             $PRECEDENCE) = 1)
                 SELECT file, pos FROM rivals ANTI JOIN winners USING (file, pos) WHERE NOT is_deleted;
             DROP TABLE rivals""".replace("$PRECEDENCE", RecordKeys.precedenceInSql("_kafka_partition"));
@@ -46,12 +47,22 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
 
     /// For each file that loses rows, by its URL, a file with all its deleted positions.
     ///
+    /// @param outdated the files from before the table went back to `startOffsets`, which are by partition
+    /// @param current its other files
     /// @param progress how far the table has read with `added`
-    public Map<String, NewFile> write(List<StoredFile> existing, List<StoredFile> added, Progress progress) {
-        String findLosers =
-                FIND_LOSERS.replace("$ADDED", Integer.toString(added.size())).replace("$ENDS", endsInSql(progress));
+    public Map<String, NewFile> write(
+            List<StoredFile> outdated,
+            List<Long> startOffsets,
+            List<StoredFile> current,
+            List<StoredFile> added,
+            Progress progress) {
+        String findLosers = FIND_LOSERS
+                .replace("$ADDED", Integer.toString(added.size()))
+                .replace("$OUTDATED", Integer.toString(added.size() + current.size()))
+                .replace("$STARTS", startOffsets.toString())
+                .replace("$ENDS", progress.endOffsetList().toString());
         List<StoredFile> files =
-                Stream.concat(added.stream(), existing.stream()).toList();
+                Stream.of(added, current, outdated).flatMap(List::stream).toList();
         KeyCache cache = new KeyCache(workspace, cacheDirectory);
         List<Path> keys = files.stream().map(file -> cache.keys(file, columns)).toList();
         String deleted = ParquetText.deleted(files, cache::deletes);
@@ -78,13 +89,6 @@ public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns col
         Map<String, NewFile> uploaded = new TreeMap<>();
         written.forEach((url, file) -> uploaded.put(url, workspace.upload(file).orElseThrow()));
         return uploaded;
-    }
-
-    private static String endsInSql(Progress progress) {
-        int last = progress.positions().keySet().stream().reduce(0, Math::max);
-        return IntStream.rangeClosed(0, last)
-                .mapToObj(partition -> Long.toString(progress.endOffsetOf(partition)))
-                .collect(Collectors.joining(", "));
     }
 
     private static List<Integer> losingFiles(Database database) {

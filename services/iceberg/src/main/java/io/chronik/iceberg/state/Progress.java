@@ -3,10 +3,12 @@ package io.chronik.iceberg.state;
 import io.chronik.admin.scan.OffsetRange;
 import io.chronik.sql.copies.plan.LeaderLog;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// How far a table has its topic.
 ///
@@ -200,6 +202,13 @@ public record Progress(
 
     public long lagIn(Collection<LeaderLog> logs) {
         return logs.stream().mapToLong(log -> of(log).lagIn(log)).sum();
+    }
+
+    /// By partition, from 0 on.
+    public List<Long> endOffsetList() {
+        return IntStream.rangeClosed(0, positions.keySet().stream().reduce(0, Math::max))
+                .mapToObj(this::endOffsetOf)
+                .toList();
     }
 
     /// As in `0:123,1:456`.

@@ -122,6 +122,12 @@ final class Draft implements TableOperations {
                 .build();
     }
 
+    void setProperty(String name, String value) {
+        metadata = TableMetadata.buildFrom(metadata)
+                .setProperties(Map.of(name, value))
+                .build();
+    }
+
     static String json(TableState state) {
         return new String(RecordCodec.write(TableState.class, state), UTF_8);
     }

@@ -7,6 +7,7 @@ import io.chronik.iceberg.call.StoreCall;
 import io.chronik.iceberg.columns.Columns;
 import io.chronik.iceberg.columns.Partitioning;
 import io.chronik.iceberg.files.DeleteWriter;
+import io.chronik.iceberg.files.StoredFile;
 import io.chronik.iceberg.files.Workspace;
 import io.chronik.iceberg.state.Conversion;
 import io.chronik.iceberg.state.Decoding;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.iceberg.AppendFiles;
@@ -176,6 +178,7 @@ public final class TableJob {
 
     private void append(Draft draft, Job.Append append) {
         Decoding decoding = append.decoding();
+        Rewind rewind = job.source().isLatest() ? Rewind.update(draft, append) : Rewind.NONE;
         draft.set(
                 append.progress(),
                 decoding.with(decoding.conversion()
@@ -193,9 +196,14 @@ public final class TableJob {
             return;
         }
         List<LiveFile> existing = draft.liveFiles(_ -> true);
+        Map<Boolean, List<StoredFile>> byAge = existing.stream()
+                .collect(Collectors.partitioningBy(
+                        rewind::follows, Collectors.mapping(LiveFile::stored, Collectors.toList())));
         Map<String, NewFile> deletes = new DeleteWriter(workspace, keyCache, decoding.columns())
                 .write(
-                        existing.stream().map(LiveFile::stored).toList(),
+                        byAge.getOrDefault(true, List.of()),
+                        rewind.startOffsets(),
+                        byAge.getOrDefault(false, List.of()),
                         added.stream()
                                 .map(file -> new LiveFile(file, List.of()).stored())
                                 .toList(),

@@ -79,7 +79,7 @@ class JobRoomTest {
                 Optional.empty(),
                 0,
                 true,
-                new Job.Append(List.of(), Progress.NONE, Decoding.NONE, false));
+                new Job.Append(List.of(), Progress.NONE, Progress.NONE, Decoding.NONE, false));
     }
 
     @Test
