@@ -34,6 +34,8 @@ public record Loss(
         FORCED_PROMOTION,
         /// It loses no record, but a link does not copy the schemas.
         PROMOTION,
+        /// The controller has started from a copy of its data directory: a move, or the restore of a cold backup.
+        COPY,
         UNCLEAN_ELECTION,
         SKIP
     }

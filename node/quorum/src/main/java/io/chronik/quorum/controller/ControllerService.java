@@ -31,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
@@ -91,6 +92,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private volatile NodeProbe probe = NodeProbe.NONE;
     private volatile Supplier<Map<Integer, Impairment>> handedOver = Map::of;
     private volatile WallClock clock = System::currentTimeMillis;
+    private volatile BooleanSupplier isCopy = () -> false;
     private volatile int controllerId = NO_LEADER;
 
     /// The latest epoch in which this node was the controller.
@@ -156,6 +158,12 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     /// Sets the clock by which topics in the trash and delegation tokens expire.
     public void useClock(WallClock agreed) {
         clock = agreed;
+    }
+
+    /// Sets how a new controller knows that its data directory may be from a cold backup. Call it before the quorum
+    /// starts.
+    public void noticeCopyWith(BooleanSupplier directoryIsCopy) {
+        isCopy = directoryIsCopy;
     }
 
     /// `told` runs on the controller's lane whenever the quorum's leader or epoch changes.
@@ -338,6 +346,11 @@ public final class ControllerService implements MetadataService, RaftHost.Events
         role = new Role.Leading(
                 epoch, committed, CompletableFuture.completedFuture(committed.appliedIndex()), nodes, tasks);
         handedOver = nodes.handOvers()::current;
+        // It precedes every registration, so no node serves without it.
+        if (isCopy.getAsBoolean() && LostHistory.isRecorded(committed)) {
+            LOG.atInfo().log("this data directory was moved or restored, so new schemas get higher ids");
+            var _ = term.decide(newest -> new Decision<>(LostHistory.ofCopy(newest, clock.nowMs()), true));
+        }
         nodes.begin(lastController, timeouts.fetchTimeoutMs(), controllerLostMs, probe);
         tasks.begin();
     }

@@ -49,6 +49,7 @@ public final class MetadataDirectory {
     private final Path dataDir;
     private volatile @Nullable NodeProperties properties;
     private @Nullable Uuid pendingId;
+    private volatile boolean isCopy;
 
     public MetadataDirectory(Path dataDir) {
         this.dataDir = dataDir;
@@ -112,7 +113,14 @@ public final class MetadataDirectory {
     public synchronized Optional<NodeIdentity> identity(int nodeId) {
         Optional<NodeProperties> found = NodeProperties.read(dataDir, nodeId);
         properties = found.orElse(null);
+        isCopy = found.isPresent() && new BirthTime(dataDir).isCopy();
         return found.map(NodeProperties::identity);
+    }
+
+    /// Whether the directory was unpacked or copied, and its node has not registered since. The controller that takes
+    /// the registration has the cluster's latest metadata, or has recorded that it may not. Never waits for the disk.
+    public boolean isCopy() {
+        return isCopy;
     }
 
     /// The [QuorumId] of the directory's cluster, once [#identity], [#bootstrap] or [#join] has established it.
@@ -205,6 +213,8 @@ public final class MetadataDirectory {
     /// Persists the node's epoch before it returns.
     public synchronized void registered(long epoch) {
         if (epoch != registeredEpoch()) rewrite(known().registeredAt(epoch));
+        isCopy = false;
+        new BirthTime(dataDir).renew();
     }
 
     public synchronized AddressHistory addresses() {

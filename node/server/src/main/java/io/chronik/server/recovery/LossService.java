@@ -61,7 +61,7 @@ record LossService(Supplier<ClusterImage> image) implements ExtensionService<Los
             case RESTORE -> "Groups and queues went back to the backup's end. " + SKIPS_IDS;
             case RECOVERY -> "Groups and queues went back to the survivors' end. " + SKIPS_IDS;
             case FORCED_PROMOTION -> "Records that were not mirrored stay at the source. " + SKIPS_IDS;
-            case PROMOTION -> SKIPS_IDS;
+            case PROMOTION, COPY -> SKIPS_IDS;
             case UNCLEAN_ELECTION ->
                 (loss.isUnreported()
                                 ? "The new leader has not yet reported where its log ends. "

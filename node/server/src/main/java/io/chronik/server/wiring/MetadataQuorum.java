@@ -98,6 +98,7 @@ public final class MetadataQuorum implements AutoCloseable {
                 Thread.ofPlatform().daemon().name("chronik-controller").factory());
         ControllerService controller = new ControllerService(
                 lane, work -> handOver(decider, work), identity, raft, image, controllerSettings, catalog);
+        controller.noticeCopyWith(directory::isCopy);
         raft.start(controller);
         return new MetadataQuorum(identity, publisher, decider, image, raft, controller);
     }

@@ -6,9 +6,9 @@ import java.util.Map;
 /// How often the registry may have lost schemas whose ids are still in records. The metadata counts that, because the
 /// registry's own log can lose any count. Each context stores the value for which it has last skipped ids.
 ///
-/// @param count of restores, recoveries, promotions, and losses in the registry's topic
+/// @param count of restores, recoveries, promotions, copied data directories, and losses in the registry's topic
 /// @param uncleanEpoch of that topic, which also shows an election that has not been recorded
-/// @param branchedMs the time of the last restore, recovery or promotion, or 0
+/// @param branchedMs the time of the last restore, recovery, promotion or copy, or 0
 public record IdLosses(int count, int uncleanEpoch, long branchedMs) {
     public static final IdLosses NONE = new IdLosses(0, -1, 0);
 

@@ -32,7 +32,7 @@ public final class LostHistory {
     public static List<Loss> all(ClusterImage image) {
         RecoveryImage recovery = image.recovery();
         List<Loss> all = new ArrayList<>(recovery.losses().all().toList());
-        all.removeIf(loss -> loss.cause() == Cause.PROMOTION);
+        all.removeIf(loss -> loss.cause() == Cause.PROMOTION || loss.cause() == Cause.COPY);
         unrecordedRestore(image).ifPresent(all::add);
         if (recovery.generation() > 0)
             all.add(Loss.ofCluster(Cause.RECOVERY, recovery.generation(), recovery.timeMs()));
@@ -74,7 +74,8 @@ public final class LostHistory {
     /// topics' losses yet.
     public static List<Command> ofRestore(ClusterImage image, ClusterImage backup, long nowMs) {
         Losses known = image.recovery().losses();
-        if (!isRecorded(image) || !known.ofCluster().isEmpty()) return List.of();
+        if (!isRecorded(image) || known.ofCluster().stream().anyMatch(loss -> loss.cause() == Cause.RESTORE))
+            return List.of();
         Stream<Loss> ofTopics = backup.recovery()
                 .losses()
                 .all()
@@ -97,9 +98,17 @@ public final class LostHistory {
                 .anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoted earlier
                         && nowMs - earlier.timeMs() < ONE_PROMOTION_MS);
         if (!isRecorded(image) || (continuesOne && !isForced)) return List.of();
+        return ofCluster(image, isForced ? Cause.FORCED_PROMOTION : Cause.PROMOTION, nowMs);
+    }
+
+    /// For a controller whose data directory is a copy. Losses must be [recorded][#isRecorded].
+    public static List<Command> ofCopy(ClusterImage image, long nowMs) {
+        return ofCluster(image, Cause.COPY, nowMs);
+    }
+
+    private static List<Command> ofCluster(ClusterImage image, Cause cause, long nowMs) {
         int number = Losses.count(image.recovery().losses().ofCluster()) + 1;
-        return List.of(new RecoveryCommand.RecordLoss(
-                Loss.ofCluster(isForced ? Cause.FORCED_PROMOTION : Cause.PROMOTION, number, nowMs)));
+        return List.of(new RecoveryCommand.RecordLoss(Loss.ofCluster(cause, number, nowMs)));
     }
 
     /// `commands`, after the record of each unclean election among them. So none is missing if its winner dies.

@@ -34,7 +34,7 @@ record FileKind(String name, String group) {
         if (name.matches("node\\.properties(\\.copy)?")) return "identity";
         if (name.matches("tls/(node\\.key|certificate\\.pem|authorities\\.pem|security|copy)")) return "tls";
         if (name.matches("commit-journal|high-watermarks|closed-logs|clean-shutdown")) return "logs";
-        if (name.matches("lock|bootstrapped|directory\\.metadata|disk-probe|scrub-progress")) return name;
+        if (name.matches("lock|birth-time|bootstrapped|directory\\.metadata|disk-probe|scrub-progress")) return name;
         if (name.matches("(sql|search)/.*")) return relative.getName(0).toString();
         throw new AssertionError("a new kind of file; make sure that it heals, and list it in FileKind: " + relative);
     }
