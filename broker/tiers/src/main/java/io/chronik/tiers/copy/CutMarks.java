@@ -84,7 +84,10 @@ final class CutMarks {
         }
         if (first.isOvertakenIn(local)) return true;
         if (copiedEnd < goal.endOffset()) return local.startOffset() >= goal.endOffset();
-        if (log.endOffset() <= goal.endOffset()) {
+        // An upload finds nothing if its records were deleted first.
+        boolean isDeleted = log.endOffset() < goal.endOffset()
+                && local.startOffset() > Math.max(log.endOffset(), goal.startOffset());
+        if (log.endOffset() <= goal.endOffset() && !isDeleted) {
             reachedEnd = goal.endOffset();
             startingAt(log, goal.startOffset(), manifest)
                     .ifPresent(cut -> reached.add(first.mark.reachedBy(cut, usedEnd(local, first.stableEnd))));
