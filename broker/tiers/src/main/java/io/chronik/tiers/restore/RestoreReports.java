@@ -99,7 +99,7 @@ public final class RestoreReports {
                 origin.notes());
     }
 
-    /// For health. Only the controller reports it, so that it appears once.
+    /// For health. Each node reports it, because one may have started without the others' settings.
     public static List<String> findings(ClusterContext cluster) {
         boolean wasProtected = cluster.metadata()
                 .image()
@@ -108,12 +108,10 @@ public final class RestoreReports {
                 .cluster()
                 .filter(ClusterRestore::wasProtected)
                 .isPresent();
-        if (!wasProtected
-                || cluster.metadata().controllerId() != cluster.nodeId()
-                || cluster.security().isAuthorizationEnabled()) return List.of();
+        if (!wasProtected || cluster.security().isAuthorizationEnabled()) return List.of();
         return List.of(
-                "this cluster was restored from one with ACLs or TLS, but lets every client read and write:"
-                        + " run `chronik security init --directory NEW-DIR --admin NEW-USER`, and then `chronik security finish`");
+                "this cluster was restored from one with ACLs or TLS, but this node lets every client read and write: give it"
+                        + " the other nodes' authorizer.class.name, or run `chronik security init --directory NEW-DIR --admin NEW-USER`, and then `chronik security finish`");
     }
 
     /// Only a topic's leaders copy its records from another store, and a topic in the trash has none.
