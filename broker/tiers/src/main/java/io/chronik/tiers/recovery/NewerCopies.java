@@ -108,10 +108,12 @@ public final class NewerCopies {
         return TieringConfig.isEnabled(image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
     }
 
-    /// Not one of a cluster that was recovered from other nodes, and has the same id.
+    /// Not one of another history with the same id: from before the restore of a cold backup, or of a cluster that was
+    /// recovered from other nodes.
     private static Optional<BackupPoint> laterPoint(BackupPoints points, String clusterId, ClusterImage known) {
         return points.list().reversed().stream()
                 .filter(id -> id.isOf(clusterId) && id.index() > known.appliedIndex())
+                .filter(id -> id.generation() >= known.tiers().generation())
                 .flatMap(id -> ifIntact(points, id).stream())
                 .filter(point -> point.image().recovery().generation()
                         == known.recovery().generation())

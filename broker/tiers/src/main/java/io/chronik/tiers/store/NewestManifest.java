@@ -46,14 +46,15 @@ public record NewestManifest(ObjectKey key, Manifest manifest, long startOffset)
 
     /// The newest manifest of another topic that continues the segments in `directory`, as one does that was undeleted
     /// under another name. It lists the whole store, and does not block.
-    public static CompletableFuture<Optional<NewestManifest>> findSuccessor(Stores stores, String directory) {
+    public static CompletableFuture<Optional<NewestManifest>> findSuccessor(
+            Stores stores, String directory, Predicate<ObjectKey> isCandidate) {
         String partition = directory.substring(directory.lastIndexOf('/'));
         Predicate<NewestManifest> continues = found -> found.manifest.segments().stream()
                 .anyMatch(segment -> segment.location().directory().equals(directory));
         return directories(stores.of(""), partition, "", new TreeSet<>()).thenCompose(others -> {
             CompletableFuture<Optional<NewestManifest>> result = CompletableFuture.completedFuture(Optional.empty());
             for (String other : others)
-                result = result.thenCompose(before -> find(stores, other, _ -> true)
+                result = result.thenCompose(before -> find(stores, other, isCandidate)
                         .thenApply(found -> Stream.concat(before.stream(), found.filter(continues).stream())
                                 .max(Comparator.comparingLong(NewestManifest::endOffset))));
             return result;

@@ -1,5 +1,7 @@
 package io.chronik.tiers.upkeep;
 
+import io.chronik.tiers.owner.Takeover;
+import java.util.function.Predicate;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.metadata.tier.RemoteLog;
@@ -20,13 +22,26 @@ import java.util.concurrent.CompletableFuture;
 record ManifestRebuild(UpkeepContext context) {
     /// Empty unless a later manifest has the same history. It writes at most one segment, and not the result.
     CompletableFuture<Optional<Manifest>> start() {
+        return Takeover.list(context.stores().of("")).thenCompose(takeovers -> start(sameHistory(takeovers)));
+    }
+
+    /// Another owner of the store can have the same offsets and leader epochs, as after two restores of one point.
+    private Predicate<ObjectKey> sameHistory(List<Takeover> takeovers) {
+        long lost = ObjectKey.parse(context.log().manifest().orElseThrow().key())
+                .map(ObjectKey::generation)
+                .orElse(0L);
+        return key -> key.generation() >= lost - 1
+                && takeovers.stream().allMatch(takeover -> takeover.covers(lost) == takeover.covers(key.generation()));
+    }
+
+    private CompletableFuture<Optional<Manifest>> start(Predicate<ObjectKey> isCandidate) {
         RemoteLog log = context.log();
         String directory =
                 ObjectKey.directory(context.id().topicId(), context.id().partition());
-        return NewestManifest.find(context.stores(), directory, _ -> true)
+        return NewestManifest.find(context.stores(), directory, isCandidate)
                 .thenCompose(own -> own.isPresent()
                         ? CompletableFuture.completedFuture(own)
-                        : NewestManifest.findSuccessor(context.stores(), directory))
+                        : NewestManifest.findSuccessor(context.stores(), directory, isCandidate))
                 .thenCompose(found -> found.filter(
                                 later -> later.startOffset() < log.endOffset() && later.endOffset() >= log.endOffset())
                         .filter(later -> later.manifest()

@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.owner.OwnerMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,6 +96,35 @@ class OutdatedMetadataTest extends CopyingNode {
     }
 
     @Test
+    void aRecoveryIgnoresThePointsOfAHistoryThatAColdRestoreHasAbandoned() {
+        BackupPoint abandoned = new BackupPoint(
+                "cluster", outdated.tiers().generation(), nowMs(), image.at(1_000), Map.of(), BackupPoint.Secrets.NONE);
+        new BackupPoints(store).write(abandoned, null);
+        advanceClaim(2);
+
+        assertThat(adopted()).isEqualTo(known);
+    }
+
+    @Test
+    void aLeaderDoesNotRebuildItsManifestFromThatOfAnotherOwner() {
+        // Given
+        String key = remote().manifest().orElseThrow().key();
+        long generation = ObjectKey.parse(key).orElseThrow().generation();
+        store.objects()
+                .put(
+                        key.replace("-" + generation + "-", "-" + (generation + 2) + "-"),
+                        store.objects().remove(key));
+        Takeover.record(store, generation + 2, nowMs(), 1).join();
+        restartWithKnownCopy();
+
+        // When
+        time.advance(2 * CHECK_MS);
+
+        // Then
+        assertThat(store.objects()).doesNotContainKey(known.manifest().orElseThrow().key());
+    }
+
+    @Test
     void aRecoveryStartsBehindTheExpiredObjectsOfTheManifestThatItKnows() {
         outdated = image;
         advanceClaim(9);
@@ -146,12 +176,7 @@ class OutdatedMetadataTest extends CopyingNode {
                     .removeIf(other -> other.endsWith(".manifest")
                             && other.contains(partition().id().topicId().toString()));
         }
-        mayWrite = false;
-        setRemote(known);
-        restartCopier();
-        copyDisabled = true;
-        configure(log);
-        mayWrite = true;
+        restartWithKnownCopy();
 
         // When
         time.advance(2 * CHECK_MS);
@@ -163,6 +188,15 @@ class OutdatedMetadataTest extends CopyingNode {
         configure(log);
         time.advance(UPLOAD_MS + TASK_MS);
         assertThat(copied(remote())).isEqualTo(written(0, KNOWN + 3));
+    }
+
+    private void restartWithKnownCopy() {
+        mayWrite = false;
+        setRemote(known);
+        restartCopier();
+        copyDisabled = true;
+        configure(log);
+        mayWrite = true;
     }
 
     private void advanceClaim(int generations) {
