@@ -63,6 +63,16 @@ public record BackupPoints(ObjectStore store) {
         return await(store.find(id.key())).map(bytes -> decode(id, bytes, key));
     }
 
+    /// Without its secrets. Also empty if it is damaged.
+    public Optional<BackupPoint> findIntact(PointId id) {
+        try {
+            return find(id, null);
+        } catch (StoreFailure failure) {
+            if (failure.kind() != StoreFailure.Kind.DAMAGED_OBJECT) throw failure;
+            return Optional.empty();
+        }
+    }
+
     private BackupPoint decode(PointId id, byte[] bytes, @Nullable BackupKey key) {
         BackupPoint point = PointCodec.decode(bytes, key, name(id.key()));
         if (!point.id().equals(id)) {

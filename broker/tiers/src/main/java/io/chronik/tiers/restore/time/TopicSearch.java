@@ -32,7 +32,7 @@ public final class TopicSearch {
         while (next > 0 && ids.get(next - 1).timeMs() > timeMs) next--;
         List<PointId> earlier = ids.subList(0, next).reversed();
         List<PointId> later = ids.subList(next, ids.size());
-        Optional<BackupPoint> after = read(store, later).findFirst();
+        Optional<BackupPoint> after = readLater(store, later).findFirst();
         Optional<BackupPoint> first = read(store, earlier).findFirst().filter(point -> has(point, name));
         Optional<Uuid> laterId =
                 after.flatMap(point -> point.image().topic(name)).map(TopicImage::id);
@@ -40,14 +40,14 @@ public final class TopicSearch {
                 && (first.isEmpty() || wasReplaced(idOf(first.get(), name), laterId.get(), after.get(), timeMs))) {
             rejectPredecessor(after.get().image().trash(), name, laterId.get(), timeMs);
             return Optional.of(
-                    new Found(laterId.get(), extend(List.of(), read(store, later), laterId.get(), timeMs), false));
+                    new Found(laterId.get(), extend(List.of(), readLater(store, later), laterId.get(), timeMs), false));
         }
         return first.or(() ->
                         read(store, earlier).filter(point -> has(point, name)).findFirst())
                 .map(point -> {
                     Uuid id = idOf(point, name);
                     // A restored cluster has the same topic ids, and gives the later offsets to other records.
-                    Stream<BackupPoint> same = read(store, later)
+                    Stream<BackupPoint> same = readLater(store, later)
                             .takeWhile(other -> other.clusterId().equals(point.clusterId()));
                     return new Found(
                             id,
@@ -96,6 +96,11 @@ public final class TopicSearch {
 
     private static Uuid idOf(BackupPoint point, String name) {
         return point.image().topic(name).orElseThrow().id();
+    }
+
+    /// A damaged one must not keep a topic from being restored from the point before it.
+    private static Stream<BackupPoint> readLater(BackupPoints store, List<PointId> ids) {
+        return ids.stream().flatMap(id -> store.findIntact(id).stream());
     }
 
     /// Reads on demand, and skips points that were deleted since the listing. A topic needs no secrets, and so no key.

@@ -1,5 +1,6 @@
 package io.chronik.tiers.restore.time;
 
+import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -15,7 +16,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class TopicSearchTest {
-    private final BackupPoints points = new BackupPoints(new MemoryStore());
+    private final MemoryStore store = new MemoryStore();
+    private final BackupPoints points = new BackupPoints(store);
+
+    @Test
+    void aDamagedPointAfterTheTimeIsPassedOver() {
+        ClusterImage image = SampleImages.withTopic(SampleImages.empty(), "orders", new Uuid(7, 1), 1);
+        for (long takenMs = 100; takenMs <= 200; takenMs += 100)
+            points.write(new BackupPoint("old", 1, takenMs, image, Map.of(), BackupPoint.Secrets.NONE), null);
+        store.objects().put(points.list().getLast().key(), new byte[64]);
+
+        assertThat(TopicSearch.find(points, "orders", 150).orElseThrow().points())
+                .extracting(BackupPoint::timeMs)
+                .containsExactly(100L);
+    }
 
     /// The first topic of the name is in the points 100 to 300, and a second one in 400 and 500. Each point is complete
     /// up to 20 ms before it was taken.
