@@ -1,5 +1,6 @@
 package io.chronik.tiers.recovery;
 
+import java.util.stream.Stream;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
@@ -14,7 +15,6 @@ import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PartitionKey;
-import io.chronik.tiers.backup.point.PointId;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
@@ -23,7 +23,6 @@ import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.restore.load.CopyReader;
 import io.chronik.tiers.store.NewestManifest;
 import io.chronik.tiers.store.Stores;
-import io.chronik.tiers.upkeep.UpkeepContext;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,24 +63,24 @@ public final class NewerCopies {
 
     private NewerCopies(Stores stores, ClusterImage known, Optional<BackupPoint> point) {
         this.stores = stores;
-        this.known = known;
         this.point = point;
         // The controller commits uploads of the generation before its own, unless that was a former owner's.
         long generation = known.tiers().generation();
         boolean isTakeover = BackupPoints.await(Takeover.list(stores.of(""))).stream()
                 .anyMatch(takeover -> takeover.generation() == generation);
         firstGeneration = isTakeover ? generation : generation - 1;
+        this.known = withAddedPartitions(known);
     }
 
     /// `stores` has the cluster's store as its own.
     public static Found find(Stores stores, String clusterId, ClusterImage known, boolean usesBackup) {
         Optional<BackupPoint> point =
                 usesBackup ? laterPoint(new BackupPoints(stores.of("")), clusterId, known) : Optional.empty();
-        return new NewerCopies(stores, withAddedPartitions(stores, known, point), point).find();
+        return new NewerCopies(stores, known, point).find();
     }
 
     /// Without a backup, those of a tiered topic show by their objects, and get the state of its first partition.
-    private static ClusterImage withAddedPartitions(Stores stores, ClusterImage known, Optional<BackupPoint> point) {
+    private ClusterImage withAddedPartitions(ClusterImage known) {
         List<Command> commands = new ArrayList<>();
         for (TopicImage topic : known.topicsById().values()) {
             List<PartitionImage> all = new ArrayList<>(topic.partitions());
@@ -90,7 +89,9 @@ public final class NewerCopies {
                             .skip(all.size())
                             .toList()
                             .forEach(all::add));
-            while (isTiered(known, topic) && hasObjects(stores, ObjectKey.directory(topic.id(), all.size()) + "/"))
+            while (isTiered(known, topic)
+                    && objectsIn(ObjectKey.directory(topic.id(), all.size()))
+                            .anyMatch(object -> object.generation() >= firstGeneration))
                 all.add(all.getFirst());
             int first = topic.partitions().size();
             ImageSnapshot.add(topic.id(), first, all.subList(first, all.size()), commands::add);
@@ -100,8 +101,9 @@ public final class NewerCopies {
         return image;
     }
 
-    private static boolean hasObjects(Stores stores, String prefix) {
-        return !BackupPoints.await(stores.of("").list(prefix, "")).entries().isEmpty();
+    private Stream<ObjectKey> objectsIn(String directory) {
+        return BackupPoints.await(stores.of("").listAll(directory + "/")).stream()
+                .flatMap(entry -> ObjectKey.parse(entry.key()).stream());
     }
 
     private static boolean isTiered(ClusterImage image, TopicImage topic) {
@@ -114,19 +116,10 @@ public final class NewerCopies {
         return points.list().reversed().stream()
                 .filter(id -> id.isOf(clusterId) && id.index() > known.appliedIndex())
                 .filter(id -> id.generation() >= known.tiers().generation())
-                .flatMap(id -> ifIntact(points, id).stream())
+                .flatMap(id -> points.findIntact(id).stream())
                 .filter(point -> point.image().recovery().generation()
                         == known.recovery().generation())
                 .findFirst();
-    }
-
-    private static Optional<BackupPoint> ifIntact(BackupPoints points, PointId id) {
-        try {
-            return points.find(id, null);
-        } catch (StoreFailure failure) {
-            if (!UpkeepContext.isDamage(failure)) throw failure;
-            return Optional.empty();
-        }
     }
 
     private Found find() {
@@ -229,11 +222,10 @@ public final class NewerCopies {
                 && log.manifest()
                         .filter(at -> at.url().isEmpty() && at.key().startsWith(directory + "/"))
                         .isPresent()
-                && BackupPoints.await(stores.of("").listAll(directory + "/")).stream()
-                        .flatMap(entry -> ObjectKey.parse(entry.key()).stream())
+                && objectsIn(directory)
                         .noneMatch(object ->
                                 object.kind() == ObjectKey.Kind.SEGMENT && object.baseOffset() < log.endOffset())
-                && hasObjects(stores, OwnerMarker.PREFIX);
+                && !BackupPoints.await(stores.of("").listAll(OwnerMarker.PREFIX)).isEmpty();
     }
 
     private RemoteLog copyOf(NewestManifest last, RemoteLog log) {

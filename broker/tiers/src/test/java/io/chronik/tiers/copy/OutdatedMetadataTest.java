@@ -1,5 +1,6 @@
 package io.chronik.tiers.copy;
 
+import org.junit.jupiter.params.provider.CsvSource;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.owner.OwnerMarker;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,6 +104,18 @@ class OutdatedMetadataTest extends CopyingNode {
         advanceClaim(2);
 
         assertThat(adopted()).isEqualTo(known);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 2", "9, 1"})
+    void aRecoveryAddsOnlyThePartitionsOfItsOwnHistory(int laterGenerations, int partitionCount) {
+        String key = remote().manifest().orElseThrow().key();
+        store.objects().put(key.replace("/0/", "/1/"), store.objects().get(key));
+        advanceClaim(laterGenerations);
+
+        ClusterImage found = NewerCopies.find(this, "cluster", outdated, true).image();
+
+        assertThat(found.topic(TOPIC).orElseThrow().partitions()).hasSize(partitionCount);
     }
 
     @Test
