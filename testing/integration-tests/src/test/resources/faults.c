@@ -5,6 +5,7 @@
  *   write 28     writes fail with errno 28 (ENOSPC)
  *   short 0      writes take only half of what they are given
  *   slow 300     fsync and fdatasync take 300 ms more
+ *   full 40      statvfs says that 40 MiB are free, for every file below FAULT_PATH
  * Only files below FAULT_PATH whose name ends in FAULT_SUFFIX are concerned.
  */
 #define _GNU_SOURCE
@@ -14,13 +15,14 @@
 #include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
+#include <sys/statvfs.h>
 #include <sys/types.h>
 #include <sys/uio.h>
 #include <unistd.h>
 
-static int fault(int fd, const char *operation, int *number) {
-    const char *control = getenv("FAULT_CONTROL"), *path = getenv("FAULT_PATH"), *suffix = getenv("FAULT_SUFFIX");
-    if (!control || !path) return 0;
+static int is_switched_on(const char *operation, int *number) {
+    const char *control = getenv("FAULT_CONTROL");
+    if (!control || !getenv("FAULT_PATH")) return 0;
     int file = open(control, O_RDONLY | O_CLOEXEC);
     if (file < 0) return 0;
     char text[64];
@@ -29,7 +31,12 @@ static int fault(int fd, const char *operation, int *number) {
     if (size <= 0) return 0;
     text[size] = 0;
     char found[32];
-    if (sscanf(text, "%31s %d", found, number) != 2 || strcmp(found, operation)) return 0;
+    return sscanf(text, "%31s %d", found, number) == 2 && !strcmp(found, operation);
+}
+
+static int fault(int fd, const char *operation, int *number) {
+    if (!is_switched_on(operation, number)) return 0;
+    const char *path = getenv("FAULT_PATH"), *suffix = getenv("FAULT_SUFFIX");
     char link[64], name[4096];
     snprintf(link, sizeof link, "/proc/self/fd/%d", fd);
     ssize_t length = readlink(link, name, sizeof name - 1);
@@ -89,3 +96,15 @@ ssize_t writev(int fd, const struct iovec *parts, int count) {
     if (count > 1 && fault(fd, "short", &number)) count = 1;
     return real(fd, parts, count);
 }
+
+#define STATVFS(name) \
+    int name(const char *path, struct name *usage) { \
+        REAL(int, name, const char *, struct name *); \
+        int result = real(path, usage), mib; \
+        if (result == 0 && is_switched_on("full", &mib) && strstr(path, getenv("FAULT_PATH"))) \
+            usage->f_bavail = usage->f_bfree = ((fsblkcnt_t)mib << 20) / usage->f_frsize; \
+        return result; \
+    }
+
+STATVFS(statvfs)
+STATVFS(statvfs64)

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 
 /// Injects faults between the node and the kernel, with a library that the test compiles and preloads before libc.
 /// It affects only segment files, so that a fault hits the partitions and not the metadata.
-final class FaultyDisk {
+public final class FaultyDisk {
     private final Path library;
     private final Path control;
     private final Path data;
@@ -19,14 +19,14 @@ final class FaultyDisk {
         this.data = data;
     }
 
-    static FaultyDisk compile(Path directory, Path data) {
+    public static FaultyDisk compile(Path directory, Path data) {
         Path library = Preloaded.compile("faults", directory);
         FaultyDisk disk = new FaultyDisk(library, directory.resolve("control"), data);
         disk.heal();
         return disk;
     }
 
-    NodeProcess under(NodeProcess node) {
+    public NodeProcess under(NodeProcess node) {
         return node.environment("LD_PRELOAD", library.toString())
                 .environment("FAULT_CONTROL", control.toString())
                 .environment("FAULT_PATH", data.toString())
@@ -53,7 +53,12 @@ final class FaultyDisk {
         control("slow " + delayMs);
     }
 
-    void heal() {
+    /// The node sees less free space than its reserve, although writes succeed.
+    public void fill() {
+        control("full 40");
+    }
+
+    public void heal() {
         control("none 0");
     }
 

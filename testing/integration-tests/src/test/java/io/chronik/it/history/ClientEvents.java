@@ -1,5 +1,18 @@
 package io.chronik.it.history;
 
+import java.time.Duration;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import io.chronik.it.node.Clients;
+import static org.apache.kafka.common.acl.AclPermissionType.DENY;
+import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourceType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclBinding;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -14,6 +27,8 @@ final class ClientEvents {
     private static final int PRODUCED_BYTES_PER_SECOND = 40;
 
     private static final int MAX_FURTHER_WRITES = 3;
+
+    private static final String ANYONE = "User:*";
 
     private ClientEvents() {}
 
@@ -45,6 +60,29 @@ final class ClientEvents {
             row.reminders().forgetFrom(firstLost.get());
             row.schemas().awaitLoss();
         });
+    }
+
+    /// For a time, no client may read the topic, and neither may the link.
+    static Steps denial(Row row) {
+        return () -> {
+            var topic = new ResourcePattern(ResourceType.TOPIC, row.topic(), PatternType.LITERAL);
+            List<AclBinding> acls = List.of(
+                    new AclBinding(topic, new AccessControlEntry(ANYONE, "*", AclOperation.ALL, ALLOW)),
+                    new AclBinding(topic, new AccessControlEntry(ANYONE, "*", AclOperation.READ, DENY)));
+            Site site = row.site();
+            Site.await("the ACLs")
+                    .untilAsserted(() -> Clients.get(site.admin().createAcls(acls).all()));
+            try (var consumer = Entry.consumer(site.cluster())) {
+                consumer.assign(row.partitions());
+                Site.await("the denial")
+                        .untilAsserted(() -> assertThatThrownBy(() -> consumer.poll(Duration.ofMillis(200)))
+                                .isInstanceOf(TopicAuthorizationException.class));
+            }
+            row.writer().write(site.cluster(), Writer.FEW);
+            List<AclBindingFilter> filters = acls.stream().map(AclBinding::toFilter).toList();
+            Site.await("the end of the ACLs")
+                    .untilAsserted(() -> Clients.get(site.admin().deleteAcls(filters).all()));
+        };
     }
 
     /// The quotas stay until the followers have been compared.

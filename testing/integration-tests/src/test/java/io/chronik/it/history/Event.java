@@ -37,6 +37,7 @@ enum Event {
 
     MOVED_REPLICAS(Effect.KEEPS, TopicEvents::movedReplicas),
     LOST_REPLICA(Effect.KEEPS, Outage.ONLY_REPLICA, TopicEvents::lostReplica),
+    FULL_DISK(Effect.KEEPS, Outage.FULL_DISK, TopicEvents::fullDisk),
 
     NEW_SCHEMA_VERSION(Effect.KEEPS, row -> row.schemas()::addField),
     RENAMED_FIELD(Effect.KEEPS, row -> row.schemas()::renameField),
@@ -46,6 +47,7 @@ enum Event {
     SCHEMA_ALIAS(Effect.KEEPS, SchemaEvents::alias),
 
     THROTTLING(Effect.KEEPS, ClientEvents::throttling),
+    DENIED_CLIENTS(Effect.KEEPS, ClientEvents::denial),
     GROUP_RESET(Effect.REREADS, ClientEvents::groupReset),
     GROUP_DELETION(Effect.REREADS, ClientEvents::groupDeletion);
 

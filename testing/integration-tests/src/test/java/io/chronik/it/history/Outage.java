@@ -48,6 +48,27 @@ enum Outage {
         }
     },
 
+    /// The same as [#NODE], after that node's disk was full while records were written, and has recovered.
+    FULL_DISK {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            site.disk().fill();
+            try {
+                Site.await("the report of the full disk")
+                        .untilAsserted(
+                                () -> assertThat(site.health().toString()).contains("disk is full"));
+                leadUp.run();
+            } finally {
+                site.disk().heal();
+            }
+            Trial.concurrently(rows, row -> {
+                row.moveTo(Row.ALL_NODES);
+                row.compare(Effect.KEEPS);
+            });
+            killFollowers(site);
+        }
+    },
+
     /// Only node 1 keeps its disk.
     MAJORITY {
         @Override

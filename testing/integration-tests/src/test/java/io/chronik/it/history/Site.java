@@ -1,5 +1,8 @@
 package io.chronik.it.history;
 
+import static java.util.Objects.requireNonNull;
+import io.chronik.it.fault.FaultyDisk;
+import java.util.HashMap;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,6 +53,7 @@ final class Site implements AutoCloseable {
 
     private final Path directory = TempDirs.create("chronik-it-history");
     private final List<ClusterProcess> clusters = new ArrayList<>();
+    private final Map<ClusterProcess, FaultyDisk> disks = new HashMap<>();
     private final NodeProcess standby =
             quick(Nodes.quick(NodeProcess.in(directory.resolve("standby")))).set("chronik.sql.enable", "false");
     private final FileReader files = new FileReader();
@@ -84,8 +88,14 @@ final class Site implements AutoCloseable {
                         .set("chronik.storage.upload.interval.ms", "3600000")
                         .set("remote.log.manager.task.interval.ms", "1000")
                         .set("chronik.sql.parquet.settle.ms", "1500")
+                        .set("authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
+                        .set("allow.everyone.if.no.acl.found", "true")
                         .jvm(CHILD_FLAGS));
         created.node(FORGETFUL).set("producer.id.expiration.ms", "20000");
+        NodeProcess absent = created.node(ABSENT);
+        FaultyDisk disk = FaultyDisk.compile(home.resolve("disk"), absent.dataDir());
+        disk.under(absent);
+        disks.put(created, disk);
         clusters.add(created);
         return created;
     }
@@ -159,6 +169,11 @@ final class Site implements AutoCloseable {
 
     ClusterProcess cluster() {
         return cluster;
+    }
+
+    /// That of [#ABSENT].
+    FaultyDisk disk() {
+        return requireNonNull(disks.get(cluster));
     }
 
     Admin admin() {

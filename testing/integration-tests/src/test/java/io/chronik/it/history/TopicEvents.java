@@ -116,6 +116,10 @@ final class TopicEvents {
         };
     }
 
+    static Steps fullDisk(Row row) {
+        return Steps.of(() -> {}, () -> row.writer().write(row.site().cluster(), Writer.FEW), () -> {});
+    }
+
     /// Nothing is written until the leader has forgotten all producers. Then one of them goes on.
     static Steps quietPastExpiry(Row row) {
         return new Steps() {
