@@ -45,7 +45,8 @@ final class BirthTime {
             LOG.atWarn()
                     .addKeyValue("file", file)
                     .addKeyValue("error", e.toString())
-                    .log("cannot write the file by which a restored cold backup is noticed; the next start tries again");
+                    .log(
+                            "cannot write the file by which a restored cold backup is noticed; the next start tries again");
         }
     }
 

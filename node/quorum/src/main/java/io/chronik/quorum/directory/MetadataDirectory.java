@@ -118,7 +118,8 @@ public final class MetadataDirectory {
     }
 
     /// Whether the directory was unpacked or copied, and its node has not registered since. The controller that takes
-    /// the registration has the cluster's latest metadata, or has recorded that it may not. Never waits for the disk.
+    /// the registration has the cluster's latest metadata, or has recorded that it may not. Never waits for the
+    disk.
     public boolean isCopy() {
         return isCopy;
     }

@@ -1,11 +1,11 @@
 package io.chronik.metadata.controller.topics;
 
-import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.metadata.TopicDeletion;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.ControllerSettings;
 import io.chronik.metadata.controller.Decision;

@@ -1,8 +1,5 @@
 package io.chronik.metadata.controller.topics;
 
-import io.chronik.metadata.controller.trash.MissedMarkers;
-import io.chronik.metadata.TrashCommand;
-import org.apache.kafka.common.Uuid;
 import static io.chronik.metadata.controller.Images.applied;
 import static io.chronik.metadata.controller.Images.nodes;
 import static io.chronik.metadata.controller.Images.withTopic;
@@ -10,9 +7,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.controller.Decision;
 import io.chronik.metadata.controller.Images;
+import io.chronik.metadata.controller.trash.MissedMarkers;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.PolicyViolationException;
 import org.apache.kafka.common.message.CreatePartitionsRequestData;
 import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
