@@ -1,28 +1,35 @@
 package io.chronik.tiers.upkeep;
 
-import io.chronik.tiers.owner.Takeover;
-import java.util.function.Predicate;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.Content;
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.Location;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;
 import io.chronik.tiers.format.SegmentBuilder;
+import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.store.NewestManifest;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 
 /// Rebuilds the lost manifest of a served copy from a later one. After `chronik cluster recover` without access to the
 /// store, the metadata can name a manifest that the lost nodes had replaced and cleaned up. No method blocks.
 record ManifestRebuild(UpkeepContext context) {
     /// Empty unless a later manifest has the same history. It writes at most one segment, and not the result.
     CompletableFuture<Optional<Manifest>> start() {
-        return Takeover.list(context.stores().of("")).thenCompose(takeovers -> start(sameHistory(takeovers)));
+        // One that seems damaged may have been so only on the way, and other nodes may know its pages.
+        return context.manifests()
+                .read(context.log().manifest().orElseThrow())
+                .thenApply(Optional::of)
+                .exceptionallyCompose(failure -> StoreFailure.is(failure, StoreFailure.Kind.NO_SUCH_OBJECT)
+                        ? Takeover.list(context.stores().of("")).thenCompose(takeovers -> start(sameHistory(takeovers)))
+                        : CompletableFuture.failedFuture(failure));
     }
 
     /// Another owner of the store can have the same offsets and leader epochs, as after two restores of one point.
@@ -54,9 +61,6 @@ record ManifestRebuild(UpkeepContext context) {
     }
 
     private CompletableFuture<Manifest> shortened(NewestManifest later) {
-        // It was damaged only on the way, and other nodes may know its pages.
-        if (later.key().toString().equals(context.log().manifest().orElseThrow().key()))
-            return CompletableFuture.completedFuture(later.manifest());
         long endOffset = context.log().endOffset();
         List<RemoteSegment> segments = later.manifest().segmentsFrom(later.startOffset());
         List<RemoteSegment> whole = segments.stream()
