@@ -61,8 +61,8 @@ final class CopiedSchemas {
         }
     }
 
-    /// The base name and the restored contexts that an existing target lacks to read records as the source does. Empty
-    /// if it has subjects or settings of its own, or needs more settings than those.
+    /// The base name and the restored contexts that an existing target lacks to read records as the source does.
+    /// Empty if it has subjects or settings of its own, or needs more settings than those.
     Map<String, String> missingSettings() {
         Map<String, String> wanted = settingsOfTarget();
         try {

@@ -1,6 +1,5 @@
 package io.chronik.tiers.collect;
 
-import java.util.Comparator;
 import io.chronik.base.Backoff;
 import io.chronik.base.Lane;
 import io.chronik.metadata.tier.TiersImage;
@@ -16,11 +15,12 @@ import io.chronik.replication.holds.Pressure;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.store.Stores;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;

@@ -31,8 +31,7 @@ final class RemoteLogs {
     /// A backup becomes the older part of the log if it can, and is otherwise begun again.
     static RemoteLog tiered(RemoteLog backup, LogView local, Optional<Manifest> manifest) {
         boolean isUsable = !backup.isEmpty() && !backup.compacted() && matches(backup, local);
-        RemoteLog usable =
-                isUsable ? from(backup, local.startOffset(), manifest) : backup.emptyAt(local.startOffset());
+        RemoteLog usable = isUsable ? from(backup, local.startOffset(), manifest) : backup.emptyAt(local.startOffset());
         return usable.withMode(RemoteLog.Mode.TIERED);
     }
 

@@ -1,6 +1,5 @@
 package io.chronik.tiers.recovery;
 
-import java.util.stream.Stream;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageSnapshot;
@@ -11,7 +10,6 @@ import io.chronik.metadata.config.TieringConfig;
 import io.chronik.metadata.controller.recovery.RecoveryPlanner;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.metadata.tier.RemoteLog;
-import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
 import io.chronik.tiers.backup.point.PartitionKey;
@@ -33,6 +31,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.config.TopicConfig;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -91,8 +90,7 @@ public final class NewerCopies {
                             .forEach(all::add));
             while (isTiered(known, topic)
                     && objectsIn(ObjectKey.directory(topic.id(), all.size()))
-                            .anyMatch(object -> object.generation() >= firstGeneration))
-                all.add(all.getFirst());
+                            .anyMatch(object -> object.generation() >= firstGeneration)) all.add(all.getFirst());
             int first = topic.partitions().size();
             ImageSnapshot.add(topic.id(), first, all.subList(first, all.size()), commands::add);
         }
@@ -110,8 +108,8 @@ public final class NewerCopies {
         return TieringConfig.isEnabled(image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
     }
 
-    /// Not one of another history with the same id: from before the restore of a cold backup, or of a cluster that was
-    /// recovered from other nodes.
+    /// Not one of another history with the same id: from before the restore of a cold backup, or of a cluster that
+    /// was recovered from other nodes.
     private static Optional<BackupPoint> laterPoint(BackupPoints points, String clusterId, ClusterImage known) {
         return points.list().reversed().stream()
                 .filter(id -> id.isOf(clusterId) && id.index() > known.appliedIndex())
@@ -225,7 +223,8 @@ public final class NewerCopies {
                 && objectsIn(directory)
                         .noneMatch(object ->
                                 object.kind() == ObjectKey.Kind.SEGMENT && object.baseOffset() < log.endOffset())
-                && !BackupPoints.await(stores.of("").listAll(OwnerMarker.PREFIX)).isEmpty();
+                && !BackupPoints.await(stores.of("").listAll(OwnerMarker.PREFIX))
+                        .isEmpty();
     }
 
     private RemoteLog copyOf(NewestManifest last, RemoteLog log) {

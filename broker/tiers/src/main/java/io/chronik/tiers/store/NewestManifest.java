@@ -1,8 +1,8 @@
 package io.chronik.tiers.store;
 
-import io.chronik.objectstore.StoreFailure;
 import io.chronik.metadata.tier.ObjectAddress;
 import io.chronik.objectstore.ObjectStore;
+import io.chronik.objectstore.StoreFailure;
 import io.chronik.tiers.format.Manifest;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.format.RemoteSegment;

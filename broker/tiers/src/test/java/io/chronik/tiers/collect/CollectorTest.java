@@ -1,6 +1,5 @@
 package io.chronik.tiers.collect;
 
-import io.chronik.objectstore.StoreMeter.Operation;
 import static io.chronik.tiers.collect.TestCluster.INTERVAL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -12,6 +11,7 @@ import io.chronik.metadata.TrashCommand;
 import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.objectstore.MemoryStore;
 import io.chronik.objectstore.StoreFailure;
+import io.chronik.objectstore.StoreMeter.Operation;
 import io.chronik.quorum.controller.InMemoryMetadata;
 import io.chronik.tiers.collect.TestCluster.Node;
 import io.chronik.tiers.format.ObjectKey;

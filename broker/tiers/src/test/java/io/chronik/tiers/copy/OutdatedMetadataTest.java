@@ -1,8 +1,5 @@
 package io.chronik.tiers.copy;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import io.chronik.tiers.format.ObjectKey;
-import io.chronik.tiers.owner.OwnerMarker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.metadata.ClusterImage;
@@ -13,6 +10,8 @@ import io.chronik.metadata.tier.RemoteLog;
 import io.chronik.metadata.tier.StoreClaim;
 import io.chronik.tiers.backup.point.BackupPoint;
 import io.chronik.tiers.backup.point.BackupPoints;
+import io.chronik.tiers.format.ObjectKey;
+import io.chronik.tiers.owner.OwnerMarker;
 import io.chronik.tiers.owner.Takeover;
 import io.chronik.tiers.recovery.NewerCopies;
 import io.chronik.tiers.upkeep.UpkeepSettings;
@@ -24,6 +23,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The metadata of a recovered cluster names a manifest that later uploads have replaced, and the collector has
@@ -134,7 +134,8 @@ class OutdatedMetadataTest extends CopyingNode {
         time.advance(2 * CHECK_MS);
 
         // Then
-        assertThat(store.objects()).doesNotContainKey(known.manifest().orElseThrow().key());
+        assertThat(store.objects())
+                .doesNotContainKey(known.manifest().orElseThrow().key());
     }
 
     @Test

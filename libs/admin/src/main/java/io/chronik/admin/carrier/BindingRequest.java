@@ -17,8 +17,8 @@ import org.apache.kafka.common.Uuid;
 public final class BindingRequest {
     private static final String TOPIC_IDS = "topicIds";
 
-    /// @param restoredContexts see [SchemaBinding#restoredContexts]. Empty if the cluster cannot tell yet which ones
-    ///     belong to a topic, so that all do.
+    /// @param restoredContexts see [SchemaBinding#restoredContexts]. Empty if the cluster cannot tell yet which
+    ///     ones belong to a topic, so that all do.
     public record Binding(Map<String, String> settings, Optional<List<String>> restoredContexts) {
         public static final Binding NONE = new Binding(Map.of(), Optional.empty());
     }

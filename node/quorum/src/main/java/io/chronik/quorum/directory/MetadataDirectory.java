@@ -117,9 +117,8 @@ public final class MetadataDirectory {
         return found.map(NodeProperties::identity);
     }
 
-    /// Whether the directory was unpacked or copied, and its node has not registered since. The controller that takes
-    /// the registration has the cluster's latest metadata, or has recorded that it may not. Never waits for the
-    disk.
+    /// Whether the directory was unpacked or copied, and its node has not registered since. The controller that
+    /// takes the registration has the cluster's latest metadata, or has recorded that it may not. Never blocks.
     public boolean isCopy() {
         return isCopy;
     }

@@ -7,7 +7,6 @@ import io.chronik.log.PartitionLog;
 import io.chronik.log.batch.AppendResult;
 import io.chronik.log.batch.EndMarker;
 import io.chronik.log.sync.SyncTask;
-import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.recovery.RecoveredPartition;
 import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.metadata.controller.recovery.Survivor;

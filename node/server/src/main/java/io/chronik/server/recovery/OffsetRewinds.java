@@ -1,6 +1,5 @@
 package io.chronik.server.recovery;
 
-import org.apache.kafka.common.TopicIdPartition;
 import io.chronik.api.history.Fate;
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.history.LogPosition;
@@ -13,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.apache.kafka.common.utils.Utils;

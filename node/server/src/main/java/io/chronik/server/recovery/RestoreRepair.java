@@ -1,6 +1,5 @@
 package io.chronik.server.recovery;
 
-import org.apache.kafka.common.TopicIdPartition;
 import io.chronik.host.isolation.JarAccess;
 import io.chronik.log.read.LogView;
 import io.chronik.metadata.ClusterImage;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.ToLongBiFunction;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.record.internal.SimpleRecord;

@@ -18,8 +18,8 @@ import java.util.stream.Stream;
 public record DeleteWriter(Workspace workspace, Path cacheDirectory, Columns columns) {
     /// As in `latest.TOPIC`, offsets decide within a partition, and timestamps between partitions. Offsets
     /// go back with a restore, so first a new record beats the stored ones, and a row the tombstones that it has
-    /// survived. A stored row may be of a lost record, and then beats no other: if the table has yet to read its offset
-    /// again, or has done so since it wrote the row.
+    /// survived. A stored row may be of a lost record, and then beats no other: if the table has yet to read its
+    /// offset again, or has done so since it wrote the row.
     private static final String FIND_LOSERS =
             """
             CREATE TABLE rivals AS

@@ -34,8 +34,7 @@ public record ResumePlan(Progress progress, List<String> effects) {
                         Lineage.of(new LogOrigin(state.topicId(), origin.clusterId(), Optional.empty()), Map.of()));
         Optional<LogOrigin.Restore> ofSameName =
                 origin.restore().filter(restore -> isNewTopic && restore.isOfSameName());
-        Optional<LogOrigin.Restore> own =
-                ofSameName.filter(restore -> isOfOwnTopic(restore, state, logs, hasLast));
+        Optional<LogOrigin.Restore> own = ofSameName.filter(restore -> isOfOwnTopic(restore, state, logs, hasLast));
         Progress before = isNewTopic
                 ? state.progress()
                         .with(lineage.leftFor(origin, state.progress().positions(), nowMs)
@@ -94,8 +93,8 @@ public record ResumePlan(Progress progress, List<String> effects) {
         return new ResumePlan(after.following(logs, false, nowMs), effects);
     }
 
-    /// The backup must not have other records in place of the table's last ones. If the restore has not recorded the
-    /// ids of its source, it must have those records, or at least not be older than the table's topic.
+    /// The backup must not have other records in place of the table's last ones. If the restore has not recorded
+    /// the ids of its source, it must have those records, or at least not be older than the table's topic.
     private static boolean isOfOwnTopic(
             LogOrigin.Restore restore,
             TableState state,

@@ -1,22 +1,22 @@
 package io.chronik.it.history;
 
-import java.time.Duration;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import org.apache.kafka.common.errors.TopicAuthorizationException;
-import io.chronik.it.node.Clients;
-import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 import static org.apache.kafka.common.acl.AclPermissionType.ALLOW;
-import org.apache.kafka.common.resource.PatternType;
-import org.apache.kafka.common.resource.ResourceType;
-import org.apache.kafka.common.resource.ResourcePattern;
-import org.apache.kafka.common.acl.AclOperation;
-import org.apache.kafka.common.acl.AccessControlEntry;
-import org.apache.kafka.common.acl.AclBindingFilter;
-import org.apache.kafka.common.acl.AclBinding;
+import static org.apache.kafka.common.acl.AclPermissionType.DENY;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.it.node.Clients;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclBindingFilter;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 
 /// Stages the events that happen to a row's clients and groups, and leave its log alone.
 final class ClientEvents {
@@ -71,7 +71,8 @@ final class ClientEvents {
                     new AclBinding(topic, new AccessControlEntry(ANYONE, "*", AclOperation.READ, DENY)));
             Site site = row.site();
             Site.await("the ACLs")
-                    .untilAsserted(() -> Clients.get(site.admin().createAcls(acls).all()));
+                    .untilAsserted(
+                            () -> Clients.get(site.admin().createAcls(acls).all()));
             try (var consumer = Entry.consumer(site.cluster())) {
                 consumer.assign(row.partitions());
                 Site.await("the denial")
@@ -79,9 +80,11 @@ final class ClientEvents {
                                 .isInstanceOf(TopicAuthorizationException.class));
             }
             row.writer().write(site.cluster(), Writer.FEW);
-            List<AclBindingFilter> filters = acls.stream().map(AclBinding::toFilter).toList();
+            List<AclBindingFilter> filters =
+                    acls.stream().map(AclBinding::toFilter).toList();
             Site.await("the end of the ACLs")
-                    .untilAsserted(() -> Clients.get(site.admin().deleteAcls(filters).all()));
+                    .untilAsserted(
+                            () -> Clients.get(site.admin().deleteAcls(filters).all()));
         };
     }
 

@@ -1,8 +1,6 @@
 package io.chronik.it.history;
 
 import static java.util.Objects.requireNonNull;
-import io.chronik.it.fault.FaultyDisk;
-import java.util.HashMap;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -10,6 +8,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
+import io.chronik.it.fault.FaultyDisk;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -22,6 +21,7 @@ import io.chronik.it.registry.RegistryHttp;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
