@@ -8,8 +8,10 @@ import io.chronik.links.survey.SourceGroups;
 import io.chronik.links.survey.SourceProblem;
 import io.chronik.links.survey.SourceSecurity;
 import io.chronik.links.survey.SourceTopics;
+import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.controller.links.AccessSync;
 import io.chronik.metadata.controller.links.DueHeaderSync;
+import io.chronik.metadata.controller.links.MirrorTopics;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
@@ -21,6 +23,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /// Makes this cluster follow one link's source in everything but records, one round at a time. The methods block.
@@ -58,7 +61,7 @@ final class SourceFollower {
         Map<String, SourceTopic> topics = readTopics(source, decisions);
         boolean isActive = decisions.link().state() == Link.State.ACTIVE;
         if (isActive) {
-            topicSync.follow(source, decisions, topics, full);
+            followAccessAndTopics(source, decisions, topics, full);
             topicSync.failOrphans(decisions, topics);
         } else {
             problems.clear(Job.TOPICS, Job.CONFIGS, Job.ACCESS);
@@ -71,7 +74,6 @@ final class SourceFollower {
                 .toList();
         if (isActive) emptyPartitions.note(decisions, mirrors);
         followGroups(source, decisions, followed);
-        if (full && isActive) followSecurity(source, decisions);
         if (full) followDueHeaders(source, decisions);
         if (full)
             SourceGrowth.sincePromotion(source, mirrors, topics).ifPresent(grown -> problems.set(Job.GROWTH, grown));
@@ -79,9 +81,25 @@ final class SourceFollower {
 
     /// What a promotion copies a last time, besides group offsets.
     void followSettings(SourceConnection source, LinkDecisions decisions, Map<String, SourceTopic> topics) {
-        topicSync.follow(source, decisions, topics, true);
-        if (decisions.link().state() == Link.State.ACTIVE) followSecurity(source, decisions);
+        if (decisions.link().state() == Link.State.ACTIVE) followAccessAndTopics(source, decisions, topics, true);
+        else topicSync.follow(source, decisions, topics, true);
         followDueHeaders(source, decisions);
+    }
+
+    /// The access is read after `topics`, and committed before their mirrors, so that a new mirror is never without the
+    /// DENY ACLs that were there before its source.
+    private void followAccessAndTopics(
+            SourceConnection source, LinkDecisions decisions, Map<String, SourceTopic> topics, boolean full) {
+        ClusterImage image = decisions.cluster().metadata().image();
+        Set<String> promoted =
+                MirrorTopics.promotedNames(image, decisions.link().name());
+        Set<String> unmirrored = topics.keySet().stream()
+                .filter(name -> image.topic(name).isEmpty() && !promoted.contains(name))
+                .collect(Collectors.toSet());
+        Map<String, SourceTopic> ready = new TreeMap<>(topics);
+        if ((full || !unmirrored.isEmpty()) && !followSecurity(source, decisions))
+            ready.keySet().removeAll(unmirrored);
+        topicSync.follow(source, decisions, ready, full);
     }
 
     /// Notes on the mirrors where their jobs have due times, because a forced promotion cannot ask the source.
@@ -108,11 +126,12 @@ final class SourceFollower {
         return source != null && source.hasId(mirror.sourceTopicId());
     }
 
-    private void followSecurity(SourceConnection source, LinkDecisions decisions) {
+    /// Returns false if new mirrors must wait for another attempt.
+    private boolean followSecurity(SourceConnection source, LinkDecisions decisions) {
         Link link = decisions.link();
         if (Collections.disjoint(link.synced(), List.of(Link.Synced.ACLS, Link.Synced.QUOTAS))) {
             problems.clear(Job.ACCESS);
-            return;
+            return true;
         }
         String clusterId = decisions.cluster().metadata().clusterId();
         SourceSecurity.Reading reading = new SourceSecurity(source).access(clusterId, link);
@@ -121,7 +140,11 @@ final class SourceFollower {
                 .decide(context ->
                         AccessSync.follow(context.newest(), clusterId, link, reading.access(), context.settings()))
                 .problems());
+        if (reading.mayHaveMoreAcls())
+            found.addFirst("New topics are not mirrored until the source's ACLs can be read, or the link no longer"
+                    + " syncs acls.");
         problems.setTexts(Job.ACCESS, found);
+        return !reading.mayHaveMoreAcls();
     }
 
     private void followGroups(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {

@@ -32,7 +32,8 @@ import org.apache.kafka.common.quota.ClientQuotaFilter;
 /// Reads who may do what at a link's source, and who its clients are. Each method blocks, and throws [SourceProblem].
 public record SourceSecurity(SourceConnection source) {
     /// @param unread why a part that was asked for is missing, unless the source does not have it
-    public record Reading(SourceAccess access, Map<Link.Synced, String> unread) {
+    /// @param mayHaveMoreAcls whether the ACLs are unread for a reason that can pass, unlike a missing permission
+    public record Reading(SourceAccess access, Map<Link.Synced, String> unread, boolean mayHaveMoreAcls) {
         public List<String> problems() {
             return unread.entrySet().stream()
                     .map(part -> (part.getKey() == Link.Synced.ACLS ? "ACLs" : "Quotas") + " are not copied: "
@@ -49,12 +50,15 @@ public record SourceSecurity(SourceConnection source) {
         List<AccessEntry> entries = new ArrayList<>();
         Map<String, Revocation> revocations = new HashMap<>();
         Optional<SourceAccess> whole = Optional.empty();
+        boolean mayHaveMoreAcls = false;
         if (link.synced().contains(Link.Synced.ACLS)) {
             try {
                 whole = withOrigins(clusterId);
                 if (whole.isEmpty() && readAcls(entries, revocations)) parts.add(Link.Synced.ACLS);
             } catch (SourceProblem problem) {
                 unread.put(Link.Synced.ACLS, problem.text());
+                mayHaveMoreAcls = problem.kind() == SourceProblem.Kind.TIMEOUT
+                        || problem.kind() == SourceProblem.Kind.OTHER;
             }
         }
         boolean hasQuotas = whole.filter(access -> access.parts().contains(Link.Synced.QUOTAS))
@@ -72,7 +76,8 @@ public record SourceSecurity(SourceConnection source) {
         entries.removeIf(entry -> !parts.contains(entry.part()));
         return new Reading(
                 whole.orElseGet(() -> SourceAccess.ofOwn(link.source().clusterId(), parts, entries, revocations)),
-                unread);
+                unread,
+                mayHaveMoreAcls);
     }
 
     /// Empty for Kafka, and for earlier releases.

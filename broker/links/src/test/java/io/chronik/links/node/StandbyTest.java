@@ -1,0 +1,59 @@
+package io.chronik.links.node;
+
+import static io.chronik.protocol.AdminResults.await;
+import static io.chronik.server.TestCluster.eventually;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.chronik.admin.link.LinkSpec;
+import io.chronik.metadata.ClusterImage;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// What a standby has, and what its promotion says, when its source changes or is lost at a bad time.
+@Tag("slow")
+class StandbyTest {
+    @Test
+    void aNewMirrorArrivesAfterTheAclsThatItsSourceHadBefore(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(
+                        directory.resolve("source"),
+                        1,
+                        "authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer",
+                        "super.users=User:ANONYMOUS");
+                LocalCluster target =
+                        new LocalCluster(directory.resolve("target"), 1, "chronik.link.sync.interval.ms=600")) {
+            // Given that the ACLs have just been copied
+            AclBinding allow = readingPayroll("User:*", AclPermissionType.ALLOW);
+            AclBinding deny = readingPayroll("User:eve", AclPermissionType.DENY);
+            await(source.admin.createAcls(List.of(allow)).all());
+            target.links.create("dr", LinkSpec.of(source.address(), Map.of()));
+            eventually(() -> assertThat(target.image().security().acls()).contains(allow));
+
+            // When
+            await(source.admin.createAcls(List.of(deny)).all());
+            source.createTopic("payroll", 1, Map.of());
+
+            // Then
+            ClusterImage first = Awaitility.await()
+                    .until(target::image, image -> image.topic("payroll").isPresent());
+            assertThat(first.security().acls()).contains(deny);
+        }
+    }
+
+    private static AclBinding readingPayroll(String principal, AclPermissionType permission) {
+        return new AclBinding(
+                new ResourcePattern(ResourceType.TOPIC, "payroll", PatternType.LITERAL),
+                new AccessControlEntry(principal, "*", AclOperation.READ, permission));
+    }
+}
