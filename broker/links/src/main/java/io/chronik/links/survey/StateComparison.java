@@ -119,7 +119,15 @@ public final class StateComparison {
                                 .toList();
             case QUEUES -> naming(Level.MISSING, kind, "Their progress is not copied: ", shareGroups());
             case TOPIC_SETTINGS ->
-                naming(Level.MISSING, kind, "Set only at the source: ", topicSettings(name -> !isOfTable(name)));
+                Stream.of(
+                                naming(
+                                        Level.MISSING,
+                                        kind,
+                                        "Set only at the source: ",
+                                        topicSettings(name -> !isOfTable(name))),
+                                naming(Level.MISSING, kind, "Set only here: ", ownTopicSettings()))
+                        .flatMap(List::stream)
+                        .toList();
             case TABLES ->
                 naming(Level.MISSING, kind, "Set only at the source: ", topicSettings(StateComparison::isOfTable));
             case GROUP_SETTINGS ->
@@ -174,16 +182,37 @@ public final class StateComparison {
         return setting.startsWith("chronik.iceberg.");
     }
 
-    /// The settings that switch a feature on, and the others too if the link does not follow them.
-    private List<String> topicSettings(Predicate<String> isWanted) {
+    private List<SourceTopic> originals() {
         if (originals == null) {
             SourceTopics reader = new SourceTopics(source);
             Set<String> names = topics.stream().map(TopicImage::name).collect(Collectors.toSet());
             originals =
                     reader.withConfigs(List.copyOf(reader.read(names::contains).values()));
         }
+        return originals;
+    }
+
+    /// The settings by which a mirror overrides a default that applies at its source.
+    private List<String> ownTopicSettings() {
+        if (link.synced().contains(Link.Synced.CONFIGS)) return List.of();
         List<String> found = new ArrayList<>();
-        for (SourceTopic topic : originals) {
+        for (SourceTopic topic : originals()) {
+            var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic.name());
+            Map<String, String> here = image.configOf(resource);
+            Map<String, String> inherited = new HashMap<>();
+            for (SourceTopic.Config config : topic.configs())
+                if (config.origin() != SourceTopic.Origin.TOPIC
+                        && MirrorRules.isFollowed(config.name())
+                        && here.containsKey(config.name())) inherited.put(config.name(), config.value());
+            found.addAll(differing(resource, inherited));
+        }
+        return found;
+    }
+
+    /// The settings that switch a feature on, and the others too if the link does not follow them.
+    private List<String> topicSettings(Predicate<String> isWanted) {
+        List<String> found = new ArrayList<>();
+        for (SourceTopic topic : originals()) {
             Map<String, String> set = topic.configs().stream()
                     .filter(config -> config.origin() == SourceTopic.Origin.TOPIC
                             && !config.value().equals("false"))

@@ -5,6 +5,7 @@ import io.chronik.admin.link.verify.ClusterReader.Topic;
 import io.chronik.admin.link.verify.DirectReader;
 import io.chronik.admin.link.verify.LogComparison;
 import io.chronik.admin.link.verify.LogComparison.Mismatch;
+import io.chronik.admin.link.verify.LogComparison.Removals;
 import io.chronik.api.client.Impersonation;
 import io.chronik.api.client.InternalClient;
 import io.chronik.links.mirror.MirrorFailure;
@@ -61,7 +62,7 @@ public final class RecordCheck {
                 Sides sides = new Sides(source, here, partition.topic());
                 if (sides.endOffset(partition.partition()) < minEndOffset)
                     throw new Failure("the last stable offset is still below " + minEndOffset);
-                Optional<Mismatch> found = sides.compare(partition.partition(), 0, true);
+                Optional<Mismatch> found = sides.compare(partition.partition(), 0, new Removals(true, false));
                 if (found.isEmpty() || found.equals(earlier)) return found;
                 earlier = found;
             }
@@ -83,7 +84,9 @@ public final class RecordCheck {
     private Optional<String> difference(Mirror mirror, Sides sides) {
         for (int index = 0; index < sides.partitionCount(); index++) {
             var id = new TopicIdPartition(mirror.topicId(), index, mirror.topic());
-            Optional<Mismatch> mismatch = sides.compare(index, comparedEnds.getOrDefault(id, 0L), sides.compacts());
+            // What an earlier attempt has found equal may have been compacted here since.
+            if (sides.compactsOnlyHere()) comparedEnds.remove(id);
+            Optional<Mismatch> mismatch = sides.compare(index, comparedEnds.getOrDefault(id, 0L), sides.removals());
             if (mismatch.isPresent())
                 return mismatch.map(first -> MirrorFailure.differs(id.partition(), first.offset(), first.reason()));
             comparedEnds.put(id, sides.endOffset(index));
@@ -117,13 +120,16 @@ public final class RecordCheck {
                     copy.partitions().get(index).stable());
         }
 
-        boolean compacts() {
-            return original.compacts() || original.settings().isEmpty() || copy.compacts();
+        boolean compactsOnlyHere() {
+            return copy.compacts() && !original.mayCompact();
         }
 
-        Optional<Mismatch> compare(int index, long fromOffset, boolean compacts) {
-            return new LogComparison(
-                            source, here, new TopicPartition(name, index), new LogComparison.Removals(compacts, false))
+        Removals removals() {
+            return new Removals(original.mayCompact() || copy.compacts(), original.mayCompact(), false);
+        }
+
+        Optional<Mismatch> compare(int index, long fromOffset, Removals removals) {
+            return new LogComparison(source, here, new TopicPartition(name, index), removals)
                     .compare(Math.max(original.partitions().get(index).start(), fromOffset), endOffset(index))
                     .mismatch();
         }

@@ -5,14 +5,21 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.link.LinkSpec;
+import io.chronik.admin.link.Promotion;
+import io.chronik.admin.link.StateDifference;
+import io.chronik.admin.link.Synced;
 import io.chronik.metadata.ClusterImage;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -51,9 +58,37 @@ class StandbyTest {
         }
     }
 
+    @Test
+    void aPromotionNamesASettingThatTheSourceHasRemovedFromAnUnsyncedMirror(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given
+            source.createTopic("ledger", 1, Map.of("cleanup.policy", "compact"));
+            target.links.create("dr", LinkSpec.of(source.address(), Map.of()).withSynced(Set.of(Synced.GROUPS)));
+            eventually(() -> assertThat(target.endOffset("ledger")).isZero());
+
+            // When
+            var removal = new AlterConfigOp(new ConfigEntry("cleanup.policy", ""), AlterConfigOp.OpType.DELETE);
+            await(source.admin
+                    .incrementalAlterConfigs(Map.of(resource("ledger"), List.of(removal)))
+                    .all());
+            Promotion promotion =
+                    Awaitility.await().until(() -> target.links.promote("dr", List.of(), false), Promotion::isComplete);
+
+            // Then
+            assertThat(promotion.state().orElseThrow())
+                    .filteredOn(difference -> difference.level() == StateDifference.Level.MISSING)
+                    .anyMatch(difference -> difference.describe().contains("cleanup.policy of ledger"));
+        }
+    }
+
     private static AclBinding readingPayroll(String principal, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "payroll", PatternType.LITERAL),
                 new AccessControlEntry(principal, "*", AclOperation.READ, permission));
+    }
+
+    private static ConfigResource resource(String topic) {
+        return new ConfigResource(ConfigResource.Type.TOPIC, topic);
     }
 }

@@ -15,6 +15,11 @@ public interface ClusterReader {
         public boolean compacts() {
             return settings.getOrDefault("cleanup.policy", "").contains("compact");
         }
+
+        /// Also true if the settings are unknown.
+        public boolean mayCompact() {
+            return compacts() || settings.isEmpty();
+        }
     }
 
     /// A consumer group, which is active while it has members.

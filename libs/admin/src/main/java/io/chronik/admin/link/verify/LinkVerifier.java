@@ -175,7 +175,10 @@ public final class LinkVerifier {
         LogOffsets there = original.partitions().get(index);
         LogOffsets here = copy.partitions().get(index);
         long end = mirroredEnd(status, index, copy);
-        var removals = new LogComparison.Removals(original.compacts() || copy.compacts(), isPromoted(status));
+        var removals = new LogComparison.Removals(
+                original.compacts() || copy.compacts(),
+                original.mayCompact() || isPromoted(status),
+                isPromoted(status));
         LogComparison.Result result = new LogComparison(source, mirror, new TopicPartition(topic, index), removals)
                 .compare(there.start(), Math.min(end, there.end()));
         result.mismatch()

@@ -27,7 +27,13 @@ public final class LogComparison {
 
     /// How records may vanish. A mirror applies retention only after its promotion; until then it follows the
     /// source's log start offset.
-    public record Removals(boolean compacts, boolean deletesHere) {}
+    ///
+    /// @param compactsHere whether compaction may explain a record that only the source has
+    public record Removals(boolean compacts, boolean compactsHere, boolean deletesHere) {
+        public Removals(boolean compacts, boolean deletesHere) {
+            this(compacts, compacts, deletesHere);
+        }
+    }
 
     public record Mismatch(long offset, String reason) {}
 
@@ -136,6 +142,8 @@ public final class LogComparison {
 
     private Optional<Mismatch> oneSided(RecordDigest record, boolean isAtSource) {
         if (!removals.compacts()) return Optional.of(missing(new Unexplained(record, isAtSource), ""));
+        if (isAtSource && !removals.compactsHere())
+            return Optional.of(missing(new Unexplained(record, true), ", because only the mirror is compacted"));
         compacted++;
         explainPredecessor(record);
         boolean needsSuccessor = record.visibility() == Visibility.VISIBLE

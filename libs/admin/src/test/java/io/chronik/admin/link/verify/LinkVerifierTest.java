@@ -80,6 +80,20 @@ class LinkVerifierTest {
     }
 
     @Test
+    void aMirrorMustNotCompactWhatItsSourceKeeps() {
+        source.settings.put("cleanup.policy", "delete");
+        mirror.settings.put("cleanup.policy", "compact");
+        source.log.remove(0L);
+        assertThat(verify().topics().getFirst().compactedRecords())
+                .as("from when the source compacted")
+                .isEqualTo(1);
+
+        mirror.log.remove(1L);
+        assertThat(verify().differences())
+                .anyMatch(each -> each.text().contains("offset 1: the source has a record that is missing here"));
+    }
+
+    @Test
     void aTombstoneThatOnlyTheMirrorHasMustNotDeleteAValueOfTheSource() {
         source.settings.put("cleanup.policy", "compact");
         mirror.settings.put("cleanup.policy", "compact");
