@@ -50,7 +50,7 @@ public enum OffsetCopy {
     }
 
     /// Whether the offset here is the one that the link has copied.
-    static boolean isCopy(@Nullable OffsetAndMetadata local, @Nullable CopiedOffset last, Usage usage) {
+    public static boolean isCopy(@Nullable OffsetAndMetadata local, @Nullable CopiedOffset last, Usage usage) {
         return local != null
                 && last != null
                 && usage != Usage.NOW

@@ -3,6 +3,8 @@ package io.chronik.links.supervisor;
 import io.chronik.links.control.MirrorProgressReader;
 import io.chronik.links.mirror.PartitionMirror;
 import io.chronik.links.offsets.MirroredRange;
+import io.chronik.links.offsets.OffsetCopy;
+import io.chronik.links.offsets.OffsetCopy.Usage;
 import io.chronik.links.offsets.OffsetCuts;
 import io.chronik.links.offsets.OffsetPlan;
 import io.chronik.links.offsets.OffsetPlan.Extra;
@@ -41,6 +43,7 @@ final class GroupOffsetSync {
     /// A link that keeps up reaches a cut within a round or two.
     private static final long HELD_MS = 5_000;
     private static final long REPORTED_MS = 30_000;
+    private static final int RETRIES_PER_RENEWAL = 10;
 
     private final LocalGroups local;
     private final MirrorProgressReader progress;
@@ -53,6 +56,7 @@ final class GroupOffsetSync {
     private Set<Uuid> described = Set.of();
 
     private long renewAtMs = nowMs();
+    private long renewOthersAtMs = nowMs();
 
     /// @param retentionMs of the offsets in this cluster
     GroupOffsetSync(LocalGroups local, MirrorProgressReader progress, long retentionMs) {
@@ -80,6 +84,32 @@ final class GroupOffsetSync {
                                     + " written to " + Names.some(cuts.awaited(ranges, nowMs))
                                     + ". Check the lag, state and open transactions there. After a failover, groups would repeat records."));
         return problems;
+    }
+
+    /// Keeps the copied offsets of all mirrors from expiring, if that is due. [#follow] does not reach those of a
+    /// stopped mirror, a paused link or a lost source.
+    void renew(LinkDecisions decisions) {
+        long nowMs = nowMs();
+        if (nowMs < renewOthersAtMs || !decisions.link().synced().contains(Link.Synced.GROUPS)) return;
+        renewOthersAtMs = nowMs + renewalMs / RETRIES_PER_RENEWAL;
+        Set<String> topics = decisions.mirrors().stream()
+                .filter(Mirror::isReadOnly)
+                .map(Mirror::topic)
+                .collect(Collectors.toSet());
+        Map<CopiedOffset.Key, CopiedOffset> known = new HashMap<>(copied.load(decisions));
+        known.keySet().removeIf(key -> !topics.contains(key.topic()));
+        if (!known.isEmpty()) {
+            Map<String, Usage> usage = local.usage();
+            Map<CopiedOffset.Key, OffsetAndMetadata> copies = new HashMap<>(local.offsets(
+                    known.keySet().stream().map(CopiedOffset.Key::group).collect(Collectors.toSet())));
+            copies.entrySet()
+                    .removeIf(here -> !OffsetCopy.isCopy(
+                            here.getValue(),
+                            known.get(here.getKey()),
+                            usage.getOrDefault(here.getKey().group(), Usage.NEVER)));
+            local.apply(copies, Set.of());
+        }
+        renewOthersAtMs = nowMs + renewalMs;
     }
 
     /// Copies the newest offsets of `mirrors`, which have all records of their idle source.

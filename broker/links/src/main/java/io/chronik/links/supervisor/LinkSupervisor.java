@@ -16,6 +16,7 @@ import io.chronik.metadata.link.Link;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.metadata.link.Mirror;
 import io.chronik.metadata.link.MirrorState;
+import io.chronik.protocol.Failure;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,7 @@ final class LinkSupervisor implements AutoCloseable {
     private final long intervalMs;
     private final LinkProblems problems = new LinkProblems();
     private final LocalGroups localGroups;
+    private final GroupOffsetSync groups;
     private final SourceFollower follower;
     private final PromotionCompleter promotions;
     private @Nullable SourceConnection connection;
@@ -55,7 +57,7 @@ final class LinkSupervisor implements AutoCloseable {
         this.cluster = cluster;
         this.intervalMs = cluster.node().config().settings().number("chronik.link.sync.interval.ms");
         this.localGroups = new LocalGroups(cluster.client());
-        GroupOffsetSync groups = new GroupOffsetSync(
+        this.groups = new GroupOffsetSync(
                 localGroups,
                 progress,
                 TimeUnit.MINUTES.toMillis(cluster.node().config().settings().number("offsets.retention.minutes")));
@@ -101,6 +103,7 @@ final class LinkSupervisor implements AutoCloseable {
         long startNs = System.nanoTime();
         long pauseMs = intervalMs;
         problems.clear(Job.SOURCE, Job.PROMOTION);
+        renewOffsets(decisions);
         try {
             encryptCredentials(decisions);
             if (link.state() == Link.State.PAUSED) problems.clear(Job.values());
@@ -121,6 +124,17 @@ final class LinkSupervisor implements AutoCloseable {
         }
         nextRound = Countdown.ofMs(pauseMs);
         publishProblems(decisions);
+    }
+
+    private void renewOffsets(LinkDecisions decisions) {
+        try {
+            groups.renew(decisions);
+        } catch (Failure failure) {
+            LOG.atWarn()
+                    .addKeyValue("link", decisions.link().name())
+                    .addKeyValue("reason", failure.getMessage())
+                    .log("the group offsets that a link has copied could not be kept from expiring; will retry");
+        }
     }
 
     private void publishProblems(LinkDecisions decisions) {

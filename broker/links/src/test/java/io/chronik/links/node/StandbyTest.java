@@ -10,11 +10,15 @@ import io.chronik.admin.link.StateDifference;
 import io.chronik.admin.link.Synced;
 import io.chronik.metadata.ClusterImage;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclOperation;
@@ -27,6 +31,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// What a standby has, and what its promotion says, when its source changes or is lost at a bad time.
 @Tag("slow")
@@ -82,6 +88,29 @@ class StandbyTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"topic", "link", "source"})
+    void copiedOffsetsAreRenewedWhateverHasStopped(String stopped, @TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given
+            mirrorWithGroup(source, target);
+            switch (stopped) {
+                case "topic" -> target.links.pause("dr", List.of("orders"));
+                case "link" -> target.links.pause("dr", List.of());
+                default -> source.stop(source.nodes().getFirst());
+            }
+            long before = commitCount(target);
+
+            // When a renewal is due, as it is for a new controller
+            target.restart();
+
+            // Then
+            eventually(() -> assertThat(commitCount(target)).isGreaterThan(before));
+            assertThat(target.committed("billing", "orders")).isEqualTo(new OffsetAndMetadata(4));
+        }
+    }
+
     private static AclBinding readingPayroll(String principal, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "payroll", PatternType.LITERAL),
@@ -90,5 +119,24 @@ class StandbyTest {
 
     private static ConfigResource resource(String topic) {
         return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    }
+
+    /// The group `billing` has read 4 of 10 orders.
+    private static void mirrorWithGroup(LocalCluster source, LocalCluster target) {
+        source.createTopic("orders", 1, Map.of());
+        source.produce("orders", 10);
+        source.commit("billing", "orders", new OffsetAndMetadata(4));
+        target.links.create("dr", LinkSpec.of(source.address(), Map.of()));
+        eventually(() -> assertThat(target.committed("billing", "orders")).isEqualTo(new OffsetAndMetadata(4)));
+    }
+
+    private static long commitCount(LocalCluster cluster) {
+        String topic = "__consumer_offsets";
+        Map<TopicPartition, OffsetSpec> latest = new HashMap<>();
+        int count = cluster.image().topic(topic).orElseThrow().partitions().size();
+        for (int i = 0; i < count; i++) latest.put(new TopicPartition(topic, i), OffsetSpec.latest());
+        return await(cluster.admin.listOffsets(latest).all()).values().stream()
+                .mapToLong(end -> end.offset())
+                .sum();
     }
 }
