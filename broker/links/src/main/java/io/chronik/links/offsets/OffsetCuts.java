@@ -34,6 +34,14 @@ public final class OffsetCuts {
     /// The newest cut whose offsets may have been committed here.
     private Cut released = new Cut(Long.MIN_VALUE, Map.of(), Map.of());
 
+    /// Whether an earlier controller has committed offsets, and no cut has replaced them yet.
+    private boolean isReleasedUnknown;
+
+    /// An earlier controller has committed offsets, by a cut that only it knew.
+    public void onInherited() {
+        isReleasedUnknown = true;
+    }
+
     /// A reset or a deletion skips nothing, so it applies to all cuts at once. Returns whether another cut is needed.
     public boolean onOffsets(SourceOffsets source, long nowMs) {
         rewind(reached, source);
@@ -74,6 +82,7 @@ public final class OffsetCuts {
             if (!awaitedBy(pending.get(i), mirrors, nowMs).isEmpty()) continue;
             reached = pending.get(i).offsets;
             if (pending.get(i).timeMs >= released.timeMs) released = pending.get(i);
+            isReleasedUnknown = false;
             pending.subList(0, i + 1).clear();
             break;
         }
@@ -89,11 +98,25 @@ public final class OffsetCuts {
     /// was stopped, has been copied again, or lagged when another was promoted.
     public SortedSet<String> overtaken(Map<TopicPartition, MirroredRange> mirrors) {
         SortedSet<String> topics = new TreeSet<>();
-        released.ends.forEach((partition, end) -> {
+        Cut bound = released;
+        if (isReleasedUnknown) {
+            // Any later cut has at least the ends of the unknown one.
+            if (pending.isEmpty()) {
+                mirrors.forEach((partition, mirror) -> {
+                    if (mirror.kind() != MirroredRange.Kind.PROMOTED) topics.add(partition.topic());
+                });
+            } else if (released.timeMs < pending.getFirst().timeMs) bound = pending.getFirst();
+        }
+        bound.ends.forEach((partition, end) -> {
             MirroredRange mirror = mirrors.get(partition);
             if (end > 0 && (mirror == null || mirror.stableOffset() < end)) topics.add(partition.topic());
         });
         return topics;
+    }
+
+    /// Whether [#overtaken] is only an upper bound.
+    public boolean isReleasedUnknown() {
+        return isReleasedUnknown;
     }
 
     /// How long the oldest cut has been waiting, or 0.

@@ -17,12 +17,20 @@ final class CopiedOffsets {
     /// Bounds the memory on each node. A new controller still moves the other offsets, but does not delete them.
     private static final int MAX_STORED = 50_000;
 
+    private final Runnable onInherited;
     private @Nullable Map<CopiedOffset.Key, CopiedOffset> known;
 
+    /// @param onInherited runs when the first [#load] finds offsets of an earlier controller
+    CopiedOffsets(Runnable onInherited) {
+        this.onInherited = onInherited;
+    }
+
     Map<CopiedOffset.Key, CopiedOffset> load(LinkDecisions decisions) {
-        if (known == null)
+        if (known == null) {
             known = new HashMap<>(decisions.<Map<CopiedOffset.Key, CopiedOffset>>decide(
                     context -> Decision.none(stored(context.newest(), decisions))));
+            if (!known.isEmpty()) onInherited.run();
+        }
         return known;
     }
 

@@ -48,8 +48,8 @@ final class GroupOffsetSync {
     private final LocalGroups local;
     private final MirrorProgressReader progress;
     private final long renewalMs;
-    private final CopiedOffsets copied = new CopiedOffsets();
     private final OffsetCuts cuts = new OffsetCuts();
+    private final CopiedOffsets copied = new CopiedOffsets(cuts::onInherited);
 
     private SourceOffsets newest = SourceOffsets.UNKNOWN;
     /// The mirrors that `newest` is about.
@@ -131,7 +131,10 @@ final class GroupOffsetSync {
         if (!overtaken.isEmpty() && !groups.isEmpty())
             problems.add(ofGroups(
                     groups,
-                    "The offsets are from after records that are missing from " + Names.some(overtaken)
+                    (cuts.isReleasedUnknown()
+                                    ? "An earlier controller has copied the offsets, so they may be"
+                                    : "The offsets are")
+                            + " from after records that are missing from " + Names.some(overtaken)
                             + ". If a group has written those, move it back with chronik group reset."));
         SortedSet<String> awaited = cuts.awaited(ranges, nowMs());
         awaited.removeAll(overtaken);

@@ -111,6 +111,23 @@ class StandbyTest {
         }
     }
 
+    @Test
+    void aNewControllerThatHasNotReachedACutNamesTheGroupsThatMayBeAhead(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given
+            mirrorWithGroup(source, target);
+            source.stop(source.nodes().getFirst());
+
+            // When
+            target.restart();
+
+            // Then
+            assertThat(target.links.promote("dr", List.of(), true).warnings())
+                    .anyMatch(warning -> warning.contains("billing") && warning.contains("chronik group reset"));
+        }
+    }
+
     private static AclBinding readingPayroll(String principal, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "payroll", PatternType.LITERAL),

@@ -137,6 +137,21 @@ class CopiedOffsetsTest {
     }
 
     @Test
+    void aNewControllerDoubtsEachMirrorUntilACutShowsThatItIsComplete() {
+        copyInvoices(2, 2);
+        cuts.onInherited();
+        assertThat(cuts.overtaken(mirrors)).containsExactly("invoices", "orders");
+
+        round(50L, 50);
+        assertThat(cuts.overtaken(mirrors)).containsExactly("invoices");
+
+        copyInvoices(50, 50);
+        round(50L, 50);
+        round(60L, 70);
+        assertThat(cuts.overtaken(mirrors)).isEmpty();
+    }
+
+    @Test
     void aDeletionTravelsUnlessTheGroupIsOnlyHiddenOrHasCommittedHere() {
         copyInvoices(20, 20);
         round(10L, 20);
