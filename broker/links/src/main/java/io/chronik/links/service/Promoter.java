@@ -4,6 +4,7 @@ import io.chronik.admin.link.LinkRequest.PromoteLink;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.SkippedTopic;
 import io.chronik.admin.link.StateDifference;
+import io.chronik.host.config.TopicSettings;
 import io.chronik.links.control.Countdown;
 import io.chronik.links.control.LinkChange;
 import io.chronik.links.control.LinkChanges;
@@ -170,7 +171,26 @@ record Promoter(ClusterContext cluster, MirrorProgressReader progress, PromoteLi
                 .map(Problem::describe)
                 .forEach(warnings::add);
         copiedDenials(image, before).ifPresent(warnings::add);
+        resumedRetention(image, before).ifPresent(warnings::add);
         return warnings;
+    }
+
+    /// A stopped mirror has kept the records that its source has deleted since.
+    private Optional<String> resumedRetention(ClusterImage image, List<Mirror> before) {
+        List<String> topics = before.stream()
+                .filter(mirror ->
+                        mirror.state() instanceof MirrorState.Paused || mirror.state() instanceof MirrorState.Failed)
+                .map(Mirror::topic)
+                .filter(topic -> {
+                    var retention = TopicSettings.logSettings(
+                                    image, topic, cluster.node().config())
+                            .retention();
+                    return retention.enabled() && retention.ms() >= 0;
+                })
+                .toList();
+        if (!request.force() || topics.isEmpty()) return Optional.empty();
+        return Optional.of("Records that have become older than retention.ms in the stopped mirrors "
+                + Names.some(topics) + " are deleted at the next retention check. Raise it now to keep them.");
     }
 
     private static List<Promotion.Topic> promoted(List<Mirror> mirrors) {

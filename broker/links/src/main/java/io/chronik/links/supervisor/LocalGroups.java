@@ -23,6 +23,8 @@ import java.util.Set;
 import java.util.concurrent.Future;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.GroupListing;
+import org.apache.kafka.clients.admin.ListOffsetsOptions;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
 import org.apache.kafka.common.TopicPartition;
@@ -30,8 +32,11 @@ import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
 import org.jspecify.annotations.Nullable;
 
-/// The groups of this cluster, as a client sees them. The methods block, and throw `Failure`. One thread uses it.
+/// The groups and offsets of this cluster, as a client sees them. The methods block, and throw `Failure`. One thread
+/// uses it.
 final class LocalGroups implements AutoCloseable {
+    private static final int LOOKUP_MS = 3_000;
+
     private final InternalClient client;
     private Map<String, Object> properties = Map.of();
     private @Nullable Admin admin;
@@ -84,6 +89,25 @@ final class LocalGroups implements AutoCloseable {
             }
         }
         if (first != null) throw first;
+    }
+
+    /// The highest timestamp in each partition, or -1. A partition whose leader does not respond soon is left out.
+    Map<TopicPartition, Long> newestTimestamps(List<TopicPartition> partitions) {
+        Map<TopicPartition, Long> newest = new HashMap<>();
+        if (partitions.isEmpty()) return newest;
+        var result = admin().listOffsets(
+                        partitions.stream().collect(toMap(partition -> partition, _ -> OffsetSpec.maxTimestamp())),
+                        new ListOffsetsOptions().timeoutMs(LOOKUP_MS));
+        for (TopicPartition partition : partitions) {
+            try {
+                newest.put(
+                        partition,
+                        AdminResults.await(result.partitionResult(partition)).timestamp());
+            } catch (Failure _) {
+                // A forced promotion must not depend on every leader.
+            }
+        }
+        return newest;
     }
 
     static TopicPartition partitionOf(CopiedOffset.Key key) {

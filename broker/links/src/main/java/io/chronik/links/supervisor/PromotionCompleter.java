@@ -13,6 +13,7 @@ import io.chronik.links.survey.SourceTopics;
 import io.chronik.links.verify.RecordCheck;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.controller.links.MirrorTransitions;
 import io.chronik.metadata.controller.links.SourceTopic;
 import io.chronik.metadata.controller.recovery.LostHistory;
@@ -74,12 +75,14 @@ record PromotionCompleter(
         if (obstacles.isEmpty()) obstacles = obstacles(source, decisions, mirrors, settled);
         if (!obstacles.isEmpty()) return obstacles;
         var ofGroups = groupCheck.compare(source, MirroredRanges.of(decisions.link(), mirrors, settled));
+        var retention = PromotedRetention.of(decisions, groupCheck.local(), mirrors, settled, false);
         Rows probed = progress.probe(mirrors);
         obstacles = check(mirrors, mirror -> PromotionCheck.ofPartitions(probed.of(mirror)));
         if (obstacles.isEmpty())
             complete(
                     decisions,
                     mirrors,
+                    retention,
                     mirror -> cutovers(probed.of(mirror), probed.of(mirror)),
                     mirror -> Stream.concat(uncompared(mirror, probed), ofGroups.apply(mirror.topic()).stream())
                             .toList());
@@ -143,6 +146,7 @@ record PromotionCompleter(
         complete(
                 decisions,
                 mirrors,
+                PromotedRetention.of(decisions, groupCheck.local(), mirrors, settled, true),
                 mirror -> cutovers.getOrDefault(mirror, List.of()),
                 mirror -> deletedKeys(decisions, mirror).stream().toList());
     }
@@ -269,6 +273,7 @@ record PromotionCompleter(
     private void complete(
             LinkDecisions decisions,
             List<Mirror> mirrors,
+            PromotedRetention retention,
             Function<Mirror, List<Cutover>> cutovers,
             Function<Mirror, List<String>> differences) {
         long nowMs = System.currentTimeMillis();
@@ -277,11 +282,17 @@ record PromotionCompleter(
                 .anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoting state && state.forced());
         decisions.commit(context ->
                 LostHistory.ofPromotion(context.newest(), decisions.link().name(), isForced, nowMs));
-        commit(
-                decisions,
-                mirrors,
-                (image, mirror) -> MirrorTransitions.completePromotion(
-                        image, mirror.topicId(), cutovers.apply(mirror), differences.apply(mirror), nowMs));
+        if (!retention.commands().isEmpty()) decisions.commit(_ -> retention.commands());
+        // Before that version, a mirror has no place for its differences.
+        if (MetadataVersions.finalized(decisions.cluster().metadata().image()) < MetadataVersions.MIRROR_COMPARISON)
+            retention.notes().forEach((topic, note) -> problems.add(Job.PROMOTION, List.of(new Problem(topic, note))));
+        commit(decisions, mirrors, (image, mirror) -> {
+            List<String> all = Stream.concat(
+                            differences.apply(mirror).stream(),
+                            Stream.ofNullable(retention.notes().get(mirror.topic())))
+                    .toList();
+            return MirrorTransitions.completePromotion(image, mirror.topicId(), cutovers.apply(mirror), all, nowMs);
+        });
     }
 
     private void cancel(LinkDecisions decisions, List<Mirror> mirrors, List<Problem> obstacles) {

@@ -5,6 +5,7 @@ import static io.chronik.server.TestCluster.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.link.LinkSpec;
+import io.chronik.admin.link.LinkState;
 import io.chronik.admin.link.Promotion;
 import io.chronik.admin.link.StateDifference;
 import io.chronik.admin.link.Synced;
@@ -18,6 +19,7 @@ import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
+import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
@@ -125,6 +127,37 @@ class StandbyTest {
             // Then
             assertThat(target.links.promote("dr", List.of(), true).warnings())
                     .anyMatch(warning -> warning.contains("billing") && warning.contains("chronik group reset"));
+        }
+    }
+
+    @Test
+    void aForcedPromotionKeepsRetentionFromDeletingAllThatAMirrorHasKept(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given a mirror that has outlived its source and its retention, and one with recent records
+            for (String topic : List.of("old", "recent"))
+                source.createTopic(topic, 1, Map.of("retention.ms", "3600000"));
+            try (var producer = source.producer(Map.of())) {
+                await(producer.send(new ProducerRecord<>("old", 0, System.currentTimeMillis() - 7_200_000, "k", "v")));
+            }
+            source.produce("recent", 1);
+            target.links.create("dr", LinkSpec.of(source.address(), Map.of()));
+            eventually(() ->
+                    assertThat(List.of("old", "recent")).map(target::endOffset).containsOnly(1L));
+            await(source.admin.deleteTopics(List.of("old", "recent")).all());
+            eventually(() ->
+                    assertThat(target.links.status("dr").topics()).allMatch(each -> each.state() == LinkState.FAILED));
+
+            // When
+            Promotion promotion = target.links.promote("dr", List.of(), true);
+
+            // Then
+            assertThat(target.image().configOf(resource("old")))
+                    .hasEntrySatisfying(
+                            "retention.ms", ms -> assertThat(Long.parseLong(ms)).isGreaterThanOrEqualTo(10_800_000));
+            assertThat(target.image().configOf(resource("recent"))).containsEntry("retention.ms", "3600000");
+            assertThat(promotion.promoted().getFirst().differences()).anyMatch(text -> text.contains("was raised"));
+            assertThat(promotion.warnings()).anyMatch(text -> text.contains("recent") && text.contains("retention.ms"));
         }
     }
 
