@@ -13,6 +13,7 @@ import io.chronik.metadata.controller.links.Names;
 import io.chronik.metadata.link.CopiedOffset;
 import io.chronik.metadata.link.LinkSync.Problem;
 import io.chronik.protocol.Failure;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -24,6 +25,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /// Compares the groups of both sides for a promotion, after their offsets were copied a last time.
@@ -74,6 +76,40 @@ record GroupCheck(LocalGroups local) {
             if (!OffsetCopy.continues(Math.min(original.offset(), endOffset), here.get(key), used)) differs.accept(key);
         });
         return differing;
+    }
+
+    /// Moves back the groups that have read records here which a mirror has lost since, as in a recovery. The
+    /// coordinator rejects that for a group with members, which is named instead.
+    ///
+    /// @throws Failure if the offsets cannot be read or written
+    List<Problem> rewindTo(Map<TopicPartition, MirroredRange> ends) {
+        Map<CopiedOffset.Key, OffsetAndMetadata> moves = movesTo(ends);
+        if (moves.isEmpty()) return List.of();
+        local.apply(moves, Set.of());
+        SortedSet<String> active = new TreeSet<>();
+        movesTo(ends).keySet().forEach(key -> active.add(key.group()));
+        SortedSet<String> moved = new TreeSet<>();
+        moves.keySet().forEach(key -> moved.add(key.group()));
+        moved.removeAll(active);
+        List<Problem> problems = new ArrayList<>();
+        if (!moved.isEmpty())
+            problems.add(GroupOffsetSync.ofGroups(moved, "Offsets beyond the end of a mirror were moved back to it."));
+        if (!active.isEmpty())
+            problems.add(GroupOffsetSync.ofGroups(
+                    active,
+                    "Offsets are beyond the end of a mirror, so new records would be skipped. Stop the members, and"
+                            + " move the offsets back with chronik group reset."));
+        return problems;
+    }
+
+    private Map<CopiedOffset.Key, OffsetAndMetadata> movesTo(Map<TopicPartition, MirroredRange> ends) {
+        Map<CopiedOffset.Key, OffsetAndMetadata> moves = new HashMap<>();
+        local.allOffsets().forEach((key, committed) -> {
+            MirroredRange range = ends.get(LocalGroups.partitionOf(key));
+            if (range != null && range.endOffset() >= 0 && committed.offset() > range.endOffset())
+                moves.put(key, new OffsetAndMetadata(range.endOffset(), committed.metadata()));
+        });
+        return moves;
     }
 
     /// A group whose offset for one of `partitions` is part of a transaction that has not ended at the source.

@@ -27,6 +27,7 @@ import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.GroupState;
+import org.apache.kafka.common.GroupType;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.GroupSubscribedToTopicException;
 import org.apache.kafka.common.errors.UnknownMemberIdException;
@@ -55,6 +56,14 @@ final class LocalGroups implements AutoCloseable {
                     group.groupId(), group.isSimpleConsumerGroup() ? Usage.NEVER : isEmpty ? Usage.EARLIER : Usage.NOW);
         }
         return usage;
+    }
+
+    /// Of all groups that commit offsets.
+    Map<CopiedOffset.Key, OffsetAndMetadata> allOffsets() {
+        return offsets(AdminResults.await(admin().listGroups().all()).stream()
+                .filter(group -> !group.type().equals(Optional.of(GroupType.SHARE)))
+                .map(GroupListing::groupId)
+                .toList());
     }
 
     Map<CopiedOffset.Key, OffsetAndMetadata> offsets(Collection<String> groups) {

@@ -137,7 +137,7 @@ record PromotionCompleter(
         for (Mirror mirror : mirrors) cutovers.put(mirror, cutovers(settled.of(mirror), probed.of(mirror)));
         problems.clear(Job.PROMOTION);
         if (responds) readSourceOnce(source, decisions, cutovers, settled);
-        if (decisions.link().synced().contains(Link.Synced.GROUPS)) finishGroups(decisions, mirrors);
+        finishGroups(decisions, mirrors, settled);
         if (maySplitTransactions(cutovers.values(), settled))
             problems.add(
                     Job.PROMOTION,
@@ -162,9 +162,11 @@ record PromotionCompleter(
                                 .orElse(true));
     }
 
-    private void finishGroups(LinkDecisions decisions, List<Mirror> mirrors) {
+    private void finishGroups(LinkDecisions decisions, List<Mirror> mirrors, Rows settled) {
         try {
-            problems.add(Job.PROMOTION, groups.finishWithoutSource(decisions, mirrors));
+            if (decisions.link().synced().contains(Link.Synced.GROUPS))
+                problems.add(Job.PROMOTION, groups.finishWithoutSource(decisions, mirrors));
+            problems.add(Job.PROMOTION, groupCheck.rewindTo(MirroredRanges.of(decisions.link(), mirrors, settled)));
         } catch (Failure _) {
             problems.add(
                     Job.PROMOTION,

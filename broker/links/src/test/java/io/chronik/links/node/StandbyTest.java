@@ -161,6 +161,23 @@ class StandbyTest {
         }
     }
 
+    @Test
+    void aForcedPromotionMovesBackAGroupWhoseOwnOffsetIsBeyondTheMirrorsEnd(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given a group that has read records here which the mirror has lost since
+            mirrorWithGroup(source, target);
+            target.commit("moved", "orders", new OffsetAndMetadata(25));
+
+            // When
+            Promotion promotion = target.links.promote("dr", List.of(), true);
+
+            // Then
+            assertThat(target.committed("moved", "orders")).isEqualTo(new OffsetAndMetadata(10));
+            assertThat(promotion.warnings()).anyMatch(warning -> warning.startsWith("Group moved: "));
+        }
+    }
+
     private static AclBinding readingPayroll(String principal, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "payroll", PatternType.LITERAL),
