@@ -154,7 +154,23 @@ final class GroupOffsetSync {
                     skipping,
                     "The source deleted records of a repartition topic before their results were copied. Reset the"
                             + " application to process its input again."));
+        SortedSet<String> unplaced = groupsWithoutCopies(decisions, mirrors, groups);
+        if (!unplaced.isEmpty())
+            problems.add(ofGroups(
+                    unplaced,
+                    "Copied offsets have expired or were deleted here, so consumers would start by their"
+                            + " auto.offset.reset. Set the offsets with chronik group reset."));
         return problems;
+    }
+
+    /// They are not committed again, because the link may have deleted them after the source did.
+    private SortedSet<String> groupsWithoutCopies(LinkDecisions decisions, List<Mirror> mirrors, Set<String> groups) {
+        Set<String> topics = mirrors.stream().map(Mirror::topic).collect(Collectors.toSet());
+        Set<CopiedOffset.Key> present = local.offsets(groups).keySet();
+        return copied.load(decisions).keySet().stream()
+                .filter(key -> topics.contains(key.topic()) && !present.contains(key))
+                .map(CopiedOffset.Key::group)
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     private List<Problem> read(SourceConnection source, LinkDecisions decisions, List<Mirror> mirrors) {

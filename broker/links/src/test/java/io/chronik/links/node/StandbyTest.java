@@ -178,6 +178,24 @@ class StandbyTest {
         }
     }
 
+    @Test
+    void aForcedPromotionNamesAGroupWhoseCopiedOffsetIsGone(@TempDir Path directory) {
+        try (LocalCluster source = new LocalCluster(directory.resolve("source"), 1);
+                LocalCluster target = new LocalCluster(directory.resolve("target"), 1)) {
+            // Given
+            mirrorWithGroup(source, target);
+            source.stop(source.nodes().getFirst());
+            target.restart();
+            await(target.admin.deleteConsumerGroups(List.of("billing")).all());
+
+            // When
+            Promotion promotion = target.links.promote("dr", List.of(), true);
+
+            // Then
+            assertThat(promotion.warnings()).anyMatch(warning -> warning.startsWith("Group billing: Copied offsets"));
+        }
+    }
+
     private static AclBinding readingPayroll(String principal, AclPermissionType permission) {
         return new AclBinding(
                 new ResourcePattern(ResourceType.TOPIC, "payroll", PatternType.LITERAL),
