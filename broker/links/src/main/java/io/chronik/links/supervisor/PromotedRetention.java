@@ -24,7 +24,8 @@ import org.apache.kafka.common.config.TopicConfig;
 /// @param commands must be committed before the promotion
 /// @param notes for the operator, by topic
 record PromotedRetention(List<Command> commands, Map<String, String> notes) {
-    /// Blocks. A promotion that is not forced leaves a synced setting alone, since the source deletes the same records.
+    /// Blocks. A promotion that is not forced leaves a synced setting alone, since the source deletes the same
+    /// records.
     static PromotedRetention of(
             LinkDecisions decisions, LocalGroups local, List<Mirror> mirrors, Rows rows, boolean isForced) {
         var result = new PromotedRetention(new ArrayList<>(), new TreeMap<>());

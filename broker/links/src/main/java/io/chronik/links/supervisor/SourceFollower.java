@@ -86,8 +86,8 @@ final class SourceFollower {
         followDueHeaders(source, decisions);
     }
 
-    /// The access is read after `topics`, and committed before their mirrors, so that a new mirror is never without the
-    /// DENY ACLs that were there before its source.
+    /// The access is read after `topics`, and committed before their mirrors, so that a new mirror is never without
+    /// the DENY ACLs that were there before its source.
     private void followAccessAndTopics(
             SourceConnection source, LinkDecisions decisions, Map<String, SourceTopic> topics, boolean full) {
         ClusterImage image = decisions.cluster().metadata().image();

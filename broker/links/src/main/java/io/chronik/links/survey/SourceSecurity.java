@@ -57,8 +57,8 @@ public record SourceSecurity(SourceConnection source) {
                 if (whole.isEmpty() && readAcls(entries, revocations)) parts.add(Link.Synced.ACLS);
             } catch (SourceProblem problem) {
                 unread.put(Link.Synced.ACLS, problem.text());
-                mayHaveMoreAcls = problem.kind() == SourceProblem.Kind.TIMEOUT
-                        || problem.kind() == SourceProblem.Kind.OTHER;
+                mayHaveMoreAcls =
+                        problem.kind() == SourceProblem.Kind.TIMEOUT || problem.kind() == SourceProblem.Kind.OTHER;
             }
         }
         boolean hasQuotas = whole.filter(access -> access.parts().contains(Link.Synced.QUOTAS))
