@@ -25,11 +25,11 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
 
 /// Does for the redriven jobs of one share partition what the log and the share coordinator do for its others: it
@@ -52,23 +52,19 @@ public final class RedriveQueue {
     private static final long UNREADABLE_RETRY_MS = 60_000;
     private static final long FRESH_MS = 2_000;
 
-    public interface Owner {
-        /// The share partition has changed, or may have jobs to deliver.
-        void onChange();
-
-        boolean hasWaitingFetch();
-
-        void close(ApiError reason);
-    }
-
     /// A share partition in one leader epoch.
+    ///
+    /// @param onChange the share partition has changed, or may have jobs to deliver
+    /// @param onFenced a later leader has taken letters
     public record Target(
             String groupId,
             TopicIdPartition source,
             int leaderEpoch,
             SharePartition partition,
             Lane lane,
-            Owner owner) {
+            Runnable onChange,
+            BooleanSupplier hasWaitingFetch,
+            Runnable onFenced) {
         QueueId id() {
             return new QueueId(groupId, source.topicId(), source.partition());
         }
@@ -216,7 +212,7 @@ public final class RedriveQueue {
                 failure = null;
                 result.complete(exchanged);
             } else if (thrown == null || isClosed) {
-                if (!isClosed) target.owner.close(new ApiError(Errors.NOT_LEADER_OR_FOLLOWER, null));
+                if (!isClosed) target.onFenced.run();
                 result.completeExceptionally(Errors.FENCED_LEADER_EPOCH.exception());
             } else if (failingMs < PATIENCE_MS) {
                 lane.after(Math.max(RETRY_MS, failingMs / 4), () -> send(request, sinceMs, result));
@@ -233,10 +229,11 @@ public final class RedriveQueue {
     public boolean isReady() {
         if (isClosed || (jobs.isEmpty() && search.unread.isEmpty())) return false;
         if (readAt(partition.nextReadOffset(Acquisition.ofRedriven("", 1), nowMs())) != null) return true;
-        if (!isReading && !wanted().isEmpty()) {
+        List<LetterId> wanted = isReading ? List.of() : wanted();
+        if (!wanted.isEmpty()) {
             isReading = true;
             String topic =
-                    node.partitionOf(wanted().getFirst()).orElse(target.source).topic();
+                    node.partitionOf(wanted.getFirst()).orElse(target.source).topic();
             node.deadLetters().whenThereIsRoom(List.of(topic, target.source.topic()), lane, this::read);
         }
         return false;
@@ -295,7 +292,7 @@ public final class RedriveQueue {
     private void read(Runnable endTurn) {
         List<LetterId> wanted = isClosed ? List.of() : wanted();
         if (wanted.isEmpty()
-                || (!target.owner.hasWaitingFetch() && node.memory().isFull(countedBytes))) {
+                || (!target.hasWaitingFetch.getAsBoolean() && node.memory().isFull(countedBytes))) {
             isReading = false;
             endTurn.run();
             return;
@@ -439,7 +436,7 @@ public final class RedriveQueue {
     }
 
     private void onChange() {
-        if (!isClosed) target.owner.onChange();
+        if (!isClosed) target.onChange.run();
     }
 
     private long nowMs() {

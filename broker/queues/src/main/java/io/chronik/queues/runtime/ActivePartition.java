@@ -26,7 +26,7 @@ final class ActivePartition {
     private static final long MAX_TIMER_MS = 5_000;
 
     private final Leadership leadership;
-    private final RedriveQueue.Owner owner;
+    private final SharePartitionLeader owner;
     private final SharePartition partition;
     private final StateWriter writer;
     private final RecordFeed feed;
@@ -40,7 +40,7 @@ final class ActivePartition {
     private @Nullable Outbox outbox;
     private long countedBytes;
 
-    ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, RedriveQueue.Owner owner) {
+    ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, SharePartitionLeader owner) {
         this.leadership = leadership;
         this.owner = owner;
         this.config = leadership.config().get();
@@ -58,7 +58,9 @@ final class ActivePartition {
                         leadership.leaderEpoch(),
                         partition,
                         leadership.lane(),
-                        owner));
+                        owner::onChange,
+                        owner::hasWaitingFetch,
+                        () -> owner.close(SharePartitionLeader.NOT_LEADER)));
         this.writer = new StateWriter(leadership, read.stateEpoch(), partition, redriven, owner);
         this.feed = new RecordFeed(leadership, partition, owner::onChange);
         this.alarm = new Alarm(leadership.lane(), owner::onChange);

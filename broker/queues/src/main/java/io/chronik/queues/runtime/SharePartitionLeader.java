@@ -2,7 +2,6 @@ package io.chronik.queues.runtime;
 
 import io.chronik.base.Wakeups;
 import io.chronik.queues.partition.Acknowledgement;
-import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
 import java.util.ArrayList;
@@ -45,7 +44,6 @@ public final class SharePartitionLeader {
 
     private final Leadership leadership;
     private final Runnable onClosed;
-    private final Events events = new Events();
     private final Runnable subscriber = this::onReplicaChange;
     /// In the order in which they began to wait, which is the order in which they are served.
     private final Set<Waiter> waiters = new LinkedHashSet<>();
@@ -61,13 +59,26 @@ public final class SharePartitionLeader {
     SharePartitionLeader(Leadership leadership, Runnable onClosed) {
         this.leadership = leadership;
         this.onClosed = onClosed;
-        this.stage = new Stage.Loading(new StateLoader(leadership, events), new ArrayList<>());
+        this.stage = new Stage.Loading(new StateLoader(leadership, this), new ArrayList<>());
         this.usedMs = leadership.lane().nowMs();
     }
 
     void load() {
         leadership.replica().subscribe(subscriber);
         if (stage instanceof Stage.Loading loading) loading.loader.start();
+    }
+
+    /// @param initialOffset applies only if the stored state has no start offset
+    void onLoaded(StateStore.Read read, long initialOffset) {
+        if (!(stage instanceof Stage.Loading loading)) return;
+        stage = new Stage.Active(new ActivePartition(leadership, read, initialOffset, this));
+        onChange();
+        loading.statuses.forEach(this::status);
+    }
+
+    /// The loader tries again.
+    void onLoadDelayed(ApiError error) {
+        if (stage instanceof Stage.Loading loading) failStatuses(loading, error);
     }
 
     /// Null until it has closed.
@@ -134,6 +145,10 @@ public final class SharePartitionLeader {
 
     public void removeWaiter(Waiter waiter) {
         waiters.remove(waiter);
+    }
+
+    boolean hasWaitingFetch() {
+        return !waiters.isEmpty();
     }
 
     void status(CompletableFuture<PartitionStatus> result) {
@@ -238,40 +253,5 @@ public final class SharePartitionLeader {
 
     private void wakeAll() {
         List.copyOf(waiters).forEach(Waiter::onChange);
-    }
-
-    private final class Events implements StateLoader.Listener, RedriveQueue.Owner {
-        @Override
-        public boolean hasWaitingFetch() {
-            return !waiters.isEmpty();
-        }
-
-        @Override
-        public void onLoaded(StateStore.Read read, long initialOffset) {
-            if (!(stage instanceof Stage.Loading loading)) return;
-            stage = new Stage.Active(new ActivePartition(leadership, read, initialOffset, this));
-            onChange();
-            loading.statuses.forEach(SharePartitionLeader.this::status);
-        }
-
-        @Override
-        public void onLoadDelayed(ApiError error) {
-            if (stage instanceof Stage.Loading loading) failStatuses(loading, error);
-        }
-
-        @Override
-        public void onLoadFailed(ApiError error) {
-            close(error);
-        }
-
-        @Override
-        public void onChange() {
-            SharePartitionLeader.this.onChange();
-        }
-
-        @Override
-        public void close(ApiError reason) {
-            SharePartitionLeader.this.close(reason);
-        }
     }
 }

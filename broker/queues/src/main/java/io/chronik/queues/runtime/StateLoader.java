@@ -18,41 +18,31 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
 /// Reads the stored state of a share partition, until that succeeds or cannot succeed. If the state has no start
-/// offset yet, it applies `share.auto.offset.reset`. It runs on the share partition's lane.
+/// offset yet, it applies `share.auto.offset.reset`. It runs on the share partition's lane, and calls its owner
+/// only in events of its own.
 final class StateLoader {
     private static final long RETRY_MS = 100;
     private static final long CATCH_UP_POLL_MS = 10;
     private static final String BY_DURATION = "by_duration:";
 
-    /// Called on the lane, in an event of its own.
-    interface Listener {
-        /// @param initialOffset applies only if the stored state has no start offset
-        void onLoaded(StateStore.Read read, long initialOffset);
-
-        /// The loader tries again.
-        void onLoadDelayed(ApiError error);
-
-        void onLoadFailed(ApiError error);
-    }
-
     private final Leadership leadership;
     private final RuntimeContext context;
     private final Lane lane;
-    private final Listener listener;
+    private final SharePartitionLeader owner;
     private boolean cancelled;
 
-    StateLoader(Leadership leadership, Listener listener) {
+    StateLoader(Leadership leadership, SharePartitionLeader owner) {
         this.leadership = leadership;
         this.context = leadership.context();
         this.lane = leadership.lane();
-        this.listener = listener;
+        this.owner = owner;
     }
 
     void start() {
         Optional<LogFacts> log = LogFacts.ofLocalLog(context.partitions().image(), leadership.replica())
                 .filter(facts -> facts.leader().leaderEpoch() == leadership.leaderEpoch());
         if (log.isEmpty()) {
-            onLane(() -> listener.onLoadFailed(SharePartitionLeader.NOT_LEADER));
+            onLane(() -> owner.close(SharePartitionLeader.NOT_LEADER));
             return;
         }
         var _ = context.store()
@@ -69,9 +59,9 @@ final class StateLoader {
         ApiError error = StoreErrors.forClient(failure);
         if (error.error() == Errors.COORDINATOR_NOT_AVAILABLE) {
             after(RETRY_MS, this::start);
-            listener.onLoadDelayed(error);
+            owner.onLoadDelayed(error);
         } else {
-            listener.onLoadFailed(error);
+            owner.close(error);
         }
     }
 
@@ -80,15 +70,15 @@ final class StateLoader {
         PartitionView view = leadership.replica().view();
         String reset = leadership.config().get().offsetReset().toLowerCase(Locale.ROOT);
         if (read.state().startOffset() != StoredState.NO_START_OFFSET || reset.equals("earliest")) {
-            listener.onLoaded(read, view.startOffset());
+            owner.onLoaded(read, view.startOffset());
         } else if (!view.servesLatest()) {
             after(CATCH_UP_POLL_MS, () -> resolve(read));
-            listener.onLoadDelayed(new ApiError(Errors.OFFSET_NOT_AVAILABLE, null));
+            owner.onLoadDelayed(new ApiError(Errors.OFFSET_NOT_AVAILABLE, null));
         } else if (reset.startsWith(BY_DURATION)) {
             long sinceMs = timeBefore(context.clock().nowMs(), reset.substring(BY_DURATION.length()));
             context.diskReaders().execute(() -> onLane(lookUp(read, view, sinceMs)));
         } else {
-            listener.onLoaded(read, view.highWatermark());
+            owner.onLoaded(read, view.highWatermark());
         }
     }
 
@@ -108,13 +98,13 @@ final class StateLoader {
                     .firstAtOrAfter(sinceMs, view.highWatermark())
                     .map(TimestampAndOffset::offset)
                     .orElse(view.highWatermark());
-            return () -> listener.onLoaded(read, offset);
+            return () -> owner.onLoaded(read, offset);
         } catch (NotLoaded loading) {
             return () -> {
                 var _ = loading.ready().whenComplete((_, _) -> onLane(() -> resolve(read)));
             };
         } catch (LogDamaged | LogFailure failure) {
-            return () -> listener.onLoadFailed(new ApiError(ErrorMapping.of(failure), null));
+            return () -> owner.close(new ApiError(ErrorMapping.of(failure), null));
         }
     }
 

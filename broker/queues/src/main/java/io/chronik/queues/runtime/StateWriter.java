@@ -31,7 +31,7 @@ final class StateWriter {
     private final int stateEpoch;
     private final SharePartition partition;
     private final RedriveQueue redriven;
-    private final RedriveQueue.Owner owner;
+    private final SharePartitionLeader owner;
     /// Bounded by the requests in flight.
     private final ArrayDeque<Ticket> tickets = new ArrayDeque<>();
 
@@ -46,7 +46,7 @@ final class StateWriter {
             int stateEpoch,
             SharePartition partition,
             RedriveQueue redriven,
-            RedriveQueue.Owner owner) {
+            SharePartitionLeader owner) {
         this.redriven = redriven;
         this.leadership = leadership;
         this.stateEpoch = stateEpoch;

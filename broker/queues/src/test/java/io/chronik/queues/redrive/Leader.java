@@ -21,7 +21,7 @@ import org.apache.kafka.common.requests.ApiError;
 
 /// A share partition with its redrive queue, driven as the runtime does. Its own records begin at the end that the
 /// source had when it was created, and only its ledger is stored.
-final class Leader implements RedriveQueue.Owner {
+final class Leader {
     final SharePartition partition;
     final RedriveQueue queue;
     boolean hasWaitingFetch = true;
@@ -35,10 +35,16 @@ final class Leader implements RedriveQueue.Owner {
         this.lane = fixture.lanes.lane();
         this.partition = SharePartition.load(
                 StoredState.startingAt(fixture.topics.endOffset(RedriveFixture.JOBS)), 0, settings, 7, lane.nowMs());
-        this.queue = new RedriveQueue(
-                context,
-                new RedriveQueue.Target(group, RedriveFixture.JOBS, leaderEpoch, partition, lane, this),
-                _ -> {});
+        var target = new RedriveQueue.Target(
+                group,
+                RedriveFixture.JOBS,
+                leaderEpoch,
+                partition,
+                lane,
+                this::onChange,
+                () -> hasWaitingFetch,
+                () -> close(new ApiError(Errors.NOT_LEADER_OR_FOLLOWER)));
+        this.queue = new RedriveQueue(context, target, _ -> {});
         run(() -> queue.poll(true));
     }
 
@@ -122,18 +128,11 @@ final class Leader implements RedriveQueue.Owner {
         return queue.waiting();
     }
 
-    @Override
-    public void onChange() {
+    void onChange() {
         run(() -> {});
     }
 
-    @Override
-    public boolean hasWaitingFetch() {
-        return hasWaitingFetch;
-    }
-
-    @Override
-    public void close(ApiError reason) {
+    void close(ApiError reason) {
         isClosed = true;
         queue.close();
         respond(Long.MAX_VALUE, reason.error());
