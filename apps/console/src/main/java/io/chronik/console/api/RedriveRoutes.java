@@ -88,7 +88,7 @@ public record RedriveRoutes(ClientPool clients, PausedRedrives paused) {
             next = step.next();
         } while (next.isPresent() && counts.redriven() < limit && System.nanoTime() - startNs < WORK_NS);
         next.ifPresent(at -> paused.pause(pass, at, redrive));
-        return new RedriveProgress(counts, next.map(at -> at.partition() + ":" + at.offset() + ":" + at.endOffset()));
+        return new RedriveProgress(counts, next.map(RedriveRoutes::textOf));
     }
 
     private static RedriveFilter filter(JsonObject given) {
@@ -103,10 +103,24 @@ public record RedriveRoutes(ClientPool clients, PausedRedrives paused) {
                 given.find("error"));
     }
 
+    /// The jobs' offsets are left out while a partition has only one round.
+    private static String textOf(Redrive.Cursor at) {
+        String position = at.partition() + ":" + at.offset() + ":" + at.endOffset();
+        boolean hasAllJobs = at.firstJobOffset() == 0 && at.lastJobOffset() == Long.MAX_VALUE;
+        return hasAllJobs ? position : position + ":" + at.firstJobOffset() + ":" + at.lastJobOffset();
+    }
+
     private static Redrive.Cursor cursor(String text) {
-        if (!text.matches("[0-9]{1,9}:[0-9]{1,18}:-?[0-9]{1,18}"))
-            throw new Failure("the cursor is not one that an earlier response gave");
-        String[] parts = text.split(":", -1);
-        return new Redrive.Cursor(Integer.parseInt(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
+        Failure invalid = new Failure("the cursor is not one that an earlier response gave");
+        if (!text.matches("[0-9]{1,9}:[0-9]{1,18}:-?[0-9]{1,18}(:[0-9]{1,19}:[0-9]{1,19})?")) throw invalid;
+        try {
+            long[] parts =
+                    Stream.of(text.split(":", -1)).mapToLong(Long::parseLong).toArray();
+            return parts.length == 3
+                    ? new Redrive.Cursor((int) parts[0], parts[1], parts[2])
+                    : new Redrive.Cursor((int) parts[0], parts[1], parts[2], parts[3], parts[4]);
+        } catch (NumberFormatException _) {
+            throw invalid;
+        }
     }
 }

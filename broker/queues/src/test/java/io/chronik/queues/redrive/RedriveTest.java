@@ -15,6 +15,7 @@ import io.chronik.admin.redrive.RedriveCounts;
 import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.api.history.LeaderState.EpochStart;
 import io.chronik.base.Backoff;
+import io.chronik.base.Cap;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.PartitionImage;
@@ -36,6 +37,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
@@ -199,6 +201,43 @@ class RedriveTest {
 
         assertThat(delivered).hasSize(6).containsSubsequence(0L, 2L, 4L).containsSubsequence(1L, 3L, 5L);
         assertThat(counts).isEqualTo(new RedriveCounts(6, 1, 0, 0, 0, 0));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void moreRepeatedFailuresThanTheCommandRemembersKeepTheirOrder(boolean forgetsBetweenSteps) {
+        // Given four jobs that have failed again
+        failed(8);
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(50, Backoff.OFF, true));
+        new Redrive(fixture, GROUP, RedriveFilter.ALL, false).step(Redrive.Cursor.START, 4);
+        for (int i = 0; i < 4; i++)
+            fixture.acknowledge(queue, "m", queue.fetch("m", 1).getFirst().offset(), REJECT);
+        List<Long> delivered = new ArrayList<>();
+
+        // When
+        RedriveCounts total = Cap.withSeed(seedWithSmallest("redrive.repeated.letters"), () -> {
+            Redrive redrive = new Redrive(fixture, GROUP, RedriveFilter.ALL, false);
+            RedriveCounts counts = RedriveCounts.NONE;
+            for (var next = Optional.of(Redrive.Cursor.START); next.isPresent(); ) {
+                if (forgetsBetweenSteps) redrive = new Redrive(fixture, GROUP, RedriveFilter.ALL, false);
+                Redrive.Step step = redrive.step(next.get(), 1);
+                delivered.addAll(acceptAll(queue));
+                counts = counts.plus(step.counts());
+                next = step.next();
+            }
+            return counts;
+        });
+
+        // Then
+        assertThat(delivered).hasSize(8).containsSubsequence(0L, 2L, 4L, 6L).containsSubsequence(1L, 3L, 5L, 7L);
+        if (!forgetsBetweenSteps) assertThat(total).isEqualTo(new RedriveCounts(8, 4, 0, 0, 0, 0));
+    }
+
+    private static long seedWithSmallest(String cap) {
+        return LongStream.range(0, 100)
+                .filter(seed -> Cap.withSeed(seed, Cap.of(cap, 100, 1)::value) == 1)
+                .findFirst()
+                .orElseThrow();
     }
 
     private void failAgain(Leader queue) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Each partition is read up to the end offset that it had when its turn began. A record that fails again during the
 /// pass therefore waits for the next one. With order per key, the partition is read twice: first for its
-/// [RepeatedFailures].
+/// [RepeatedFailures]. If those are too many, that is done in several rounds, each for later jobs.
 public final class Redrive {
     private static final Cap READ_BYTES = Cap.of("redrive.read.bytes", 256 << 10, 1);
     private static final Cap MAX_RECORDS_PER_STEP = Cap.of("redrive.step.records", 100_000, 1);
@@ -34,8 +34,18 @@ public final class Redrive {
     /// Where a pass continues.
     ///
     /// @param endOffset negative before the partition's turn
-    public record Cursor(int partition, long offset, long endOffset) {
+    /// @param firstJobOffset with `lastJobOffset`, the original offsets of the letters that this round returns
+    public record Cursor(int partition, long offset, long endOffset, long firstJobOffset, long lastJobOffset) {
         public static final Cursor START = new Cursor(0, 0, -1);
+
+        /// In the first round.
+        public Cursor(int partition, long offset, long endOffset) {
+            this(partition, offset, endOffset, 0, Long.MAX_VALUE);
+        }
+
+        private Cursor at(long otherOffset) {
+            return new Cursor(partition, otherOffset, endOffset, firstJobOffset, lastJobOffset);
+        }
     }
 
     /// @param next empty at the end of the pass
@@ -66,7 +76,7 @@ public final class Redrive {
     /// What a pass has learned so far.
     static final class Memory {
         private final FingerprintSet returned = new FingerprintSet();
-        private RepeatedFailures repeated = new RepeatedFailures(-1);
+        private RepeatedFailures repeated = new RepeatedFailures(new Cursor(-1, 0, -1));
 
         long sizeBytes() {
             return returned.sizeBytes() + repeated.sizeBytes();
@@ -96,25 +106,29 @@ public final class Redrive {
         RedriveCluster.DeadLetterTopic topic = cluster.deadLetterTopic();
         if (at.partition() >= topic.partitionCount()) return new Step(RedriveCounts.NONE, Optional.empty());
         long endOffset = at.endOffset() < 0 ? cluster.endOffset(at.partition()) : at.endOffset();
-        if (memory.repeated.partition != at.partition())
-            memory.repeated = survey(topic, new Cursor(at.partition(), at.offset(), endOffset));
+        Cursor from = new Cursor(at.partition(), at.offset(), endOffset, at.firstJobOffset(), at.lastJobOffset());
+        if (!memory.repeated.isOf(from)) memory.repeated = survey(topic, from);
         List<Kind> kinds = new ArrayList<>();
-        long offset = at.offset() >= endOffset
-                ? endOffset
-                : advance(topic, new Cursor(at.partition(), at.offset(), endOffset), limit, kinds);
-        Cursor next = offset < endOffset
-                ? new Cursor(at.partition(), offset, endOffset)
-                : new Cursor(at.partition() + 1, 0, -1);
+        Cursor next = after(from, at.offset() >= endOffset ? endOffset : advance(topic, from, limit, kinds));
         return new Step(
                 RedriveCounts.of(kinds), Optional.of(next).filter(_ -> next.partition() < topic.partitionCount()));
     }
 
+    /// The cursor at `offset`, or at the partition's end that of the next round or partition.
+    private Cursor after(Cursor from, long offset) {
+        long lastJobOffset = memory.repeated.lastJobOffset();
+        if (offset < from.endOffset())
+            return new Cursor(from.partition(), offset, from.endOffset(), from.firstJobOffset(), lastJobOffset);
+        return lastJobOffset == Long.MAX_VALUE
+                ? new Cursor(from.partition() + 1, 0, -1)
+                : new Cursor(from.partition(), 0, from.endOffset(), lastJobOffset + 1, Long.MAX_VALUE);
+    }
+
     private RepeatedFailures survey(RedriveCluster.DeadLetterTopic topic, Cursor from) {
-        RepeatedFailures found = new RepeatedFailures(from.partition());
+        RepeatedFailures found = new RepeatedFailures(from);
         if (dryRun || !cluster.mayOrderKeys(group)) return found;
         for (long offset = from.offset(); offset < from.endOffset(); ) {
-            Scan scan =
-                    new Scan(topic, new Cursor(from.partition(), offset, from.endOffset()), new RepeatedFailures(-1));
+            Scan scan = new Scan(topic, from.at(offset), new RepeatedFailures(from));
             scan.seen.stream()
                     .filter(seen -> seen.letter != null && seen.letter.redriveCount > 0)
                     .forEach(found::add);
@@ -202,7 +216,8 @@ public final class Redrive {
 
         private void addTooLarge(long offset) {
             if (offset < nextOffset || offset >= endOffset) return;
-            seen.add(new Seen(offset, Kind.UNAVAILABLE));
+            Seen unavailable = new Seen(offset, Kind.UNAVAILABLE);
+            if (repeated.covers(unavailable)) seen.add(unavailable);
             nextOffset = offset + 1;
         }
 
@@ -217,6 +232,7 @@ public final class Redrive {
         }
 
         private boolean offer(Seen found) {
+            if (!repeated.covers(found)) return true;
             if (found.letter() == null) return seen.add(found);
             for (Seen earlier : repeated.before(found))
                 if (earlier.offset() > found.offset() && !request(earlier)) return false;
