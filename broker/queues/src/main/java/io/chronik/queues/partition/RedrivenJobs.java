@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /// Lets dead letters enter the window of their share partition, where they are runs like any other. It knows which
@@ -27,14 +28,6 @@ public final class RedrivenJobs {
 
     private static final long ENTRY_BYTES = 160;
 
-    /// How many of the ledger's letters have been added.
-    public enum Search {
-        COMPLETE,
-        /// The others must wait until some of these are finished.
-        PARTIAL,
-        RUNNING
-    }
-
     private final RunTable table;
     private final Lifecycle lifecycle;
 
@@ -46,7 +39,10 @@ public final class RedrivenJobs {
 
     private long enteredCount;
     private long parkedCount;
-    private Search search = Search.COMPLETE;
+    private boolean hasAllLetters = true;
+
+    /// The letters of the records from this offset on were left out, because there was no room to sort them.
+    private long omittedOffset = Long.MAX_VALUE;
 
     RedrivenJobs(RunTable table, Lifecycle lifecycle) {
         this.table = table;
@@ -55,28 +51,60 @@ public final class RedrivenJobs {
 
     /// Adds an unfinished letter of the record at `offset`. Each letter is added once, unless it was forgotten.
     public void add(StoredLetter stored, long offset, long nowMs) {
-        if (stored.state() == LetterState.RETURNED) {
-            parked.computeIfAbsent(stored.letter().at(0), _ -> new OffsetHeap())
-                    .add(offset, stored.letter().offset());
-            parkedCount++;
-        } else {
-            enter(stored, BASE + offset, nowMs);
-        }
+        if (stored.state() != LetterState.RETURNED) enter(stored, BASE + offset, nowMs);
+        else if (offset < omittedOffset) park(stored.letter(), offset);
     }
 
-    public void setSearch(Search changed) {
-        search = changed;
+    private void park(LetterId letter, long offset) {
+        parked.computeIfAbsent(letter.at(0), _ -> new OffsetHeap()).add(offset, letter.offset());
+        parkedCount++;
+    }
+
+    /// Removes the parked letter with the lowest offset, and passes on both.
+    private void unpark(ObjLongConsumer<LetterId> receiver) {
+        LetterId start = firstParked().getKey();
+        OffsetHeap heap = firstParked().getValue();
+        receiver.accept(start.at(heap.firstOffset()), heap.firstRank());
+        heap.removeFirst();
+        parkedCount--;
+        if (heap.size() == 0) parked.remove(start);
+    }
+
+    /// Whether all of the ledger's letters have been added.
+    public void setHasAllLetters(boolean hasAll) {
+        hasAllLetters = hasAll;
+    }
+
+    /// Leaves out the later half of the parked letters, and those that are added and belong to it.
+    public void omitLaterHalf() {
+        Map<LetterId, OffsetHeap> kept = new TreeMap<>();
+        long keptCount = Math.ceilDiv(parkedCount, 2);
+        for (long i = 0; i < keptCount; i++)
+            unpark((letter, offset) -> kept.computeIfAbsent(letter.at(0), _ -> new OffsetHeap())
+                    .add(offset, letter.offset()));
+        omittedOffset = Math.min(omittedOffset, firstParkedOffset());
+        parked.clear();
+        parked.putAll(kept);
+        parkedCount = keptCount;
+    }
+
+    /// Whether it is the turn of the omitted letters, which the caller must then add again.
+    public boolean takeOmitted() {
+        if (parkedCount > 0 || !omitsAny()) return false;
+        omittedOffset = Long.MAX_VALUE;
+        return true;
+    }
+
+    public boolean omitsAny() {
+        return omittedOffset != Long.MAX_VALUE;
     }
 
     /// Drops letters without storing anything. Those that are acquired or archiving stay, unless `evenIfBusy`.
-    /// Returns the letters of the partition that stay.
-    public List<LetterId> forget(LetterId start, boolean evenIfBusy, long nowMs) {
+    public void forget(LetterId start, boolean evenIfBusy, long nowMs) {
         OffsetHeap heap = parked.remove(start);
         if (heap != null) parkedCount -= heap.size();
         Predicate<StoredLetter> isThere = stored -> stored.letter().at(0).equals(start);
-        for (var entry : Map.copyOf(entered).entrySet().stream()
-                .sorted(Map.Entry.comparingByKey())
-                .toList()) {
+        for (var entry : new TreeMap<>(entered).entrySet()) {
             long position = entry.getKey();
             List<StoredLetter> others =
                     entry.getValue().subList(1, entry.getValue().size());
@@ -88,10 +116,14 @@ public final class RedrivenJobs {
             if (run != null) lifecycle.drop(table.remove(run, position, position));
             leave(position, nowMs);
         }
+    }
+
+    /// The letters in the window that are of the dead-letter partition which begins at `start`.
+    public List<LetterId> enteredFrom(LetterId start) {
         return entered.values().stream()
-                .map(List::getFirst)
-                .filter(isThere)
+                .flatMap(List::stream)
                 .map(StoredLetter::letter)
+                .filter(letter -> letter.at(0).equals(start))
                 .toList();
     }
 
@@ -137,22 +169,20 @@ public final class RedrivenJobs {
     /// Whether letters wait outside a window in which nothing moves until a job is due.
     public boolean isPostponed() {
         long waiting = table.redrivenCount(State.DELAYED) + table.redrivenCount(State.BLOCKED);
-        return (parkedCount > 0 || search == Search.PARTIAL)
-                && table.redrivenCount(State.DELAYED) > 0
-                && waiting == entered.size();
+        return parkedCount > 0 && table.redrivenCount(State.DELAYED) > 0 && waiting == entered.size();
     }
 
     /// Whether a member may hold a redriven job, also one that an earlier leader has delivered.
     boolean isActive() {
-        return !isEmpty() || search != Search.COMPLETE;
+        return !isEmpty() || !hasAllLetters || omitsAny();
     }
 
     /// With order per key, no job from this position on is delivered, since it could overtake one of its key.
     long deliveryLimit() {
         if (!lifecycle.settings().keyOrder() || !isActive()) return Long.MAX_VALUE;
-        if (search == Search.RUNNING) return BASE;
-        long limit = Math.min(table.nextUninspected(BASE), search == Search.PARTIAL ? -1 : Long.MAX_VALUE);
-        for (OffsetHeap heap : parked.values()) limit = Math.min(limit, BASE + heap.firstRank() + 1);
+        if (!hasAllLetters) return BASE;
+        long lastOffset = Math.min(omittedOffset, firstParkedOffset());
+        long limit = Math.min(table.nextUninspected(BASE), BASE + lastOffset + 1);
         return limit < 0 ? limit : Long.MAX_VALUE;
     }
 
@@ -160,23 +190,20 @@ public final class RedrivenJobs {
     /// partition's records wait for room that the others hold. Later jobs take none, since they may wait for these.
     void admit(boolean hasMemory, long nowMs) {
         QueueSettings settings = lifecycle.settings();
-        if (parkedCount == 0 || (settings.keyOrder() && search == Search.RUNNING)) return;
+        if (parkedCount == 0 || (settings.keyOrder() && !hasAllLetters)) return;
         long delayed = Math.min(
                 table.redrivenCount(State.DELAYED),
                 hasMemory ? settings.limits().delayedKeys() : 0);
-        long later = entered.tailMap(BASE + firstParked().getValue().firstRank(), false).values().stream()
+        long later = entered.tailMap(BASE + firstParkedOffset(), false).values().stream()
                 .mapToLong(List::size)
                 .sum();
-        for (long room = settings.maxRecordLocks() + delayed + later - enteredCount;
-                room > 0 && parkedCount > 0;
-                room--) {
-            LetterId start = firstParked().getKey();
-            OffsetHeap heap = firstParked().getValue();
-            enter(new StoredLetter(start.at(heap.firstOffset()), LetterState.RETURNED), BASE + heap.firstRank(), nowMs);
-            heap.removeFirst();
-            parkedCount--;
-            if (heap.size() == 0) parked.remove(start);
-        }
+        long room = settings.maxRecordLocks() + delayed + later - enteredCount;
+        for (; room > 0 && parkedCount > 0; room--)
+            unpark((letter, offset) -> enter(new StoredLetter(letter, LetterState.RETURNED), BASE + offset, nowMs));
+    }
+
+    private long firstParkedOffset() {
+        return parked.isEmpty() ? Long.MAX_VALUE : firstParked().getValue().firstRank();
     }
 
     private Map.Entry<LetterId, OffsetHeap> firstParked() {

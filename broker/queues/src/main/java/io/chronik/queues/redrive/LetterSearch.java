@@ -1,6 +1,5 @@
 package io.chronik.queues.redrive;
 
-import io.chronik.queues.partition.RedrivenJobs.Search;
 import io.chronik.queues.partition.ranges.OffsetSet;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.partition.stored.StoredLetter;
@@ -59,6 +58,7 @@ final class LetterSearch {
         }
         boolean hasMore =
                 !taken.isEmpty() && response.unfinishedCount() > (isPaged ? knownCount + unread.size() : taken.size());
+        isRunning |= isPartial && isPaged;
         isPartial = hasMore && !isPaged && unread.isEmpty();
         if (hasMore && !isPartial)
             searchFrom(isPaged ? after(taken.getLast().letter()) : LetterId.FIRST, !unread.isEmpty());
@@ -102,8 +102,12 @@ final class LetterSearch {
         return Set.copyOf(found.keySet());
     }
 
-    Search state() {
-        if (isRunning || !unread.isEmpty()) return Search.RUNNING;
-        return isPartial ? Search.PARTIAL : Search.COMPLETE;
+    boolean isComplete() {
+        return !isRunning && unread.isEmpty() && !isPartial;
+    }
+
+    /// Whether the ledger has more letters than it can name without pages.
+    boolean isPartial() {
+        return isPartial;
     }
 }

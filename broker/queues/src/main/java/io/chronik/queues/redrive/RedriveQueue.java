@@ -9,7 +9,6 @@ import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.partition.Acquisition;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.RedrivenJobs;
-import io.chronik.queues.partition.RedrivenJobs.Search;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.stored.LetterId;
@@ -41,7 +40,8 @@ public final class RedriveQueue {
 
     private static final Cap PAGE = Cap.of("queues.letters-per-page", 1_000, 2);
 
-    /// Before the upgrade is finalized, the ledger may give only its first letters.
+    /// Before the upgrade is finalized, the ledger may give only its first letters. With more, order per key
+    /// delivers nothing until then.
     private static final int MAX_UNPAGED = 10_000;
 
     /// How long a write waits for a ledger that fails.
@@ -154,7 +154,8 @@ public final class RedriveQueue {
     private void forget(LetterId start, boolean evenIfBusy) {
         generation++;
         keep(new HashMap<>());
-        search.restart(start, jobs.forget(start, evenIfBusy, nowMs()));
+        jobs.forget(start, evenIfBusy, nowMs());
+        search.restart(start, jobs.enteredFrom(start));
         if (!evenIfBusy) return;
         copying.subMap(start, start.at(Long.MAX_VALUE)).clear();
         Optional.ofNullable(outboxes.remove(start)).ifPresent(Outbox::close);
@@ -163,8 +164,11 @@ public final class RedriveQueue {
     // ---- The ledger ----
 
     private void take() {
-        Search state = search.state();
-        jobs.setSearch(state == Search.RUNNING && !wantsLetters() ? Search.PARTIAL : state);
+        if (jobs.takeOmitted()) {
+            generation++;
+            for (LetterId start : search.partitions()) search.restart(start, jobs.enteredFrom(start));
+        }
+        jobs.setHasAllLetters(search.isComplete());
         LetterId from = isTaking || isClosed ? null : search.takeNext(jobs.isEmpty());
         if (from == null) return;
         isTaking = true;
@@ -182,14 +186,12 @@ public final class RedriveQueue {
 
     /// Only order per key needs to know all letters before it delivers the first.
     private boolean wantsLetters() {
-        return jobs.parkedCount() < PAGE.value()
-                || (partition.settings().keyOrder() && partition.mayPark(jobs.parkedCount()));
+        return partition.settings().keyOrder() || jobs.parkedCount() < PAGE.value();
     }
 
     /// Completes when the ledger has stored `changes`.
     public CompletableFuture<?> store(List<StoredLetter> changes) {
-        if (search.state() == Search.PARTIAL && jobs.count() <= MAX_UNPAGED / 2)
-            search.searchFrom(LetterId.FIRST, false);
+        if (search.isPartial() && jobs.count() <= MAX_UNPAGED / 2) search.searchFrom(LetterId.FIRST, false);
         return exchange(changes, 0, Optional.empty());
     }
 
@@ -321,6 +323,8 @@ public final class RedriveQueue {
             // A job that is lost ends like a record that compaction has removed. Any offset will do for that.
             if (stored != null) jobs.add(stored, content.isLost() ? letter.offset() : content.offset(), nowMs());
         });
+        boolean isFull = PAGE.isReachedBy(jobs.parkedCount()) && !partition.mayPark(jobs.parkedCount());
+        if (isFull && partition.settings().keyOrder()) jobs.omitLaterHalf();
         take();
         for (LogRead next; (next = readAt(partition.nextRedrivenToInspect(nowMs()))) != null; ) {
             if (next.batches().isEmpty()) node.report().onLost(target.groupId, target.source, 1);
@@ -417,6 +421,12 @@ public final class RedriveQueue {
         if (jobs.isPostponed())
             return Optional.of(
                     "too many redriven records are not due yet, and those behind them wait; delete their dead letters, or switch delays off");
+        if (search.isPartial() && (partition.settings().keyOrder() || jobs.parkedCount() == 0))
+            return Optional.of(
+                    "over 10,000 records are redriven, which is too many before the upgrade is complete; finalize the upgrade");
+        if (failure == null && jobs.omitsAny() && !search.isComplete())
+            return Optional.of(
+                    "too many records are redriven to sort them at once, so the leader reads them in rounds; wait, or raise the heap");
         return Optional.ofNullable(failure);
     }
 

@@ -240,6 +240,48 @@ class RedriveTest {
                 .orElseThrow();
     }
 
+    @Test
+    void moreLettersThanTheLeaderCanSortAtOnceKeepTheirOrder() {
+        // Given letters whose last is that of the first job, and room for one page of them
+        fixture.produce(1_201);
+        fixture.fail(GROUP, 1, 1_200);
+        fixture.fail(GROUP, 0, 0);
+        redrive();
+        var limits = new QueueSettings.Limits(1, 1);
+        var settings =
+                new QueueSettings(1_000, 3, 50, PLAIN.window(), true, true, Backoff.OFF, PLAIN.delay(), true, limits);
+
+        // When
+        List<Long> delivered = acceptAll(fixture.lead(GROUP, 0, settings));
+
+        // Then
+        assertThat(delivered).hasSize(1_201);
+        assertThat(delivered.stream().filter(offset -> offset % 2 == 0)).isSorted();
+    }
+
+    @Test
+    @Tag("slow")
+    void beforeTheUpgradeMoreLettersThanTheLedgerCanNameWaitForIt() {
+        // Given a first job whose letter is the last
+        ClusterImage upgraded = fixture.image;
+        fixture.image = ClusterImage.EMPTY;
+        fixture.produce(10_001);
+        fixture.fail(GROUP, 1, 10_000);
+        fixture.fail(GROUP, 0, 0);
+        redrive();
+        Leader queue = fixture.lead(GROUP, 0, RedriveFixture.settings(50, Backoff.OFF, true));
+        assertThat(queue.fetch("m", 10)).isEmpty();
+        assertThat(queue.queue.obstacle().orElseThrow()).contains("finalize");
+
+        // When
+        fixture.image = upgraded;
+        fixture.lanes.advance(RedriveQueue.POLL_MS);
+
+        // Then
+        assertThat(offsets(queue.fetch("m", 10))).startsWith(0L);
+        assertThat(queue.queue.obstacle()).isEmpty();
+    }
+
     private void failAgain(Leader queue) {
         new Redrive(fixture, GROUP, RedriveFilter.ALL, false).step(Redrive.Cursor.START, 1);
         assertThat(offsets(queue.fetch("m", 10))).containsExactly(0L);
