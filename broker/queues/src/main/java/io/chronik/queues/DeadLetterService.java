@@ -118,19 +118,18 @@ final class DeadLetterService implements HoldSource, CostSource {
                         node.security()::permissionsOf),
                 new PeerTopicClient(
                         node.metadata(), this::connection, node.node().lanes().diskReaders()),
-                this::batchShare,
+                this::maxBatchBytes,
+                node.memory().pool(MemoryKind.QUEUES),
                 node.node().clock(),
                 node.node().lanes().lane("dead letters"));
     }
 
-    private double batchShare(String topic) {
+    private int maxBatchBytes(String topic) {
         ClusterContext node = cluster();
-        int maxBytes = TopicSettings.logSettings(
+        return TopicSettings.logSettings(
                         node.metadata().image(), topic, node.node().config())
                 .message()
                 .maxBytes();
-        return (double) maxBytes
-                / Math.max(1, node.memory().pool(MemoryKind.QUEUES).limit().bytes());
     }
 
     private GroupPositions positions() {

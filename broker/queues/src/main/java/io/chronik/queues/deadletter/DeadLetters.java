@@ -1,11 +1,11 @@
 package io.chronik.queues.deadletter;
 
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryPool;
 import io.chronik.replication.WallClock;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongToIntFunction;
-import java.util.function.ToDoubleFunction;
+import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Opens the outboxes of a node, and holds what they share. Thread-safe.
@@ -19,19 +19,22 @@ public final class DeadLetters implements Outbox.Factory {
     private final TopicClient client;
     private final WallClock clock;
     private final Turns turns;
-    private final ToDoubleFunction<String> batchShares;
+    private final ToIntFunction<String> maxBatchBytes;
+    private final MemoryPool memory;
     private final DeadLetterReport report;
 
     /// `lane` is for this object alone.
     ///
-    /// @param batchShares the largest batch of a topic, as a fraction of the queues' memory
+    /// @param maxBatchBytes by topic
     public DeadLetters(
             Destination.Source destinations,
             TopicClient client,
-            ToDoubleFunction<String> batchShares,
+            ToIntFunction<String> maxBatchBytes,
+            MemoryPool memory,
             WallClock clock,
             Lane lane) {
-        this.batchShares = batchShares;
+        this.maxBatchBytes = maxBatchBytes;
+        this.memory = memory;
         this.destinations = destinations;
         this.client = client;
         this.clock = clock;
@@ -68,11 +71,19 @@ public final class DeadLetters implements Outbox.Factory {
         return clock;
     }
 
-    /// Runs `attempt` on `lane` when there is memory for a batch of any of `topics`. It must run its argument when it
-    /// has ended. Two attempts always fit, so that one that hangs does not stop the others.
-    public void whenThereIsRoom(List<String> topics, Lane lane, Consumer<Runnable> attempt) {
-        double share = COPIES * topics.stream().mapToDouble(batchShares).max().orElse(0);
-        int weight = Math.clamp((long) Math.ceil(share * CONCURRENT_ATTEMPTS), 1, CONCURRENT_ATTEMPTS / 2);
+    /// The share of the memory, in turns, of an attempt that reads `topic`. Two attempts always fit, so that one that
+    /// hangs does not stop the others.
+    ///
+    /// @param readBytes of the decompressed records, which can be far more than a batch; 0 if unknown
+    public int weightOf(String topic, long readBytes) {
+        long bytes = COPIES * Math.max(readBytes, maxBatchBytes.applyAsInt(topic));
+        long turnBytes = Math.max(1, memory.limit().bytes() / CONCURRENT_ATTEMPTS);
+        return Math.clamp(Math.ceilDiv(bytes, turnBytes), 1, CONCURRENT_ATTEMPTS / 2);
+    }
+
+    /// Runs `attempt` on `lane` when there is memory for its [weight][#weightOf]. It must run its argument when it has
+    /// ended.
+    public void whenThereIsRoom(int weight, Lane lane, Consumer<Runnable> attempt) {
         turns.take(weight, () -> lane.execute(() -> attempt.accept(() -> turns.release(weight))));
     }
 }

@@ -33,6 +33,9 @@ final class PartitionOutbox implements Outbox {
 
     private static final long NEVER = Long.MAX_VALUE;
 
+    /// @param selection null if it was dropped
+    private record Read(@Nullable Selection selection, long sizeBytes) {}
+
     private final DeadLetters node;
     private final Letters letters;
     private final Lane lane;
@@ -46,6 +49,11 @@ final class PartitionOutbox implements Outbox {
     private boolean isBusy;
 
     private Runnable endTurn = () -> {};
+    private int weight;
+
+    /// The size of the records that the last attempt has read and dropped, because its turn was too small for them.
+    private long droppedBytes;
+
     private boolean isClosed;
     private long failingSinceMs = NEVER;
     private @Nullable String topicStall;
@@ -91,7 +99,8 @@ final class PartitionOutbox implements Outbox {
         if (setAside.from(passOffset, 1).isEmpty()) schedulePass();
         if (waiting.count() == 0 && passOffset == NEVER) return;
         isBusy = true;
-        node.whenThereIsRoom(List.of(letters.storedIn().topic()), lane, this::attempt);
+        weight = node.weightOf(letters.storedIn().topic(), droppedBytes);
+        node.whenThereIsRoom(weight, lane, this::attempt);
     }
 
     private void publish() {
@@ -144,11 +153,22 @@ final class PartitionOutbox implements Outbox {
             return;
         }
         List<Long> offsets = dead.stream().map(Dead::offset).toList();
+        int heldWeight = weight;
         await(
-                node.client().read(letters.storedIn(), offsets, READ_BYTES),
+                node.client().read(letters.storedIn(), offsets, READ_BYTES).thenApply(read -> within(heldWeight, read)),
                 dead.subList(0, 1),
                 failure -> Obstacle.ofRead(letters.storedIn(), offsets.getFirst(), failure),
-                selection -> write(dead, selection, to));
+                read -> {
+                    droppedBytes = read.selection == null ? read.sizeBytes : 0;
+                    if (read.selection == null) finish(0);
+                    else write(dead, read.selection, to);
+                });
+    }
+
+    /// Runs on the thread that has decompressed `read`, so that records beyond the turn never wait for the lane.
+    private Read within(int heldWeight, Selection read) {
+        boolean fits = node.weightOf(letters.storedIn().topic(), read.sizeBytes()) <= heldWeight;
+        return new Read(fits ? read : null, read.sizeBytes());
     }
 
     private void write(List<Dead> dead, Selection read, Destination.Ready to) {

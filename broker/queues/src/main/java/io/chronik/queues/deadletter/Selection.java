@@ -49,6 +49,10 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
         return new Selection(picker.records, endOffset, picker.codec);
     }
 
+    long sizeBytes() {
+        return records.values().stream().mapToLong(Record::sizeInBytes).sum();
+    }
+
     private static final class Picker {
         private final NavigableSet<Long> wanted;
         private final Map<Long, Record> records = new HashMap<>();

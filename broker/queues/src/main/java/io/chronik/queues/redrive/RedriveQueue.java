@@ -4,6 +4,7 @@ import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.partition.Acquisition;
@@ -236,7 +237,9 @@ public final class RedriveQueue {
             isReading = true;
             String topic =
                     node.partitionOf(wanted.getFirst()).orElse(target.source).topic();
-            node.deadLetters().whenThereIsRoom(List.of(topic, target.source.topic()), lane, this::read);
+            DeadLetters reads = node.deadLetters();
+            int weight = Math.max(reads.weightOf(topic, 0), reads.weightOf(target.source.topic(), 0));
+            reads.whenThereIsRoom(weight, lane, this::read);
         }
         return false;
     }

@@ -129,6 +129,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
                                 (_, _) -> new Destination.Unusable(""),
                                 new InMemoryTopics(),
                                 _ -> 0,
+                                memory,
                                 this::nowMs,
                                 diskReaders),
                         reads),

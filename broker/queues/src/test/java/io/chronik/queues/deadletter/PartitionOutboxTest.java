@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.record.BatchDecoder;
 import io.chronik.base.Lane;
+import io.chronik.base.MemoryKind;
+import io.chronik.base.MemoryLimit;
+import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.VirtualLanes;
 import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.partition.DeadLetterRange;
@@ -39,7 +42,10 @@ class PartitionOutboxTest {
     private final InMemoryTopics topics = new InMemoryTopics();
     private final List<Long> archived = new ArrayList<>();
     private Destination destination = new Destination.Ready(DEAD, true, 100_000, false, Optional.empty());
-    private final DeadLetters node = new DeadLetters((_, _) -> destination, topics, _ -> 0, lanes::nowMs, lanes.lane());
+    private final MemoryPool memory =
+            new MemoryPool(new MemoryLimit(MemoryKind.QUEUES, 100, 16 << 20, -1, 1), (_, _) -> {});
+    private final DeadLetters node =
+            new DeadLetters((_, _) -> destination, topics, _ -> 0, memory, lanes::nowMs, lanes.lane());
     private final Outbox outbox = open();
 
     @Test
@@ -64,6 +70,22 @@ class PartitionOutboxTest {
                         "__dlq.errors.delivery.count=2",
                         "__dlq.errors.message=Offset rejected by client.");
         assertThat(DeadLetter.originalHeaders(letter)).containsExactly(own);
+    }
+
+    @Test
+    void recordsThatDecompressToMuchOfTheMemoryAreWrittenTwoAtATime() {
+        // Given
+        topics.append(JOBS, Compression.zstd().build(), new SimpleRecord(new byte[3 << 20]));
+        topics.confirmsAtOnce = false;
+
+        // When
+        var failed = new DeadLetterRange(0, 0, 1, DeadLetterRange.Cause.REJECTED);
+        for (int i = 0; i < 5; i++) lane.execute(() -> open().add(failed));
+
+        // Then
+        assertThat(topics.produceCount).isEqualTo(2);
+        topics.confirmWrites();
+        assertThat(archived).hasSize(5);
     }
 
     @ParameterizedTest

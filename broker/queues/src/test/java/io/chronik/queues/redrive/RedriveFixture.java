@@ -79,6 +79,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
             (_, _) -> new Destination.Ready(DEAD, copies, 1 << 20, false, Optional.empty()),
             topics,
             _ -> 0,
+            memory,
             lanes::nowMs,
             lanes.lane());
     private final List<Leader> leaders = new ArrayList<>();

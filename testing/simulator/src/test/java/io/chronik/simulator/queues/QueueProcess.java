@@ -112,7 +112,7 @@ final class QueueProcess {
         WallClock clock = () -> queue.cluster().time().nowMs() + aheadMs;
         MemoryPool memory = MemoryPool.unlimited(MemoryKind.QUEUES);
         KeptReads reads = new KeptReads(memory);
-        DeadLetters deadLetters = deadLetters(clock);
+        DeadLetters deadLetters = deadLetters(clock, memory);
         SharePartitions partitions = SharePartitions.start(new RuntimeContext(
                 _ -> process.quietLane(),
                 process.slowLane()::execute,
@@ -137,7 +137,7 @@ final class QueueProcess {
                 sessions, node.leaders(), ReadAuthorizer.ALL, FetchMeter.NONE, node.metadata()::image, MAX_FETCH_BYTES);
     }
 
-    private DeadLetters deadLetters(WallClock clock) {
+    private DeadLetters deadLetters(WallClock clock, MemoryPool memory) {
         return new DeadLetters(
                 (groupId, source) -> {
                     ClusterImage image = node.metadata().image();
@@ -147,6 +147,7 @@ final class QueueProcess {
                 new PeerTopicClient(
                         node.metadata(), node.peers()::to, node.process().quietLane()::execute),
                 _ -> 0,
+                memory,
                 clock,
                 node.process().quietLane());
     }
