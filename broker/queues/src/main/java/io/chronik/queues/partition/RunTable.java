@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The runs of a share partition by offset, with indexes for the questions that are asked of them. Runs are
@@ -67,6 +68,15 @@ final class RunTable {
         List<Run> removed = new ArrayList<>(overlapping(firstOffset, lastOffset));
         removed.replaceAll(run -> remove(run, firstOffset, lastOffset));
         return removed;
+    }
+
+    /// Removes and returns the runs that some members hold, in ascending order.
+    List<Run> removeHeld(Predicate<String> members) {
+        List<Run> held = runs.values().stream()
+                .filter(run -> run.state() == State.ACQUIRED && members.test(run.memberId()))
+                .toList();
+        held.forEach(this::remove);
+        return held;
     }
 
     @Nullable

@@ -16,11 +16,17 @@ import java.util.Optional;
 /// One share group's progress in one topic partition, on the partition's leader (`docs/design/queues.md`).
 ///
 /// One owner calls it, one event at a time, with the wall clock. It never calls back. After an event, the owner asks
-/// what to do next: [#nextWrite], [#takeDeadLetters], [#restoreOffset], [#canAcquire] and [#nextDeadlineMs].
+/// what to do next: [#nextWrite], [#takeDeadLetters], [#restoreOffset], [#canAcquire] and [#sleep].
 ///
 /// A change applies at once and is never rolled back. Its *ticket* says which write makes it durable, and only then
 /// may a client hear that it has succeeded.
 public final class SharePartition {
+    /// A node that keeps a worker waiting for longer has stalled, and that time does not count against a lock.
+    public static final long STALL_MS = 100;
+
+    /// Only a late timer shows a pause, and the wall clock can jump. So no timer is longer than this.
+    private static final long MAX_SLEEP_MS = 1_000;
+
     private final RunTable table = new RunTable();
     private final Counters counters = new Counters();
     private final DueIndex dueIndex;
@@ -34,6 +40,8 @@ public final class SharePartition {
     private final Acknowledgements acknowledgements;
     private final Waits waits;
     private final RedrivenJobs redriven;
+    private long asleepSinceMs;
+    private long wakeMs = Long.MAX_VALUE;
 
     private SharePartition(StoredState stored, long endOffset, QueueSettings settings, long jitterSeed) {
         dueIndex = new DueIndex(stored.extension().schedules());
@@ -119,6 +127,10 @@ public final class SharePartition {
 
     /// Ends the locks and waits that are over.
     public void advance(long nowMs) {
+        if (nowMs - STALL_MS > wakeMs) {
+            waits.extendLocks(_ -> true, nowMs - asleepSinceMs, nowMs);
+            wakeMs = Long.MAX_VALUE;
+        }
         window.advance(nowMs);
         counters.expired += waits.expireLocks(nowMs);
         redriven.admit(window.isMemoryAvailable(), nowMs);
@@ -130,6 +142,20 @@ public final class SharePartition {
     /// When to call [#advance] next, or `Long.MAX_VALUE`.
     public long nextDeadlineMs() {
         return waits.nextDeadlineMs();
+    }
+
+    /// Ends an event. The owner promises the next one within the returned time, unless that is `Long.MAX_VALUE`. If it
+    /// comes late, the node has stalled, and acknowledgements may be waiting.
+    public long sleep(long nowMs) {
+        long deadlineMs = nextDeadlineMs();
+        asleepSinceMs = nowMs;
+        wakeMs = deadlineMs == Long.MAX_VALUE ? deadlineMs : Math.clamp(deadlineMs, nowMs + 1, nowMs + MAX_SLEEP_MS);
+        return wakeMs == Long.MAX_VALUE ? wakeMs : wakeMs - nowMs;
+    }
+
+    /// The member has had to wait for the node for `waitedMs`.
+    public void extendLocks(String memberId, long waitedMs, long nowMs) {
+        waits.extendLocks(memberId::equals, waitedMs, nowMs);
     }
 
     /// Whether a fetch would make progress with the log up to `logEndOffset`, exclusive.
@@ -228,9 +254,7 @@ public final class SharePartition {
     ///
     /// @param usesAttempt false if the node, not the consumer, has ended the session
     public long releaseMember(String memberId, boolean usesAttempt, long nowMs) {
-        List<Run> held =
-                table.all().stream().filter(run -> run.isHeldBy(memberId)).toList();
-        held.forEach(table::remove);
+        List<Run> held = table.removeHeld(memberId::equals);
         for (Run run : held) {
             counters.released += run.count();
             if (usesAttempt) lifecycle.retry(run, nowMs);

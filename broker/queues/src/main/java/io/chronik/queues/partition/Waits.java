@@ -4,6 +4,7 @@ import io.chronik.queues.partition.Run.State;
 import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
 import io.chronik.queues.partition.scan.RecordScan;
+import java.util.function.Predicate;
 
 /// Ends the waits whose time or turn has come: locks, back-offs, delays, and the wait behind a key. Records that
 /// enter the window this way take its room before unread ones do.
@@ -17,6 +18,15 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
             count += run.count();
         }
         return count;
+    }
+
+    /// Gives back `lostMs` to the locks of some members, up to their full duration.
+    void extendLocks(Predicate<String> members, long lostMs, long nowMs) {
+        long latestMs = nowMs + lifecycle.settings().lockDurationMs();
+        for (Run run : table.removeHeld(members)) {
+            long deadlineMs = Math.max(run.deadlineMs(), Math.min(latestMs, run.deadlineMs() + lostMs));
+            table.add(run.in(State.ACQUIRED, deadlineMs));
+        }
     }
 
     void endBackoffs(long nowMs) {

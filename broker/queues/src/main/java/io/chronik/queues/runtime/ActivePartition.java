@@ -22,9 +22,6 @@ import org.jspecify.annotations.Nullable;
 /// A share partition whose state is loaded. It passes each event to the state machine, and then does what the machine
 /// asks for: it writes state, hands over dead letters and sets a timer. It runs on the share partition's lane.
 final class ActivePartition {
-    /// Deadlines are in wall-clock time, which can jump. So no timer is longer than this.
-    private static final long MAX_TIMER_MS = 5_000;
-
     private final Leadership leadership;
     private final SharePartitionLeader owner;
     private final SharePartition partition;
@@ -134,6 +131,10 @@ final class ActivePartition {
         var _ = partition.releaseMember(memberId, usesAttempt, nowMs);
     }
 
+    void extendLocks(String memberId, long waitedMs) {
+        partition.extendLocks(memberId, waitedMs, leadership.wallClockMs());
+    }
+
     void readInBackground() {
         feed.readInBackground(view, config, nowMs);
     }
@@ -145,8 +146,8 @@ final class ActivePartition {
             if (range.firstOffset() < 0) redriven.copy(range);
             else outbox().add(range);
         }
-        long deadlineMs = partition.nextDeadlineMs();
-        if (deadlineMs != Long.MAX_VALUE) alarm.ringWithin(Math.clamp(deadlineMs - nowMs, 1, MAX_TIMER_MS));
+        long sleepMs = partition.sleep(nowMs);
+        if (sleepMs != Long.MAX_VALUE) alarm.ringWithin(sleepMs);
         count(partition.heapBytes());
     }
 

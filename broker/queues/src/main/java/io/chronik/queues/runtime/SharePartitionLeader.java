@@ -135,6 +135,11 @@ public final class SharePartitionLeader {
         serveWaiters(partition);
     }
 
+    /// It does not catch up first, which could end those locks.
+    void extendLocks(String memberId, long waitedMs) {
+        if (stage instanceof Stage.Active(ActivePartition partition)) partition.extendLocks(memberId, waitedMs);
+    }
+
     /// No change after the last [#acquire] or [#availableBytes] is missed.
     @SuppressWarnings("ReferenceEquality") // Every change publishes a new view.
     public void addWaiter(Waiter waiter) {

@@ -107,6 +107,11 @@ public final class ShareShard {
                 List.copyOf(groups.getOrDefault(groupId, Map.of()).values())) leader.release(memberId, usesAttempt);
     }
 
+    /// The node has kept a member waiting, which must not cost it any of its locks here.
+    public void extendLocks(String groupId, String memberId, long waitedMs) {
+        groups.getOrDefault(groupId, Map.of()).values().forEach(leader -> leader.extendLocks(memberId, waitedMs));
+    }
+
     /// `action` may close share partitions and load others.
     void forEach(BiConsumer<String, SharePartitionLeader> action) {
         List<Runnable> calls = new ArrayList<>();

@@ -1,6 +1,8 @@
 package io.chronik.queues.session;
 
+import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.runtime.Delivery;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.SharePartitionLeader;
@@ -14,17 +16,28 @@ import java.util.function.Consumer;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 
-/// The acknowledgements of one request, until those of every partition are durable or have failed.
+/// The acknowledgements of one request, until those of every partition are durable or have failed. Their
+/// member can send nothing else meanwhile, so a long wait is added to its other locks.
 final class PendingAcknowledgements {
+    private static final long EXTEND_EVERY_MS = 500;
+
+    private final ShareCall call;
+    private final ShareShard shard;
     private final Map<PartitionId, PartitionResult> results = new LinkedHashMap<>();
     private final Consumer<Map<PartitionId, PartitionResult>> onDone;
     /// One more than the partitions without a result, until [#await].
     private int pending = 1;
 
+    private long waitingSinceMs;
+    private Lane.Timer timer = () -> {};
+
     /// Passes the acknowledgements to their share partitions. `onDone` may keep and change the map.
     PendingAcknowledgements(
             ShareCall call, ShareShard shard, ClusterImage image, Consumer<Map<PartitionId, PartitionResult>> onDone) {
+        this.call = call;
+        this.shard = shard;
         this.onDone = onDone;
+        this.waitingSinceMs = shard.lane().nowMs();
         List<PartitionResult> withoutBatches = new ArrayList<>(0);
         boolean passedAny = false;
         for (PartitionAcknowledgements partition : call.acknowledgements()) {
@@ -39,7 +52,7 @@ final class PendingAcknowledgements {
                 withoutBatches.add(new PartitionResult(id, access.topic(), ApiError.NONE, Delivery.NOTHING));
             } else {
                 passedAny = true;
-                pass(call, shard, partition, access.topic());
+                pass(partition, access.topic());
             }
         }
         // Kafka lists these only beside a partition that has acknowledgements.
@@ -48,10 +61,22 @@ final class PendingAcknowledgements {
 
     /// Calls `onDone` when all results are there, which can be at once.
     void await() {
-        if (--pending == 0) onDone.accept(results);
+        pending--;
+        extendLocks();
+        if (pending == 0) onDone.accept(results);
     }
 
-    private void pass(ShareCall call, ShareShard shard, PartitionAcknowledgements partition, String topic) {
+    private void extendLocks() {
+        long waitedMs = shard.lane().nowMs() - waitingSinceMs;
+        if (waitedMs > SharePartition.STALL_MS) {
+            shard.extendLocks(call.groupId(), call.memberId(), waitedMs);
+            waitingSinceMs += waitedMs;
+        }
+        timer.cancel();
+        if (pending > 0) timer = shard.lane().after(EXTEND_EVERY_MS, this::extendLocks);
+    }
+
+    private void pass(PartitionAcknowledgements partition, String topic) {
         PartitionId id = partition.id();
         SharePartitionLeader leader = shard.find(call.groupId(), id);
         if (leader == null) {
