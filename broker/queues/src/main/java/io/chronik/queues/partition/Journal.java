@@ -19,15 +19,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// Knows where memory is ahead of the stored state, and makes the writes that close the gap, one at a time.
 ///
 /// It notes only which offsets have changed. A write describes those offsets as they are at that moment, so any
-/// number of changes merge into one write, and a failed write is repeated by noting its offsets again.
+/// number of changes merge into one write, and a failed write is repeated by noting its offsets again. Redriven
+/// jobs are written to the ledger in the same way, but apart, so that a ledger that fails holds up only them.
 final class Journal {
     private final RunTable table;
     private final DueIndex dueIndex;
@@ -35,6 +36,11 @@ final class Journal {
     private OffsetSet changed = new OffsetSet();
     private OffsetSet changedListed = new OffsetSet();
     private final Set<Long> changedRedriven = new TreeSet<>();
+
+    /// The ticket of the oldest change in `changedRedriven`.
+    private long redrivenTicket = Long.MAX_VALUE;
+
+    private LedgerWrite toLedger = LedgerWrite.NONE;
     private @Nullable InFlight inFlight;
     private long lastSequence;
     private long durableSequence;
@@ -49,12 +55,13 @@ final class Journal {
     private boolean schedulesStored;
     private long unconfirmedRecords;
 
-    private record InFlight(
-            StateWrite write,
-            OffsetSet changed,
-            OffsetSet changedListed,
-            Map<Long, StoredLetter> letters,
-            long records) {}
+    private record InFlight(StateWrite write, OffsetSet changed, OffsetSet changedListed, long records) {}
+
+    /// @param ticket of its oldest change
+    /// @param letters by position
+    private record LedgerWrite(long ticket, Map<Long, StoredLetter> letters) {
+        static final LedgerWrite NONE = new LedgerWrite(Long.MAX_VALUE, Map.of());
+    }
 
     Journal(StoredState stored, RunTable table, DueIndex dueIndex, KeyQueues keys) {
         this.table = table;
@@ -75,9 +82,12 @@ final class Journal {
 
     /// Kafka's ranges call a listed run finished whatever happens to it, so they need no further write.
     void note(Run run) {
-        if (run.isRedriven())
-            LongStream.rangeClosed(run.firstOffset(), run.lastOffset()).forEach(changedRedriven::add);
-        else (run.listed() ? changedListed : changed).add(run.firstOffset(), run.lastOffset());
+        if (run.isRedriven()) {
+            for (long at = run.firstOffset(); at <= run.lastOffset(); at++) changedRedriven.add(at);
+            redrivenTicket = Math.min(redrivenTicket, ticket());
+        } else {
+            (run.listed() ? changedListed : changed).add(run.firstOffset(), run.lastOffset());
+        }
     }
 
     void noteFinished(Run run) {
@@ -100,12 +110,12 @@ final class Journal {
         return lastSequence + 1;
     }
 
-    boolean isDurable(long ticket) {
-        return ticket <= durableSequence;
+    boolean isDurable(long ticket, boolean needsLedger) {
+        return ticket <= durableSequence && (!needsLedger || ticket < Math.min(redrivenTicket, toLedger.ticket));
     }
 
     boolean isIdle() {
-        return !urgent && inFlight == null;
+        return !urgent && inFlight == null && changedRedriven.isEmpty() && toLedger.equals(LedgerWrite.NONE);
     }
 
     boolean wantsWrite() {
@@ -125,7 +135,7 @@ final class Journal {
         return deadLetterCount;
     }
 
-    StateWrite startWrite(long startOffset, long finishedCount, RedrivenJobs redriven, QueueSettings.Limits limits) {
+    StateWrite startWrite(long startOffset, long finishedCount, QueueSettings.Limits limits) {
         Invariant.check(inFlight == null, "two writes of a share partition's state would be in flight");
         long unfinishedOffset = Math.min(table.firstOffset(), Math.min(dueIndex.firstOffset(), keys.firstOffset()));
         Invariant.check(
@@ -139,8 +149,7 @@ final class Journal {
         // A snapshot has room for the keys of only some delayed records.
         boolean withKeys = limits.storesKeys() && table.count(State.DELAYED) <= limits.delayedKeys() / 16;
         StateWrite write = new StateWrite(lastSequence, startOffset, completeCount, ranges(), extension(withKeys));
-        inFlight = new InFlight(write, changed, changedListed, redriven.stored(changedRedriven), unconfirmedRecords);
-        changedRedriven.clear();
+        inFlight = new InFlight(write, changed, changedListed, unconfirmedRecords);
         changed = new OffsetSet();
         changedListed = new OffsetSet();
         urgent = false;
@@ -148,9 +157,23 @@ final class Journal {
         return write;
     }
 
-    /// The part of the write in flight that goes to the ledger, by position.
-    Map<Long, StoredLetter> letters() {
-        return inFlight == null ? Map.of() : inFlight.letters();
+    /// Empty while one is in flight, or if none is needed.
+    Optional<List<StoredLetter>> startLedgerWrite(RedrivenJobs redriven) {
+        if (changedRedriven.isEmpty() || !toLedger.equals(LedgerWrite.NONE)) return Optional.empty();
+        toLedger = new LedgerWrite(redrivenTicket, redriven.stored(changedRedriven));
+        changedRedriven.clear();
+        redrivenTicket = Long.MAX_VALUE;
+        return Optional.of(List.copyOf(toLedger.letters.values()));
+    }
+
+    /// Returns what is stored now, by position.
+    Map<Long, StoredLetter> endLedgerWrite(boolean isStored) {
+        LedgerWrite ended = toLedger;
+        toLedger = LedgerWrite.NONE;
+        if (isStored || ended.letters.isEmpty()) return ended.letters;
+        changedRedriven.addAll(ended.letters.keySet());
+        redrivenTicket = ended.ticket;
+        return Map.of();
     }
 
     void onWritten() {
@@ -167,7 +190,6 @@ final class Journal {
         InFlight failed = endWrite();
         changed.addAll(failed.changed());
         changedListed.addAll(failed.changedListed());
-        changedRedriven.addAll(failed.letters().keySet());
         keys.returnChanges(failed.write().extension().backlogs());
         extensionChanged |= !failed.write().extension().isNone();
         failing = true;

@@ -188,11 +188,12 @@ final class Lifecycle {
     }
 
     List<DeadLetterRange> takeDeadLetters() {
-        if (pendingLetters.isEmpty()) return new ArrayList<>();
         List<DeadLetterRange> ranges = new ArrayList<>();
-        while (!pendingLetters.isEmpty()
-                && journal.isDurable(pendingLetters.element().ticket())) {
-            ranges.add(pendingLetters.remove().range());
+        for (var waiting = pendingLetters.iterator(); waiting.hasNext(); ) {
+            PendingLetters next = waiting.next();
+            if (!journal.isDurable(next.ticket(), next.range().firstOffset() < 0)) continue;
+            waiting.remove();
+            ranges.add(next.range());
         }
         return ranges;
     }
@@ -217,14 +218,15 @@ final class Lifecycle {
 
     /// Whether a failover could bring back a finished record whose key is not known. Any record might overtake it.
     boolean awaitsUnknownKey() {
-        return !journal.isDurable(unknownKeyTicket);
+        return !journal.isDurable(unknownKeyTicket, true);
     }
 
     /// Frees the keys of the records whose end has been stored.
     void freeKeys() {
-        while (!finishedKeys.isEmpty()
-                && journal.isDurable(finishedKeys.element().ticket())) {
-            FinishedKey finished = finishedKeys.remove();
+        for (var waiting = finishedKeys.iterator(); waiting.hasNext(); ) {
+            FinishedKey finished = waiting.next();
+            if (!journal.isDurable(finished.ticket(), finished.offset() < 0)) continue;
+            waiting.remove();
             keys.deactivate(finished.keyHash(), finished.offset());
             reconsider(keys.head(finished.keyHash()));
         }

@@ -247,7 +247,8 @@ public final class SharePartition {
         if (rejected.isPresent()) return rejected.get();
         boolean changed = acknowledgements.apply(located, startOffset, nowMs);
         advance(nowMs);
-        return new Applied(changed ? journal.ticket() : 0);
+        return new Applied(
+                changed ? journal.ticket() : 0, changed && located.getFirst().firstOffset() < 0);
     }
 
     /// Releases a member's records at the end of its session. Returns a ticket, or 0 if nothing needs to be stored.
@@ -279,21 +280,31 @@ public final class SharePartition {
     public Optional<StateWrite> nextWrite() {
         if (!journal.wantsWrite()) return Optional.empty();
         return Optional.of(journal.startWrite(
-                window.startOffset(),
-                window.finishedCount(),
-                redriven,
-                settings().limits()));
+                window.startOffset(), window.finishedCount(), settings().limits()));
     }
 
-    /// What the ledger must store as a part of the write in flight.
-    public List<StoredLetter> lettersOfWrite() {
-        return List.copyOf(journal.letters().values());
+    /// Like [#nextWrite], for the changes of redriven jobs.
+    public Optional<List<StoredLetter>> nextLedgerWrite() {
+        return journal.startLedgerWrite(redriven);
+    }
+
+    /// The changes of a write that has failed become part of the next one.
+    public void onLedgerWriteEnded(boolean isStored, long nowMs) {
+        redriven.onStored(journal.endLedgerWrite(isStored), nowMs);
+        onStored(nowMs);
+    }
+
+    public boolean isDurable(Applied change) {
+        return journal.isDurable(change.ticket(), change.needsLedger());
     }
 
     /// The write in flight is durable.
     public void onWritten(long nowMs) {
-        redriven.onStored(journal.letters(), nowMs);
         journal.onWritten();
+        onStored(nowMs);
+    }
+
+    private void onStored(long nowMs) {
         lifecycle.freeKeys();
         window.reconsiderNext();
         advance(nowMs);

@@ -120,9 +120,9 @@ final class ActivePartition {
         switch (partition.acknowledge(memberId, batches, nowMs)) {
             case AcknowledgeResult.Rejected(Errors error, String message) ->
                 onDone.accept(new ApiError(error, message));
-            case AcknowledgeResult.Applied(long ticket) -> {
-                if (ticket == 0) onDone.accept(ApiError.NONE);
-                else writer.await(ticket, onDone);
+            case AcknowledgeResult.Applied change -> {
+                if (change.ticket() == 0) onDone.accept(ApiError.NONE);
+                else writer.await(change, onDone);
             }
         }
     }

@@ -1,6 +1,7 @@
 package io.chronik.queues.runtime;
 
 import io.chronik.host.logging.RateLimitedLogger;
+import io.chronik.queues.partition.AcknowledgeResult.Applied;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredLetter;
@@ -9,8 +10,8 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class StateWriter {
     private static final long RETRY_MS = 100;
     private static final long RETRY_REJECTED_MS = 1_000;
 
-    private record Ticket(long sequence, Consumer<ApiError> onDurable) {}
+    private record Ticket(Applied change, Consumer<ApiError> onDurable) {}
 
     private final Leadership leadership;
     private final int stateEpoch;
@@ -54,22 +55,35 @@ final class StateWriter {
         this.owner = owner;
     }
 
-    /// Calls `onDurable` in a later event, when the write that covers `ticket` has ended.
-    void await(long ticket, Consumer<ApiError> onDurable) {
-        tickets.add(new Ticket(ticket, onDurable));
+    /// Calls `onDurable` in a later event, when the writes that cover `change` have succeeded, or one has failed.
+    void await(Applied change, Consumer<ApiError> onDurable) {
+        tickets.add(new Ticket(change, onDurable));
     }
 
     /// Starts a write if there is something to write and none is in flight.
     void flush() {
-        if (closed || paused || inFlight != null) return;
+        if (closed) return;
+        partition.nextLedgerWrite().ifPresent(this::writeToLedger);
+        if (paused || inFlight != null) return;
         StateWrite write = partition.nextWrite().orElse(null);
         if (write == null) return;
         inFlight = write;
-        CompletableFuture<?> stored =
-                leadership.context().store().write(leadership.key(), leadership.leaderEpoch(), stateEpoch, write);
-        List<StoredLetter> letters = partition.lettersOfWrite();
-        if (!letters.isEmpty()) stored = CompletableFuture.allOf(stored, redriven.store(letters));
-        var _ = stored.whenComplete((_, thrown) -> leadership.lane().execute(() -> onEnded(write, thrown)));
+        var _ = leadership
+                .context()
+                .store()
+                .write(leadership.key(), leadership.leaderEpoch(), stateEpoch, write)
+                .whenComplete((_, thrown) -> leadership.lane().execute(() -> onEnded(write, thrown)));
+    }
+
+    /// A write fails only after many attempts, so the next one needs no pause.
+    private void writeToLedger(List<StoredLetter> letters) {
+        var _ = redriven.store(letters).whenComplete((_, thrown) -> leadership.lane().execute(() -> {
+            if (closed) return;
+            partition.onLedgerWriteEnded(thrown == null, leadership.wallClockMs());
+            List<Ticket> decided = take(thrown == null ? partition::isDurable : Applied::needsLedger);
+            owner.onChange();
+            respond(decided, thrown == null ? ApiError.NONE : StoreErrors.forClient(thrown));
+        }));
     }
 
     boolean hasWritten() {
@@ -81,24 +95,30 @@ final class StateWriter {
         return Optional.ofNullable(failure).map(ApiError::messageWithFallback);
     }
 
-    /// The write in flight still decides the tickets that it covers. All others fail with `error`.
+    /// The write in flight still decides the tickets that need nothing else. All others fail with `error`.
     void close(ApiError error) {
         closed = true;
         long coveredSequence = inFlight == null ? Long.MIN_VALUE : inFlight.sequence();
-        List<Ticket> uncovered = take(coveredSequence + 1, Long.MAX_VALUE);
-        leadership.lane().execute(() -> uncovered.forEach(ticket -> ticket.onDurable.accept(error)));
+        List<Ticket> uncovered = take(change -> change.ticket() > coveredSequence || change.needsLedger());
+        leadership.lane().execute(() -> respond(uncovered, error));
     }
 
     /// Fetches that were waiting get the freed records before the members that have just acknowledged.
     private void onEnded(StateWrite write, @Nullable Throwable thrown) {
         inFlight = null;
         ApiError result = thrown == null ? ApiError.NONE : StoreErrors.forClient(thrown);
-        List<Ticket> decided = take(0, write.sequence());
+        List<Ticket> decided =
+                take(change -> change.ticket() <= write.sequence() && (thrown != null || !change.needsLedger()));
         if (!closed) {
             if (thrown == null) onWritten();
             else if (StoreErrors.isFinal(thrown)) owner.close(result);
             else onFailed(result);
         }
+        respond(decided, result);
+        respond(take(partition::isDurable), ApiError.NONE);
+    }
+
+    private static void respond(List<Ticket> decided, ApiError result) {
         for (Ticket ticket : decided) ticket.onDurable.accept(result);
     }
 
@@ -125,11 +145,11 @@ final class StateWriter {
         });
     }
 
-    private List<Ticket> take(long firstSequence, long lastSequence) {
+    private List<Ticket> take(Predicate<Applied> isDecided) {
         List<Ticket> taken = new ArrayList<>();
         for (int left = tickets.size(); left > 0; left--) {
             Ticket ticket = tickets.remove();
-            if (ticket.sequence >= firstSequence && ticket.sequence <= lastSequence) taken.add(ticket);
+            if (isDecided.test(ticket.change)) taken.add(ticket);
             else tickets.add(ticket);
         }
         return taken;

@@ -1,8 +1,14 @@
 package io.chronik.queues.api;
 
+import static io.chronik.queues.api.QueueNode.errorOf;
+import static io.chronik.queues.api.QueueNode.summary;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.net.RecordedRequest;
+import io.chronik.queues.runtime.PartitionId;
+import io.chronik.queues.runtime.PartitionStatus.Obstacle;
+import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 
@@ -51,5 +57,39 @@ class NodeStallsTest extends OnQueueNode {
 
         // Then
         assertThat(bob.fetch()).isEqualTo("p1 1-1x2");
+    }
+
+    @Test
+    void aLedgerThatFailsHoldsUpOnlyTheAcknowledgementsOfRedrivenJobs() {
+        // Given
+        node.redrive(7);
+        assertThat(summary(ann.await())).isEqualTo("p0 7-7x1");
+        node.produce(0, 1, 1);
+        assertThat(bob.fetch(0)).isEqualTo("p0 0-0x1");
+        node.isLedgerDown = true;
+
+        // When
+        RecordedRequest redriven = ann.send(ann.requests.acknowledge(7, 7, ACCEPT));
+        RecordedRequest own = bob.send(bob.requests.acknowledge(0, 0, ACCEPT));
+
+        // Then
+        assertThat(errorOf(own)).isEqualTo(Errors.NONE);
+        assertThat(redriven.waits()).isTrue();
+        node.time.advance(12_000);
+        assertThat(errorOf(redriven)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
+        assertThat(obstacle()).contains(Obstacle.Kind.REDRIVE);
+        node.produce(0, 1, 1);
+        assertThat(bob.fetch()).isEqualTo("p0 1-1x1");
+        node.isLedgerDown = false;
+        node.time.advance(3_000);
+        assertThat(obstacle()).isEmpty();
+    }
+
+    private Optional<Obstacle.Kind> obstacle() {
+        return node.partitions
+                .status(QueueNode.GROUP, new PartitionId(QueueNode.TOPIC_ID, 0))
+                .join()
+                .obstacle()
+                .map(Obstacle::kind);
     }
 }

@@ -29,6 +29,7 @@ import io.chronik.partitions.api.records.FetchMeter;
 import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.fetch.ReadPermissions;
+import io.chronik.protocol.deadletter.DeadLetter;
 import io.chronik.queues.ShareRequests;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Destination;
@@ -37,7 +38,7 @@ import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.redrive.NothingRedriven;
+import io.chronik.queues.redrive.MemoryLedger;
 import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.queues.runtime.RuntimeContext;
 import io.chronik.queues.runtime.SharePartitions;
@@ -52,11 +53,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareAcknowledgeResponseData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -76,6 +82,7 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
     static final long START_MS = 1_800_000_000_000L;
     static final long IDLE_MS = 100_000;
     static final int MAX_SESSIONS = 4;
+    private static final TopicIdPartition DEAD = new TopicIdPartition(new Uuid(8, 8), 0, "dlq.jobs");
 
     final VirtualTime time = new VirtualTime();
     final ScriptedStore store = new ScriptedStore();
@@ -86,7 +93,10 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
     ReadPermissions permissions = ReadPermissions.ALL;
     Outbox.Listener deadLetterListener = (_, _) -> {};
     int diskReads;
+    boolean isLedgerDown;
 
+    private final InMemoryTopics letters = new InMemoryTopics();
+    private final MemoryLedger ledger = new MemoryLedger(DEAD);
     private final ManualSyncer syncer = new ManualSyncer();
     private final FileLogStore logs;
     private final List<Partition> replicas = new ArrayList<>();
@@ -124,15 +134,17 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
                 (_, _, _) -> config,
                 store,
                 (_, _, _, _, listener) -> new RecordedOutbox(listener),
-                NothingRedriven.factory(
+                ledger.factory(
                         new DeadLetters(
                                 (_, _) -> new Destination.Unusable(""),
-                                new InMemoryTopics(),
+                                letters,
                                 _ -> 0,
                                 memory,
                                 this::nowMs,
                                 diskReaders),
-                        reads),
+                        reads,
+                        () -> image,
+                        this::toLedger),
                 memory,
                 reads,
                 IDLE_MS));
@@ -200,6 +212,21 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
                 0,
                 replica -> replica.writer()
                         .appendMarker(new EndMarker(producerId, (short) 1, 0, aborts), 2, 1_000, _ -> {}));
+    }
+
+    /// Returns a dead letter of `offset` in partition 0.
+    void redrive(long offset) {
+        var letter = new DeadLetter(
+                new TopicPartition("jobs", 0), offset, GROUP, 1, "", nowMs(), nowMs(), true, 0, Optional.empty());
+        letters.append(
+                DEAD, Compression.NONE, new SimpleRecord(0, null, new byte[1], letter.headersAfter(new Header[0])));
+        ledger.redrive(key(0), letters.endOffset(DEAD) - 1);
+    }
+
+    private <T> CompletionStage<T> toLedger(Supplier<T> request) {
+        return isLedgerDown
+                ? CompletableFuture.failedFuture(Errors.REQUEST_TIMED_OUT.exception())
+                : CompletableFuture.completedFuture(request.get());
     }
 
     void onReplica(int partition, Consumer<Partition> event) {

@@ -79,7 +79,7 @@ class AcknowledgementRulesTest {
     void renewingRestartsTheLockWithoutAWrite() {
         queue.sleep(LOCK_MS - 1);
 
-        assertThat(queue.send("a", Acknowledgement.of(1, 2, RENEW))).isEqualTo(new Applied(0));
+        assertThat(queue.send("a", Acknowledgement.of(1, 2, RENEW))).isEqualTo(new Applied(0, false));
         queue.sleep(1);
         assertThat(queue.status().holders()).containsExactly(new Holder("a", 1, 2, 1, START_MS + 2 * LOCK_MS - 1));
         assertThat(queue.partition.nextDeadlineMs()).isEqualTo(START_MS + 2 * LOCK_MS - 1);

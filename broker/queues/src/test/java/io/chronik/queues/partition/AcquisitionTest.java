@@ -125,7 +125,7 @@ class AcquisitionTest {
 
         queue.moveLogStart(6);
 
-        assertThat(queue.send("a", Acknowledgement.of(0, 3, RELEASE))).isEqualTo(new Applied(0));
+        assertThat(queue.send("a", Acknowledgement.of(0, 3, RELEASE))).isEqualTo(new Applied(0, false));
         assertThat(queue.fetch()).isEqualTo("6-7x1");
         assertThat(queue.status().totals().removedByRetention()).isEqualTo(6);
     }

@@ -56,6 +56,6 @@ class QueueInvariantsTest {
     }
 
     private StateWrite startWrite(long startOffset) {
-        return journal.startWrite(startOffset, 0, new RedrivenJobs(table, lifecycle), QueueSettings.Limits.DEFAULTS);
+        return journal.startWrite(startOffset, 0, QueueSettings.Limits.DEFAULTS);
     }
 }

@@ -44,8 +44,8 @@ class StateWritesTest {
         queue.partition.onWritten(queue.nowMs);
         StateWrite next = queue.partition.nextWrite().orElseThrow();
 
-        assertThat(first).isEqualTo(new Applied(inFlight.sequence()));
-        assertThat(last).isEqualTo(new Applied(next.sequence()));
+        assertThat(first).isEqualTo(new Applied(inFlight.sequence(), false));
+        assertThat(last).isEqualTo(new Applied(next.sequence(), false));
         assertThat(next.ranges())
                 .containsExactly(StoredRange.finished(4, 5), new StoredRange(6, 7, StoredRange.AVAILABLE, (short) 1));
         assertThat(next.extension().isNone()).isTrue();

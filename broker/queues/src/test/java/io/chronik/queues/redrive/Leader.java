@@ -12,9 +12,7 @@ import io.chronik.queues.partition.stored.StoredLetter;
 import io.chronik.queues.partition.stored.StoredState;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.requests.ApiError;
@@ -27,8 +25,10 @@ final class Leader {
     boolean hasWaitingFetch = true;
     private final RedriveFixture fixture;
     private final Lane lane;
-    private final NavigableMap<Long, List<List<Errors>>> responses = new TreeMap<>();
+    private final List<Response> responses = new ArrayList<>();
     private boolean isClosed;
+
+    private record Response(AcknowledgeResult.Applied change, List<Errors> errors) {}
 
     Leader(RedriveFixture fixture, RedriveContext context, String group, int leaderEpoch, QueueSettings settings) {
         this.fixture = fixture;
@@ -89,8 +89,7 @@ final class Leader {
         run(() -> {
             switch (partition.acknowledge(member, List.of(batches), lane.nowMs())) {
                 case AcknowledgeResult.Rejected rejected -> response.add(rejected.error());
-                case AcknowledgeResult.Applied(long ticket) ->
-                    responses.computeIfAbsent(ticket, _ -> new ArrayList<>()).add(response);
+                case AcknowledgeResult.Applied change -> responses.add(new Response(change, response));
             }
         });
         return response;
@@ -102,26 +101,23 @@ final class Leader {
             queue.catchUp();
             partition.advance(lane.nowMs());
             event.run();
-            partition.nextWrite().ifPresent(write -> write(write.sequence()));
+            partition.nextLedgerWrite().ifPresent(this::write);
+            while (partition.nextWrite().isPresent()) partition.onWritten(lane.nowMs());
+            respond(partition::isDurable, Errors.NONE);
             for (DeadLetterRange range : partition.takeDeadLetters()) if (range.firstOffset() < 0) queue.copy(range);
         });
     }
 
-    private void write(long sequence) {
-        List<StoredLetter> letters = partition.lettersOfWrite();
-        CompletableFuture<?> stored =
-                letters.isEmpty() ? CompletableFuture.completedFuture(letters) : queue.store(letters);
-        var _ = stored.whenComplete((_, failure) -> run(() -> {
-            if (failure == null) partition.onWritten(lane.nowMs());
-            else partition.onWriteFailed();
-            respond(sequence, failure == null ? Errors.NONE : Errors.forException(failure));
+    private void write(List<StoredLetter> letters) {
+        var _ = queue.store(letters).whenComplete((_, failure) -> run(() -> {
+            partition.onLedgerWriteEnded(failure == null, lane.nowMs());
+            if (failure != null) respond(AcknowledgeResult.Applied::needsLedger, Errors.forException(failure));
         }));
     }
 
-    private void respond(long sequence, Errors error) {
-        var decided = responses.headMap(sequence, true);
-        decided.values().forEach(waiting -> waiting.forEach(response -> response.add(error)));
-        decided.clear();
+    private void respond(Predicate<AcknowledgeResult.Applied> isDecided, Errors error) {
+        for (Response response : responses) if (isDecided.test(response.change)) response.errors.add(error);
+        responses.removeIf(response -> !response.errors.isEmpty());
     }
 
     long waiting() {
@@ -135,6 +131,6 @@ final class Leader {
     void close(ApiError reason) {
         isClosed = true;
         queue.close();
-        respond(Long.MAX_VALUE, reason.error());
+        respond(_ -> true, reason.error());
     }
 }

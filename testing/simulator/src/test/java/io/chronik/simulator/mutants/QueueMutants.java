@@ -58,8 +58,8 @@ final class QueueMutants {
             mutant(
                     "an acknowledgement is confirmed before it is stored",
                     "ActivePartition",
-                    "if (ticket == 0) onDone",
-                    "if (ticket >= 0) onDone"),
+                    "if (change.ticket() == 0) onDone",
+                    "if (change.ticket() >= 0) onDone"),
             mutant(
                     "read_committed reads up to the high watermark",
                     "QueueConfig",
