@@ -6,6 +6,7 @@ import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcknowledgeResult;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.DeadLetterRange;
+import io.chronik.queues.partition.QueueStatus;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.redrive.RedriveQueue;
@@ -22,6 +23,10 @@ import org.jspecify.annotations.Nullable;
 /// A share partition whose state is loaded. It passes each event to the state machine, and then does what the machine
 /// asks for: it writes state, hands over dead letters and sets a timer. It runs on the share partition's lane.
 final class ActivePartition {
+    private static final Obstacle QUOTA = new Obstacle(
+            Obstacle.Kind.QUOTA,
+            "its consumers have used up their quota; raise their consumer_byte_rate or request_percentage");
+
     private final Leadership leadership;
     private final SharePartitionLeader owner;
     private final SharePartition partition;
@@ -36,6 +41,9 @@ final class ActivePartition {
     private long nowMs;
     private @Nullable Outbox outbox;
     private long countedBytes;
+
+    /// On the lane's clock, for the member that has fetched last.
+    private long throttledUntilMs = Long.MIN_VALUE;
 
     ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, SharePartitionLeader owner) {
         this.leadership = leadership;
@@ -106,6 +114,10 @@ final class ActivePartition {
     int availableBytes(Claim claim, int minBytes) {
         if (redriven.isReady()) return minBytes;
         return canAcquire() ? feed.availableBytes(claim, minBytes, view, config, nowMs) : 0;
+    }
+
+    void onFetch(long throttleMs) {
+        throttledUntilMs = throttleMs == 0 ? Long.MIN_VALUE : leadership.lane().nowMs() + throttleMs;
     }
 
     Delivery acquire(Claim claim) {
@@ -191,6 +203,8 @@ final class ActivePartition {
 
     PartitionStatus status() {
         long endOffset = config.endOffset(view);
+        QueueStatus queue = partition.status(endOffset);
+        boolean isThrottled = leadership.lane().nowMs() < throttledUntilMs && queue.waiting() + redriven.waiting() > 0;
         Optional<Obstacle> obstacle = writer.failure()
                 .map(reason -> new Obstacle(Obstacle.Kind.STATE_WRITES, reason))
                 .or(() -> feed.failure().map(reason -> new Obstacle(Obstacle.Kind.LOG_READS, reason)))
@@ -198,13 +212,14 @@ final class ActivePartition {
                         .flatMap(Outbox::stall)
                         .or(redriven::stall)
                         .map(reason -> new Obstacle(Obstacle.Kind.DEAD_LETTERS, reason)))
-                .or(() -> redriven.obstacle().map(reason -> new Obstacle(Obstacle.Kind.REDRIVE, reason)));
+                .or(() -> redriven.obstacle().map(reason -> new Obstacle(Obstacle.Kind.REDRIVE, reason)))
+                .or(() -> Optional.of(QUOTA).filter(_ -> isThrottled));
         return new PartitionStatus(
                 leadership.groupId(),
                 leadership.replica().id(),
                 endOffset,
                 config,
-                partition.status(endOffset),
+                queue,
                 redriven.waiting(),
                 obstacle);
     }

@@ -24,7 +24,8 @@ public record PartitionStatus(
             STATE_WRITES,
             LOG_READS,
             REDRIVE,
-            DEAD_LETTERS
+            DEAD_LETTERS,
+            QUOTA
         }
     }
 }

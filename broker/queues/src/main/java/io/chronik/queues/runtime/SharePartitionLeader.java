@@ -102,6 +102,11 @@ public final class SharePartitionLeader {
         return bytes;
     }
 
+    /// A member would acquire, after the wait that its quota demands.
+    public void onFetch(long throttleMs) {
+        if (stage instanceof Stage.Active(ActivePartition partition)) partition.onFetch(throttleMs);
+    }
+
     public Delivery acquire(Claim claim) {
         ActivePartition partition = use();
         if (partition == null) return Delivery.NOTHING;

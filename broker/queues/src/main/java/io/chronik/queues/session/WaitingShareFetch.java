@@ -94,6 +94,10 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
         ReadPermissions permissions = call.permissions();
         for (FetchedShare partition : partitions) partition.checkReadable(permissions, now);
         long throttleMs = call.request().throttleMs();
+        for (FetchedShare partition : partitions) {
+            SharePartitionLeader leader = partition.leader();
+            if (leader != null) leader.onFetch(throttleMs);
+        }
         boolean acquired = throttleMs == 0 && (waitedMs >= longestWaitMs() || hasMinBytes()) && acquire();
         long leftMs = acquired ? 0 : longestWaitMs() - waitedMs;
         if (leftMs > 0) await(throttleMs > 0 ? Math.min(leftMs, throttleMs) : leftMs);

@@ -85,6 +85,21 @@ class NodeStallsTest extends OnQueueNode {
         assertThat(obstacle()).isEmpty();
     }
 
+    @Test
+    void aQuotaIsNamedWhileRecordsWaitForIt() {
+        ann.fetch(0);
+        ann.throttledUntilMs = node.time.nowMs() + 5_000;
+        ann.await();
+        assertThat(obstacle()).isEmpty();
+
+        node.produce(0, 1, 1);
+
+        assertThat(obstacle()).contains(Obstacle.Kind.QUOTA);
+        node.time.advance(5_000);
+        node.produce(0, 1, 1);
+        assertThat(obstacle()).isEmpty();
+    }
+
     private Optional<Obstacle.Kind> obstacle() {
         return node.partitions
                 .status(QueueNode.GROUP, new PartitionId(QueueNode.TOPIC_ID, 0))
