@@ -4,6 +4,8 @@ import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.InternalTopics;
+import io.chronik.metadata.TopicImage;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcquiredRange;
@@ -28,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
@@ -137,7 +140,8 @@ public final class RedriveQueue {
         });
     }
 
-    /// Every event begins with this. After an unclean election, a letter's offset may have another letter.
+    /// Every event begins with this. After an unclean election, a letter's offset may have another letter. A new
+    /// ledger knows nothing of the deleted one, and can name a letter again that was finished there.
     @SuppressWarnings("ReferenceEquality") // An image shares what has not changed.
     public void catchUp() {
         ClusterImage before = image;
@@ -148,8 +152,14 @@ public final class RedriveQueue {
                 if (LetterLogs.uncleanEpoch(image, start) != LetterLogs.uncleanEpoch(before, start))
                     forget(start, true);
         }
+        if (image != before && !ledgerId(image).equals(ledgerId(before)))
+            for (LetterId start : search.partitions()) forget(start, false);
         if (!partition.settings().deadLetters()) closeOutboxes();
         take();
+    }
+
+    private static Optional<Uuid> ledgerId(ClusterImage image) {
+        return image.topic(InternalTopics.REDRIVE).map(TopicImage::id);
     }
 
     private void forget(LetterId start, boolean evenIfBusy) {

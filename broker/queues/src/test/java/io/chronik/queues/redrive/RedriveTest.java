@@ -18,6 +18,7 @@ import io.chronik.base.Backoff;
 import io.chronik.base.Cap;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
+import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.RecoveryCommand;
 import io.chronik.metadata.recovery.Loss;
@@ -583,6 +584,28 @@ class RedriveTest {
 
         assertThat(fixture.acknowledge(queue, "m", 0, ACCEPT)).containsExactly(Errors.NONE);
         assertThat(queue.partition.redriven().isEmpty()).isTrue();
+    }
+
+    @Test
+    void aLetterThatWasFinishedInADeletedLedgerIsDeliveredWhenItIsRedrivenAgain() {
+        // Given one finished job, and one in flight
+        failed(2);
+        redrive();
+        Leader queue = fixture.lead(GROUP, 0, PLAIN);
+        fixture.fetch(queue, "m", 2);
+        fixture.acknowledge(queue, "m", 0, ACCEPT);
+
+        // When
+        fixture.ledger.withoutTopics(_ -> false, _ -> true).forEach(fixture.ledger::apply);
+        fixture.image = fixture.image.apply(new Command.CreateTopic(
+                InternalTopics.REDRIVE,
+                new Uuid(3, 3),
+                List.of(PartitionImage.fresh(List.of(1), List.of(1))),
+                new TreeMap<>()));
+        redrive();
+
+        // Then
+        assertThat(offsets(fixture.fetch(queue, "m", 2))).containsExactly(0L);
     }
 
     @Test
