@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.server.share.SharePartitionKey;
 import org.jspecify.annotations.Nullable;
 
 /// Plugs dead letters, redrive and the retention of queues into a node. Every node loads this class; each of the
@@ -162,9 +163,15 @@ final class DeadLetterService implements HoldSource, CostSource {
     }
 
     private CompletableFuture<ToLongFunction<TopicIdPartition>> firstRedriven() {
-        boolean hasLedger =
-                cluster().metadata().image().topic(InternalTopics.REDRIVE).isPresent();
-        return hasLedger ? redrives.get().firstUnfinished() : CompletableFuture.completedFuture(_ -> Long.MAX_VALUE);
+        return hasLedger() ? redrives.get().firstUnfinished() : CompletableFuture.completedFuture(_ -> Long.MAX_VALUE);
+    }
+
+    CompletableFuture<?> withdrawRedriven(SharePartitionKey key) {
+        return hasLedger() ? redrives.get().withdraw(key) : CompletableFuture.completedFuture(key);
+    }
+
+    private boolean hasLedger() {
+        return cluster().metadata().image().topic(InternalTopics.REDRIVE).isPresent();
     }
 
     private boolean mayHold(ReadOnlyReplica partition) {

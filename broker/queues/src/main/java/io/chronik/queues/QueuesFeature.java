@@ -26,7 +26,7 @@ public final class QueuesFeature implements Feature {
 
     @Override
     public void install(ClusterContext cluster) {
-        StateStore store = ShareStates.install(cluster);
+        StateStore store = ShareStates.install(cluster, deadLetters::withdrawRedriven);
         deadLetters.install(cluster, store);
         Lazy<QueueService> service = new Lazy<>(() -> QueueService.start(
                 cluster, store, deadLetters.outboxes(), deadLetters.redrives(), deadLetters.reads()));

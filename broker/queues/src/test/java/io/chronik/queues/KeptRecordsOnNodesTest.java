@@ -128,6 +128,30 @@ class KeptRecordsOnNodesTest {
     }
 
     @Test
+    void aResetTakesBackRedrivenRecordsWhichCanThenBeRedrivenAgain() throws IOException {
+        // Given
+        String name = "reset";
+        Uuid jobs = cluster.createQueue(name, List.of(1));
+        Uuid dead = cluster.createQueue("dlq." + name, List.of(2));
+        var source = new TopicPartition(name, 0);
+        var letter = new DeadLetter(source, 7, name, 1, "", OLD_MS, OLD_MS, true, 0, Optional.empty());
+        set(ConfigResource.Type.TOPIC, "dlq." + name, "retention.ms", "-1");
+        produce("dlq." + name, 0, "k", letter.headersAfter(new Header[0]));
+        redriveFirstLetter(name, dead);
+
+        // When
+        await(cluster.admin.alterShareGroupOffsets(name, Map.of(source, 0L)).all());
+
+        // Then
+        try (RawClient client = cluster.connect(1)) {
+            ShareRequests ann = new ShareRequests(name, "ann", jobs);
+            assertThat(summary(ask(client, ann.fetch(0).setMaxWaitMs(1_000)))).isEqualTo("p0");
+            redriveFirstLetter(name, dead);
+            assertThat(nextDelivery(client, ann)).isEqualTo("p0 7-7x1");
+        }
+    }
+
+    @Test
     void aRedrivenRecordOutlastsRetentionAndHoldsItsKey() throws IOException {
         // Given a redriven record of the key k, whose dead letter has expired and is in the trash for a while
         Uuid jobs = cluster.createQueue("jobs", List.of(1));
@@ -138,7 +162,7 @@ class KeptRecordsOnNodesTest {
         var letter = new DeadLetter(
                 new TopicPartition("jobs", 0), 7, "jobs", 1, "", failedMs, OLD_MS, true, 0, Optional.empty());
         produce("dlq.jobs", 0, "k", letter.headersAfter(new Header[0]));
-        redriveFirstLetter(dead);
+        redriveFirstLetter("jobs", dead);
         set(ConfigResource.Type.TOPIC, "dlq.jobs", "retention.ms", "1");
         awaitRetentionChecks();
         assertThat(startOffset("dlq.jobs", 0)).isZero();
@@ -338,9 +362,9 @@ class KeptRecordsOnNodesTest {
         return fetched.toString();
     }
 
-    private static void redriveFirstLetter(Uuid deadLetterTopic) throws IOException {
-        var letters = List.of(new RedriveRequest.Letter(0, "jobs", 0, false));
-        var redrive = new RedriveRequest("jobs", "dlq.jobs", deadLetterTopic, 0, 0, letters, 1, false);
+    private static void redriveFirstLetter(String name, Uuid deadLetterTopic) throws IOException {
+        var letters = List.of(new RedriveRequest.Letter(0, name, 0, false));
+        var redrive = new RedriveRequest(name, "dlq." + name, deadLetterTopic, 0, 0, letters, 1, false);
         var request =
                 new DescribeClusterRequest.Builder(RedriveRequest.extension().request(redrive)).build();
         try (RawClient client = cluster.connect(1)) {

@@ -199,6 +199,13 @@ final class Ledger {
                         .map(LedgerPage::finished));
     }
 
+    /// Rewrites some of the pages in which `withdrawn` has unfinished letters, which can then be returned again.
+    List<Change> withoutUnfinished(QueueId withdrawn) {
+        return rewritten((queue, _, page) -> queue.equals(withdrawn) && page.unfinishedCount() > 0
+                ? Optional.of(page.finished())
+                : Optional.empty());
+    }
+
     /// How much the heap would grow by `changes`.
     long growthBytes(List<Change> changes) {
         return changes.stream().mapToLong(this::growthBytes).sum();

@@ -28,6 +28,9 @@ sealed interface LedgerRequest {
     record Exchange(QueueId queue, int leaderEpoch, List<StoredLetter> changes, int wanted, Optional<LetterId> from)
             implements LedgerRequest {}
 
+    /// To the ledger's leader, from metadata version 10 on: the unfinished letters count as never returned.
+    record Withdraw(QueueId queue) implements LedgerRequest {}
+
     /// To the ledger's leader, before retention deletes dead letters.
     record FindUnfinished() implements LedgerRequest {}
 

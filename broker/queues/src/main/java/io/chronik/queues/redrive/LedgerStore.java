@@ -11,6 +11,7 @@ import io.chronik.replication.WallClock;
 import io.chronik.replication.append.AppendOutcome;
 import java.io.IOException;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -80,6 +81,13 @@ final class LedgerStore {
         });
     }
 
+    LedgerResponse handle(LedgerRequest.Withdraw request) {
+        return run((ledger, _) -> {
+            commitAll(Objects.requireNonNull(loaded), () -> ledger.withoutUnfinished(request.queue()));
+            return new Ledger.Decision(List.of(), new LedgerResponse.Exchanged(List.of(), 0));
+        });
+    }
+
     LedgerResponse unfinished() {
         return run(
                 (ledger, _) -> new Ledger.Decision(List.of(), new LedgerResponse.Unfinished(ledger.firstUnfinished())));
@@ -113,9 +121,7 @@ final class LedgerStore {
 
     private void follow(Loaded now, LetterLogs letters) {
         if (letters.image().appliedIndex() == followedIndex) return;
-        for (var changes = now.ledger().follow(letters);
-                !changes.isEmpty();
-                changes = now.ledger().follow(letters)) commit(now, changes);
+        commitAll(now, () -> now.ledger().follow(letters));
         if (letters.hasAllAnswers()) followedIndex = letters.image().appliedIndex();
     }
 
@@ -159,6 +165,10 @@ final class LedgerStore {
             }
         }
         return ledger;
+    }
+
+    private void commitAll(Loaded into, Supplier<List<Ledger.Change>> next) {
+        for (var changes = next.get(); !changes.isEmpty(); changes = next.get()) commit(into, changes);
     }
 
     private void commit(Loaded into, List<Ledger.Change> changes) {

@@ -5,6 +5,7 @@ import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.history.ClusterLogs;
 import io.chronik.api.history.LogFacts;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
@@ -26,6 +27,8 @@ import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
+import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Redrive on one node: the queues of the share partitions that it leads, the ledger if it leads that, and the
 /// requests of clients and other nodes. Thread-safe.
@@ -107,6 +110,17 @@ public final class Redrives implements RedriveQueue.Factory {
                 });
     }
 
+    /// Takes back the redriven jobs of a share partition whose state is about to be reset or deleted.
+    public CompletableFuture<?> withdraw(SharePartitionKey key) {
+        if (!context.pagesLetters()) return CompletableFuture.completedFuture(key);
+        return topic.send(new LedgerRequest.Withdraw(new QueueId(key.groupId(), key.topicId(), key.partition())))
+                .toCompletableFuture()
+                .exceptionally(failure -> {
+                    throw Errors.COORDINATOR_NOT_AVAILABLE.exception("The group's redriven records cannot be taken back ("
+                            + ErrorMapping.of(failure) + "). See chronik health, and try again.");
+                });
+    }
+
     /// Handles a request of another node. Blocks.
     public void onPeerRequest(ClientRequest request) {
         LedgerTopic.CALL.respond(request, this::handle);
@@ -116,6 +130,7 @@ public final class Redrives implements RedriveQueue.Factory {
         return switch (request) {
             case LedgerRequest.Return returned -> store.handle(returned);
             case LedgerRequest.Exchange exchange -> store.handle(exchange);
+            case LedgerRequest.Withdraw withdraw -> store.handle(withdraw);
             case LedgerRequest.FindUnfinished _ -> store.unfinished();
             case LedgerRequest.Wake wake -> {
                 for (QueueId id : wake.queues()) {

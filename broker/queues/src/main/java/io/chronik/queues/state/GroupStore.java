@@ -2,6 +2,7 @@ package io.chronik.queues.state;
 
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
@@ -12,7 +13,12 @@ import org.apache.kafka.server.share.SharePartitionKey;
 ///
 /// Every state that this creates or resets has a higher state epoch than the one before, and at least 1. Kafka uses
 /// the group's epoch, which two resets in a row have in common.
-record GroupStore(StateClient client, ResetNotices notices) implements ShareStateAdmin {
+///
+/// @param beforeReset removes what else the share partition would deliver. It comes first, or the leader would load
+///     that again with the new state.
+record GroupStore(
+        StateClient client, ResetNotices notices, Function<SharePartitionKey, CompletableFuture<?>> beforeReset)
+        implements ShareStateAdmin {
     private static final long SUMMARY_PATIENCE_MS = 2_000;
     private static final long PATIENCE_MS = 10_000;
 
@@ -38,7 +44,9 @@ record GroupStore(StateClient client, ResetNotices notices) implements ShareStat
 
     @Override
     public CompletableFuture<Void> reset(SharePartitionKey key, int groupEpoch, long startOffset) {
-        return summary(key, PATIENCE_MS)
+        return beforeReset
+                .apply(key)
+                .thenCompose(_ -> summary(key, PATIENCE_MS))
                 .thenCompose(stored -> initialize(
                         key, stored.stateEpoch(), Math.max(groupEpoch, stored.stateEpoch() + 1), startOffset))
                 .thenCompose(_ -> notices.send(key));
@@ -63,11 +71,9 @@ record GroupStore(StateClient client, ResetNotices notices) implements ShareStat
     /// The coordinator drops the state of a deleted topic by itself.
     @Override
     public CompletableFuture<Void> delete(SharePartitionKey key) {
-        var deleted = client.call(
-                StateApi.DELETE,
-                key,
-                PATIENCE_MS,
-                _ -> new DeleteShareGroupStateRequestData.PartitionData().setPartition(key.partition()));
+        var request = new DeleteShareGroupStateRequestData.PartitionData().setPartition(key.partition());
+        var deleted =
+                beforeReset.apply(key).thenCompose(_ -> client.call(StateApi.DELETE, key, PATIENCE_MS, _ -> request));
         return despite(Errors.UNKNOWN_TOPIC_OR_PARTITION, deleted.thenCompose(_ -> notices.send(key)));
     }
 

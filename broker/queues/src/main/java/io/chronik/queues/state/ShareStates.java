@@ -14,6 +14,7 @@ import io.chronik.server.feature.ClusterContext;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.server.share.SharePartitionKey;
@@ -27,11 +28,15 @@ public final class ShareStates implements StateStore {
         this.service = service;
     }
 
-    public static StateStore install(ClusterContext cluster) {
-        return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), new Lazy<>(() -> build(cluster)));
+    /// @param beforeReset must succeed before a state is reset or deleted
+    public static StateStore install(
+            ClusterContext cluster, Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
+        Lazy<StateService> service = new Lazy<>(() -> build(cluster, beforeReset));
+        return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), service);
     }
 
-    private static StateService build(ClusterContext cluster) {
+    private static StateService build(
+            ClusterContext cluster, Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
         return StateService.onThreads(new StateService.Context(
                 cluster.nodeId(),
                 cluster.node().config().settings().set(),
@@ -39,7 +44,8 @@ public final class ShareStates implements StateStore {
                 cluster.coordinators(),
                 cluster.peers(),
                 cluster.memory().pool(MemoryKind.QUEUES),
-                cluster.node().lanes().lane("share-state")));
+                cluster.node().lanes().lane("share-state"),
+                beforeReset));
     }
 
     /// The simulator and tests call this with a service of their own making.

@@ -13,10 +13,13 @@ import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.utils.Time;
+import org.apache.kafka.server.share.SharePartitionKey;
 
 /// The parts of the share coordinator and of its client on one node. Building them starts no thread: the coordinator
 /// runs while its topic exists.
@@ -37,7 +40,8 @@ record StateService(
             Coordinators coordinators,
             PeerNetwork peers,
             MemoryPool memory,
-            Lane lane) {}
+            Lane lane,
+            Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {}
 
     static StateService onThreads(Context node) {
         return of(
@@ -65,7 +69,7 @@ record StateService(
                 coordinator,
                 new StateHandler(topic, coordinator),
                 new LeaderStore(client, notices),
-                new GroupStore(client, notices),
+                new GroupStore(client, notices, node.beforeReset()),
                 notices,
                 remote);
     }

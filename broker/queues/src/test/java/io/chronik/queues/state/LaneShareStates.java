@@ -13,6 +13,7 @@ import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.feature.ApiRegistry;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /// The share coordinator and its client without a thread: everything that has one in production runs on lanes, and
@@ -41,7 +42,15 @@ public final class LaneShareStates {
                 coordinators,
                 metadata,
                 new Lazy<>(() -> service(
-                        new StateService.Context(nodeId, settings, metadata, coordinators, peers, memory, lanes.get()),
+                        new StateService.Context(
+                                nodeId,
+                                settings,
+                                metadata,
+                                coordinators,
+                                peers,
+                                memory,
+                                lanes.get(),
+                                CompletableFuture::completedFuture),
                         lanes,
                         loads)));
     }

@@ -27,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicPartition;
@@ -73,7 +74,15 @@ final class StateCluster implements PeerNetwork {
         Coordinators coordinators = new Coordinators(nodeId, metadata, _ -> log, _ -> {}, lanes.lane());
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         Lazy<StateService> service = new Lazy<>(() -> LaneShareStates.service(
-                new StateService.Context(nodeId, settings, metadata, coordinators, this, memory, lanes.lane()),
+                new StateService.Context(
+                        nodeId,
+                        settings,
+                        metadata,
+                        coordinators,
+                        this,
+                        memory,
+                        lanes.lane(),
+                        CompletableFuture::completedFuture),
                 lanes::lane,
                 lanes.lane()));
         var _ = ShareStates.register(apis, coordinators, metadata, service);
