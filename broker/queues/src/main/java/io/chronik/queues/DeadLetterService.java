@@ -15,7 +15,6 @@ import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.LeadershipListener;
 import io.chronik.queues.deadletter.DeadLetterResumption;
 import io.chronik.queues.deadletter.DeadLetters;
-import io.chronik.queues.deadletter.GroupPositions;
 import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.NodeDestinations;
 import io.chronik.queues.deadletter.Outbox;
@@ -43,6 +42,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.server.share.SharePartitionKey;
 import org.jspecify.annotations.Nullable;
 
@@ -78,14 +78,13 @@ final class DeadLetterService implements HoldSource, CostSource {
     /// Call it in the install phase.
     void resumeWith(DeadLetterResumption.Loader loader) {
         Lazy<DeadLetterResumption> resumption = new Lazy<>(() -> new DeadLetterResumption(
-                () -> uses().deadLetterGroups(),
-                positions(),
-                loader,
-                cluster().node().lanes().lane("dead letters")));
+                Objects.requireNonNull(states), loader, cluster().node().lanes().lane("dead letters")));
         cluster().replicas().addLeadershipListener(new LeadershipListener() {
             @Override
             public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
-                if (!uses().deadLetterGroups().isEmpty()) resumption.get().onLeading(partition.id());
+                Set<String> groups = uses().deadLetterGroups();
+                var stateTopic = cluster().metadata().image().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
+                if (!groups.isEmpty() && stateTopic.isPresent()) resumption.get().onLeading(partition.id(), groups);
             }
 
             @Override
@@ -131,10 +130,6 @@ final class DeadLetterService implements HoldSource, CostSource {
                         node.metadata().image(), topic, node.node().config())
                 .message()
                 .maxBytes();
-    }
-
-    private GroupPositions positions() {
-        return new GroupPositions(cluster().metadata(), this::connection);
     }
 
     private QueueUses uses() {

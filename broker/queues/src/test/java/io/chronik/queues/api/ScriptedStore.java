@@ -80,7 +80,7 @@ final class ScriptedStore implements StateStore {
 
     @Override
     public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
-        throw new AssertionError("only retention peeks");
+        return call(() -> states.containsKey(key) ? new Peek.Found(stateOf(key).state()) : new Peek.Absent());
     }
 
     @Override

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.base.Backoff;
 import io.chronik.metadata.Command;
 import io.chronik.net.RecordedRequest;
+import io.chronik.queues.deadletter.DeadLetterResumption;
 import io.chronik.queues.partition.DeadLetterRange;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.QueueSettings.Delay;
@@ -17,6 +18,11 @@ import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.QueueConfig;
 import io.chronik.replication.Partition;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -198,6 +204,29 @@ class StoredProgressTest extends OnQueueNode {
         assertThat(node.store.startOffset(key(0))).isZero();
         node.deadLetterListener.onCopied(0, 0);
         assertThat(node.store.startOffset(key(0))).isEqualTo(1);
+    }
+
+    @Test
+    void aNewLeaderLoadsOnlyTheSharePartitionsThatHaveStartedOnceTheCoordinatorResponds() {
+        // Given
+        node.store.initialize(key(1), -1);
+        node.store.failure = Errors.COORDINATOR_NOT_AVAILABLE;
+        List<String> loaded = new ArrayList<>();
+        var resumption = new DeadLetterResumption(
+                node.store,
+                (group, id) -> CompletableFuture.completedFuture(loaded.add(group + " " + id.partition())),
+                node.time.lane());
+
+        // When
+        for (int partition = 0; partition < 2; partition++)
+            resumption.onLeading(
+                    new TopicIdPartition(QueueNode.TOPIC_ID, partition, "jobs"), Set.of(QueueNode.GROUP, "other"));
+        node.time.advance(5_000);
+        node.store.failure = Errors.NONE;
+        node.time.advance(5_000);
+
+        // Then
+        assertThat(loaded).containsExactly("workers 0");
     }
 
     @Test
