@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.config.ConfigResource;
@@ -54,7 +55,7 @@ final class DeadLetterService implements HoldSource, CostSource {
             new Lazy<>(() -> new KeptReads(cluster().memory().pool(MemoryKind.QUEUES)));
     private final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get(), reads()));
     private final Lazy<QueueHolds> retention = new Lazy<>(this::newHolds);
-    private volatile @Nullable StateStore states;
+    private volatile @Nullable Supplier<StateStore> states;
 
     private volatile @Nullable ClusterContext cluster;
     private volatile QueueUses uses = QueueUses.NONE;
@@ -64,7 +65,7 @@ final class DeadLetterService implements HoldSource, CostSource {
         node.health().add(FindingKind.QUEUE, this::findings);
     }
 
-    void install(ClusterContext installed, StateStore store) {
+    void install(ClusterContext installed, Supplier<StateStore> store) {
         states = store;
         cluster = installed;
         Extensions.serve(installed, Tags.REDRIVE, () -> redrives.get().service());
@@ -78,7 +79,9 @@ final class DeadLetterService implements HoldSource, CostSource {
     /// Call it in the install phase.
     void resumeWith(DeadLetterResumption.Loader loader) {
         Lazy<DeadLetterResumption> resumption = new Lazy<>(() -> new DeadLetterResumption(
-                Objects.requireNonNull(states), loader, cluster().node().lanes().lane("dead letters")));
+                Objects.requireNonNull(states).get(),
+                loader,
+                cluster().node().lanes().lane("dead letters")));
         cluster().replicas().addLeadershipListener(new LeadershipListener() {
             @Override
             public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
@@ -150,7 +153,7 @@ final class DeadLetterService implements HoldSource, CostSource {
         return new QueueHolds(new QueueHolds.Ports(
                 node.metadata()::image,
                 this::uses,
-                Objects.requireNonNull(states),
+                Objects.requireNonNull(states).get(),
                 this::firstRedriven,
                 node.node().clock(),
                 node.node().lanes().lane("queue holds"),

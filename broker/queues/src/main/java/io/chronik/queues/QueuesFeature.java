@@ -9,6 +9,7 @@ import io.chronik.server.authorization.core.ShareFetchAuthorization;
 import io.chronik.server.feature.ClusterContext;
 import io.chronik.server.feature.Feature;
 import io.chronik.server.feature.NodeContext;
+import java.util.function.Supplier;
 
 /// Serves the records of share groups, and stores their state. Each part is built by the first request that needs it.
 public final class QueuesFeature implements Feature {
@@ -26,10 +27,9 @@ public final class QueuesFeature implements Feature {
 
     @Override
     public void install(ClusterContext cluster) {
-        StateStore store = ShareStates.install(cluster, deadLetters::withdrawRedriven);
+        Supplier<StateStore> store = ShareStates.install(cluster, deadLetters::withdrawRedriven);
         deadLetters.install(cluster, store);
-        Lazy<QueueService> service = new Lazy<>(() -> QueueService.start(
-                cluster, store, deadLetters.outboxes(), deadLetters.redrives(), deadLetters.reads()));
+        Lazy<QueueService> service = new Lazy<>(() -> QueueService.start(cluster, store.get(), deadLetters));
         cluster.node().lifecycle().onStop(service);
         QueueStatusWiring.install(
                 cluster,

@@ -1,35 +1,27 @@
 package io.chronik.queues.state;
 
-import io.chronik.api.history.LogFacts;
 import io.chronik.api.request.ApiHandler;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.Tags;
 import io.chronik.partitions.coordinator.Coordinators;
-import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.server.share.SharePartitionKey;
 
-/// Plugs the share coordinator into a node, and is the node's [StateStore]. Everything behind it is built on first
-/// use, or as soon as `__share_group_state` exists.
-public final class ShareStates implements StateStore {
-    private final Lazy<StateService> service;
-
-    private ShareStates(Lazy<StateService> service) {
-        this.service = service;
-    }
+/// Plugs the share coordinator into a node. It is built on first use, or as soon as `__share_group_state` exists.
+public final class ShareStates {
+    private ShareStates() {}
 
     /// @param beforeReset must succeed before a state is reset or deleted
-    public static StateStore install(
+    public static Supplier<StateStore> install(
             ClusterContext cluster, Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
         Lazy<StateService> service = new Lazy<>(() -> build(cluster, beforeReset));
         return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), service);
@@ -49,7 +41,7 @@ public final class ShareStates implements StateStore {
     }
 
     /// The simulator and tests call this with a service of their own making.
-    static StateStore register(
+    static Supplier<StateStore> register(
             ApiRegistry apis, Coordinators coordinators, MetadataService metadata, Lazy<StateService> service) {
         coordinators.add(
                 CoordinatorType.SHARE,
@@ -63,26 +55,6 @@ public final class ShareStates implements StateStore {
         ShareStateAuthorization.all().forEach(authorization -> apis.addInterBroker(authorization, handler));
         apis.addInterBrokerExtension(
                 Tags.PEER_SHARE_RESET, request -> service.get().notices().handle(request));
-        return new ShareStates(service);
-    }
-
-    @Override
-    public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
-        return service.get().store().read(key, leaderEpoch, log);
-    }
-
-    @Override
-    public CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write) {
-        return service.get().store().write(key, leaderEpoch, stateEpoch, write);
-    }
-
-    @Override
-    public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
-        return service.get().store().peek(key, endOffset);
-    }
-
-    @Override
-    public void onReset(Consumer<SharePartitionKey> listener) {
-        service.get().store().onReset(listener);
+        return () -> service.get().store();
     }
 }

@@ -27,7 +27,7 @@ public final class LaneShareStates {
     /// @param settings Kafka's `share.coordinator.*`
     /// @param lanes makes a lane; all of them, and `loads`, have one clock. An append to the coordinators' log
     ///     may not wait for one of these.
-    public static StateStore on(
+    public static Supplier<StateStore> on(
             int nodeId,
             Map<String, String> settings,
             ApiRegistry apis,

@@ -85,7 +85,8 @@ final class QueueProcess {
                 node.metadata(),
                 node.peers(),
                 node.process()::quietLane,
-                node.process().slowLane());
+                node.process().slowLane())
+                .get();
         node.node().onClientDrop(this::closeConnections);
         node.registry()
                 .holds()
