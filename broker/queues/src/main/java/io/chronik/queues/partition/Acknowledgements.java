@@ -2,12 +2,13 @@ package io.chronik.queues.partition;
 
 import io.chronik.queues.partition.AcknowledgeResult.Rejected;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
+import io.chronik.queues.partition.Totals.Outcome;
 import java.util.List;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 
 /// Checks and applies acknowledgements, with Kafka's error codes. All of them are checked before any is applied.
-record Acknowledgements(RunTable table, Lifecycle lifecycle, Counters counters) {
+record Acknowledgements(RunTable table, Lifecycle lifecycle, Totals totals) {
     /// The checks that need no state.
     static Optional<Rejected> validate(List<Acknowledgement> batches) {
         long previousLast = -1;
@@ -73,15 +74,15 @@ record Acknowledgements(RunTable table, Lifecycle lifecycle, Counters counters) 
     private void apply(byte type, Run run, long nowMs) {
         switch (type) {
             case Acknowledgement.ACCEPT -> {
-                counters.accepted += run.count();
+                totals.add(Outcome.ACCEPTED, run.count());
                 lifecycle.finish(run);
             }
             case Acknowledgement.RELEASE -> {
-                counters.released += run.count();
+                totals.add(Outcome.RELEASED, run.count());
                 lifecycle.retry(run, nowMs);
             }
             case Acknowledgement.REJECT -> {
-                counters.rejected += run.count();
+                totals.add(Outcome.REJECTED, run.count());
                 lifecycle.giveUp(run, Cause.REJECTED);
             }
             case Acknowledgement.RENEW -> lifecycle.renew(run, nowMs);

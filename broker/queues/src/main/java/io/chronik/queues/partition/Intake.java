@@ -119,7 +119,7 @@ final class Intake {
                 window.onParkingRefused(delayed ? dueMs : Long.MAX_VALUE);
                 return false;
             }
-            if (delayed && isBeyondRetention(dueMs)) lifecycle.onDoubtfulDueTime(offset, DueTime.TOO_DISTANT);
+            if (delayed && isBeyondRetention(dueMs)) lifecycle.onDoubtfulDueTime(offset);
             if (parks) park(offset, keyBusy, keyHash, dueMs);
             else enter(offset, settings.keyOrder() ? keyHash : RecordScan.NO_KEY, dueMs);
             if (!parks || settings.window() == QueueSettings.Window.OFFSETS) room--;
@@ -129,7 +129,7 @@ final class Intake {
 
         @Override
         public void onSeconds(long offset) {
-            lifecycle.onDoubtfulDueTime(offset, DueTime.MALFORMED);
+            lifecycle.onDoubtfulDueTime(offset);
         }
 
         private boolean isBeyondRetention(long dueMs) {

@@ -3,6 +3,7 @@ package io.chronik.queues.partition;
 import io.chronik.base.Invariant;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.partition.Run.State;
+import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.partition.keys.KeyQueues;
 import io.chronik.queues.partition.scan.DueTime;
 import java.util.ArrayDeque;
@@ -27,7 +28,7 @@ final class Lifecycle {
     private final RunTable table;
     private final KeyQueues keys;
     private final Journal journal;
-    private final Counters counters;
+    private final Totals totals;
     private final long jitterSeed;
     private final Queue<FinishedKey> finishedKeys = new ArrayDeque<>();
     private final Queue<PendingLetters> pendingLetters = new ArrayDeque<>();
@@ -40,17 +41,11 @@ final class Lifecycle {
 
     private record PendingLetters(long ticket, DeadLetterRange range) {}
 
-    Lifecycle(
-            RunTable table,
-            KeyQueues keys,
-            Journal journal,
-            Counters counters,
-            QueueSettings settings,
-            long jitterSeed) {
+    Lifecycle(RunTable table, KeyQueues keys, Journal journal, Totals totals, QueueSettings settings, long jitterSeed) {
         this.table = table;
         this.keys = keys;
         this.journal = journal;
-        this.counters = counters;
+        this.totals = totals;
         this.settings = settings;
         this.jitterSeed = jitterSeed;
     }
@@ -79,15 +74,15 @@ final class Lifecycle {
     /// time is delivered at once.
     void enter(Run run, long dueMs, long nowMs) {
         boolean invalid = dueMs < DueTime.NONE;
-        if (invalid) counters.onInvalidDueTime(run.firstOffset(), dueMs);
+        if (invalid) totals.onInvalidDueTime(run.firstOffset());
         if (invalid && settings.deadLetters()) giveUp(run, Cause.INVALID_DUE_TIME);
         else if (dueMs > nowMs) holdUntil(run, State.DELAYED, dueMs);
         else makeAvailable(run);
     }
 
     /// The record waits for its time, and is reported.
-    void onDoubtfulDueTime(long offset, long problem) {
-        counters.onInvalidDueTime(offset, problem);
+    void onDoubtfulDueTime(long offset) {
+        totals.onInvalidDueTime(offset);
     }
 
     void makeAvailable(Run run) {
@@ -136,7 +131,7 @@ final class Lifecycle {
 
     void acquire(Run run, String memberId, long nowMs) {
         check(run, run.state() == State.READY && run.inspected(), "offsets %d to %d would be delivered out of turn");
-        counters.delivered += run.count();
+        totals.add(Outcome.DELIVERED, run.count());
         table.add(run.acquiredBy(memberId, nowMs + settings.lockDurationMs()));
     }
 
@@ -170,7 +165,7 @@ final class Lifecycle {
 
     void giveUp(Run run, Cause cause) {
         if (!settings.deadLetters()) {
-            counters.discarded += run.count();
+            totals.add(Outcome.DISCARDED, run.count());
             finish(run);
             return;
         }
@@ -200,7 +195,7 @@ final class Lifecycle {
 
     void onDeadLettered(Run run) {
         check(run, run.state() == State.ARCHIVING, "offsets %d to %d would end as dead letters without having failed");
-        counters.deadLettered += run.count();
+        totals.add(Outcome.DEAD_LETTERED, run.count());
         journal.noteDeadLetters(run.count());
         noteFinished(run);
     }

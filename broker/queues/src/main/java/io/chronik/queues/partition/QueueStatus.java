@@ -51,25 +51,6 @@ public record QueueStatus(
     /// Both offsets are inclusive.
     public record Holder(String memberId, long firstOffset, long lastOffset, int deliveryCount, long lockExpiresMs) {}
 
-    /// Records since this leader loaded the partition.
-    ///
-    /// @param released by an acknowledgement, or at the end of a session
-    /// @param discarded rejected or at the delivery limit, in a group without a dead-letter topic
-    /// @param removedByRetention unfinished when the log start offset passed them
-    /// @param lastInvalidDueOffset the latest record with a malformed or too distant due time, or -1
-    public record Totals(
-            long delivered,
-            long accepted,
-            long released,
-            long rejected,
-            long expired,
-            long deadLettered,
-            long discarded,
-            long removedByRetention,
-            long malformedDueTimes,
-            long tooDistantDueTimes,
-            long lastInvalidDueOffset) {}
-
     /// All unfinished records.
     public long lag() {
         return waiting + inFlight + backingOff + delayed + blockedByKey + archiving;

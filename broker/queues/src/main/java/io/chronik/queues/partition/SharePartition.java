@@ -3,6 +3,7 @@ package io.chronik.queues.partition;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
 import io.chronik.queues.partition.AcknowledgeResult.Rejected;
 import io.chronik.queues.partition.Run.State;
+import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.partition.delay.DueIndex;
 import io.chronik.queues.partition.keys.KeyQueues;
 import io.chronik.queues.partition.scan.LogRead;
@@ -28,7 +29,7 @@ public final class SharePartition {
     private static final long MAX_SLEEP_MS = 1_000;
 
     private final RunTable table = new RunTable();
-    private final Counters counters = new Counters();
+    private final Totals totals = new Totals();
     private final DueIndex dueIndex;
     private final KeyQueues keys;
     private final Journal journal;
@@ -48,12 +49,12 @@ public final class SharePartition {
         keys = new KeyQueues(stored.extension().backlogs());
         journal = new Journal(stored, table, dueIndex, keys);
         window = new Window(table, dueIndex, keys, journal, endOffset);
-        lifecycle = new Lifecycle(table, keys, journal, counters, settings, jitterSeed);
+        lifecycle = new Lifecycle(table, keys, journal, totals, settings, jitterSeed);
         intake = new Intake(window, lifecycle, dueIndex, keys, journal);
         inspection = new Inspection(table, lifecycle, keys, stored.extension().listed());
         redriven = new RedrivenJobs(table, lifecycle);
         dispatch = new Dispatch(table, lifecycle);
-        acknowledgements = new Acknowledgements(table, lifecycle, counters);
+        acknowledgements = new Acknowledgements(table, lifecycle, totals);
         waits = new Waits(table, lifecycle, window, dueIndex, keys, journal);
     }
 
@@ -113,7 +114,7 @@ public final class SharePartition {
         if (logStartOffset <= window.logStartOffset()) return;
         long removed = dueIndex.removeBelow(logStartOffset) + keys.removeBelow(logStartOffset);
         removed += Math.max(0, logStartOffset - window.endOffset());
-        counters.removedByRetention += removed;
+        totals.add(Outcome.REMOVED_BY_RETENTION, removed);
         if (removed > 0) journal.requestWrite();
         window.onLogStart(logStartOffset);
         finishRemovedRuns();
@@ -132,7 +133,7 @@ public final class SharePartition {
             wakeMs = Long.MAX_VALUE;
         }
         window.advance(nowMs);
-        counters.expired += waits.expireLocks(nowMs);
+        totals.add(Outcome.LOCK_EXPIRED, waits.expireLocks(nowMs));
         redriven.admit(window.isMemoryAvailable(), nowMs);
         waits.endBackoffs(nowMs);
         waits.endDelays(nowMs);
@@ -257,7 +258,7 @@ public final class SharePartition {
     public long releaseMember(String memberId, boolean usesAttempt, long nowMs) {
         List<Run> held = table.removeHeld(memberId::equals);
         for (Run run : held) {
-            counters.released += run.count();
+            totals.add(Outcome.RELEASED, run.count());
             if (usesAttempt) lifecycle.retry(run, nowMs);
             else lifecycle.undoDelivery(run);
         }
@@ -374,7 +375,7 @@ public final class SharePartition {
                 restoreOffset() >= 0,
                 unread > 0 ? window.stall(lifecycle.settings()) : QueueStatus.Stall.NONE,
                 holders,
-                counters.totals());
+                totals.copy());
     }
 
     private void apply(QueueSettings settings, boolean keyOrderChanged, boolean delayChanged, long nowMs) {
@@ -392,7 +393,7 @@ public final class SharePartition {
             if (run.state() == State.ARCHIVING) {
                 table.add(run.withInspected(true));
             } else {
-                counters.removedByRetention += run.count();
+                totals.add(Outcome.REMOVED_BY_RETENTION, run.count());
                 lifecycle.finish(run);
             }
         }

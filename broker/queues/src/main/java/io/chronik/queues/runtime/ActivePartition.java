@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.admin.share.QueueStatus.Stall;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.queues.deadletter.Outbox;
@@ -10,7 +11,6 @@ import io.chronik.queues.partition.QueueStatus;
 import io.chronik.queues.partition.SharePartition;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.redrive.RedriveQueue;
-import io.chronik.queues.runtime.PartitionStatus.Obstacle;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
 import java.util.List;
@@ -23,9 +23,8 @@ import org.jspecify.annotations.Nullable;
 /// A share partition whose state is loaded. It passes each event to the state machine, and then does what the machine
 /// asks for: it writes state, hands over dead letters and sets a timer. It runs on the share partition's lane.
 final class ActivePartition {
-    private static final Obstacle QUOTA = new Obstacle(
-            Obstacle.Kind.QUOTA,
-            "its consumers have used up their quota; raise their consumer_byte_rate or request_percentage");
+    private static final Stall QUOTA = new Stall(
+            "quota", "its consumers have used up their quota; raise their consumer_byte_rate or request_percentage");
 
     private final Leadership leadership;
     private final SharePartitionLeader owner;
@@ -205,14 +204,14 @@ final class ActivePartition {
         long endOffset = config.endOffset(view);
         QueueStatus queue = partition.status(endOffset);
         boolean isThrottled = leadership.lane().nowMs() < throttledUntilMs && queue.waiting() + redriven.waiting() > 0;
-        Optional<Obstacle> obstacle = writer.failure()
-                .map(reason -> new Obstacle(Obstacle.Kind.STATE_WRITES, reason))
-                .or(() -> feed.failure().map(reason -> new Obstacle(Obstacle.Kind.LOG_READS, reason)))
+        Optional<Stall> obstacle = writer.failure()
+                .map(reason -> new Stall("state_writes", reason))
+                .or(() -> feed.failure().map(reason -> new Stall("log_reads", reason)))
                 .or(() -> Optional.ofNullable(outbox)
                         .flatMap(Outbox::stall)
                         .or(redriven::stall)
-                        .map(reason -> new Obstacle(Obstacle.Kind.DEAD_LETTERS, reason)))
-                .or(() -> redriven.obstacle().map(reason -> new Obstacle(Obstacle.Kind.REDRIVE, reason)))
+                        .map(reason -> new Stall("dead_letters", reason)))
+                .or(() -> redriven.obstacle().map(reason -> new Stall("redrive", reason)))
                 .or(() -> Optional.of(QUOTA).filter(_ -> isThrottled));
         return new PartitionStatus(
                 leadership.groupId(),

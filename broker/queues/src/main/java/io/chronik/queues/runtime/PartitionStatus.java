@@ -1,5 +1,6 @@
 package io.chronik.queues.runtime;
 
+import io.chronik.admin.share.QueueStatus.Stall;
 import io.chronik.queues.partition.QueueStatus;
 import java.util.Optional;
 import org.apache.kafka.common.TopicIdPartition;
@@ -16,16 +17,4 @@ public record PartitionStatus(
         QueueConfig config,
         QueueStatus queue,
         long redriven,
-        Optional<Obstacle> obstacle) {
-
-    /// @param reason the latest failure, as a sentence for the operator
-    public record Obstacle(Kind kind, String reason) {
-        public enum Kind {
-            STATE_WRITES,
-            LOG_READS,
-            REDRIVE,
-            DEAD_LETTERS,
-            QUOTA
-        }
-    }
-}
+        Optional<Stall> obstacle) {}

@@ -3,6 +3,7 @@ package io.chronik.queues.status;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.net.ClientRequest;
+import io.chronik.queues.partition.Totals;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.SharePartitions;
 import io.chronik.server.feature.ClusterContext;
@@ -49,7 +50,7 @@ final class NodeQueueStatus {
     }
 
     /// One scrape at a time, because totals that are older than the last ones would look like a reload.
-    private synchronized Map<String, long[]> countOutcomes() {
+    private synchronized Map<String, Totals> countOutcomes() {
         return loaded().map(outcomes::update).orElse(Map.of());
     }
 

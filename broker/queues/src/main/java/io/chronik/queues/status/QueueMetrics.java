@@ -3,6 +3,9 @@ package io.chronik.queues.status;
 import io.chronik.admin.share.QueueCounts;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
+import io.chronik.queues.partition.Totals;
+import io.chronik.queues.partition.Totals.Outcome;
+import java.util.Locale;
 import java.util.Map;
 
 /// The Prometheus metrics of share groups.
@@ -16,7 +19,7 @@ final class QueueMetrics {
     }
 
     /// `outcomes` are those of [Outcomes#update].
-    static void collect(MetricFamilies families, QueueMonitor.Report report, Map<String, long[]> outcomes) {
+    static void collect(MetricFamilies families, QueueMonitor.Report report, Map<String, Totals> outcomes) {
         Family members = families.gauge("chronik_share_members", "Members of the share group.", "group");
         report.members().forEach((group, count) -> members.add(count, group));
         Family omitted = families.gauge(
@@ -34,11 +37,8 @@ final class QueueMetrics {
                 "outcome");
         families.omit("share_outcomes", (long) outcomes.size() - QueueMonitor.MAX_GROUPS);
         outcomes.entrySet().stream().limit(QueueMonitor.MAX_GROUPS).forEach(group -> {
-            for (int i = 0; i < Outcomes.KINDS.size(); i++)
-                counts.add(
-                        group.getValue()[i],
-                        group.getKey(),
-                        Outcomes.KINDS.get(i).name());
+            for (Outcome kind : Outcome.values())
+                counts.add(group.getValue().of(kind), group.getKey(), kind.name().toLowerCase(Locale.ROOT));
         });
     }
 

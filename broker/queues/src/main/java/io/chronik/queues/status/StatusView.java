@@ -4,10 +4,10 @@ import io.chronik.admin.share.QueueCounts;
 import io.chronik.admin.share.QueueStatus;
 import io.chronik.admin.share.QueueStatus.Stall;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.runtime.PartitionStatus;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 
 /// Turns the runtime's status of a share partition into what operators are shown. Pure.
@@ -27,7 +27,7 @@ final class StatusView {
                 queue.delayed(),
                 queue.blockedByKey(),
                 queue.archiving(),
-                queue.dead() + queue.totals().discarded());
+                queue.dead() + queue.totals().of(Outcome.DISCARDED));
         var holds = queue.holders().stream()
                 .limit(maxHolds)
                 .map(holder -> new QueueStatus.Hold(
@@ -50,7 +50,7 @@ final class StatusView {
             notes.add(unexamined(status) + " of the waiting records are not read yet, and may turn out to be delayed");
         }
         if (status.redriven() > 0) notes.add("redriven records among the waiting ones: " + status.redriven());
-        long invalid = totals.malformedDueTimes() + totals.tooDistantDueTimes();
+        long invalid = totals.of(Outcome.INVALID_DUE_TIME);
         if (invalid > 0) {
             notes.add("records with a due time that is malformed, in seconds instead of milliseconds, or beyond"
                     + " the topic's retention: " + invalid
@@ -59,8 +59,8 @@ final class StatusView {
                             ? "becomes a dead letter"
                             : "is delivered at once if its time is unreadable, and waits otherwise"));
         }
-        if (totals.removedByRetention() > 0)
-            notes.add("records that were deleted before the group had finished them: " + totals.removedByRetention());
+        long removed = totals.of(Outcome.REMOVED_BY_RETENTION);
+        if (removed > 0) notes.add("records that were deleted before the group had finished them: " + removed);
         return notes;
     }
 
@@ -77,10 +77,7 @@ final class StatusView {
 
     /// A full window is no stall while it has records that a consumer could fetch.
     static Optional<Stall> stall(PartitionStatus status) {
-        if (status.obstacle().isPresent()) {
-            PartitionStatus.Obstacle obstacle = status.obstacle().get();
-            return stall(obstacle.kind().name().toLowerCase(Locale.ROOT), obstacle.reason());
-        }
+        if (status.obstacle().isPresent()) return status.obstacle();
         var queue = status.queue();
         QueueSettings settings = status.config().settings();
         boolean delivers = queue.waiting() > queue.unread() || queue.unread() == 0;

@@ -5,9 +5,9 @@ import static io.chronik.queues.api.QueueNode.summary;
 import static io.chronik.queues.partition.Acknowledgement.ACCEPT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.share.QueueStatus.Stall;
 import io.chronik.net.RecordedRequest;
 import io.chronik.queues.runtime.PartitionId;
-import io.chronik.queues.runtime.PartitionStatus.Obstacle;
 import java.util.Optional;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -77,7 +77,7 @@ class NodeStallsTest extends OnQueueNode {
         assertThat(redriven.waits()).isTrue();
         node.time.advance(12_000);
         assertThat(errorOf(redriven)).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
-        assertThat(obstacle()).contains(Obstacle.Kind.REDRIVE);
+        assertThat(obstacle()).contains("redrive");
         node.produce(0, 1, 1);
         assertThat(bob.fetch()).isEqualTo("p0 1-1x1");
         node.isLedgerDown = false;
@@ -94,17 +94,17 @@ class NodeStallsTest extends OnQueueNode {
 
         node.produce(0, 1, 1);
 
-        assertThat(obstacle()).contains(Obstacle.Kind.QUOTA);
+        assertThat(obstacle()).contains("quota");
         node.time.advance(5_000);
         node.produce(0, 1, 1);
         assertThat(obstacle()).isEmpty();
     }
 
-    private Optional<Obstacle.Kind> obstacle() {
+    private Optional<String> obstacle() {
         return node.partitions
                 .status(QueueNode.GROUP, new PartitionId(QueueNode.TOPIC_ID, 0))
                 .join()
                 .obstacle()
-                .map(Obstacle::kind);
+                .map(Stall::reason);
     }
 }

@@ -103,7 +103,7 @@ class StoredProgressTest extends OnQueueNode {
         Errors error = ann.acknowledge(0, 0, ACCEPT);
         // Then
         assertThat(error).isEqualTo(Errors.COORDINATOR_NOT_AVAILABLE);
-        assertThat(status().obstacle().orElseThrow().kind()).isEqualTo(PartitionStatus.Obstacle.Kind.STATE_WRITES);
+        assertThat(status().obstacle().orElseThrow().reason()).isEqualTo("state_writes");
         node.store.failure = Errors.NONE;
         node.time.advance(100);
         assertThat(node.store.startOffset(key(0))).isEqualTo(1);

@@ -12,6 +12,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
 import io.chronik.queues.partition.AcknowledgeResult.Rejected;
 import io.chronik.queues.partition.QueueStatus.Holder;
+import io.chronik.queues.partition.Totals.Outcome;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
 import org.junit.jupiter.api.Test;
@@ -72,7 +73,7 @@ class AcknowledgementRulesTest {
 
         assertThat(queue.fetch("c", 1)).isEqualTo("1x2");
         assertThat(queue.status().lag()).isEqualTo(12);
-        assertThat(queue.status().totals().discarded()).isEqualTo(1);
+        assertThat(queue.status().totals().of(Outcome.DISCARDED)).isEqualTo(1);
     }
 
     @Test

@@ -10,6 +10,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
 import io.chronik.queues.partition.QueueStatus.Holder;
 import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.partition.scan.LogRead;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -127,7 +128,7 @@ class AcquisitionTest {
 
         assertThat(queue.send("a", Acknowledgement.of(0, 3, RELEASE))).isEqualTo(new Applied(0, false));
         assertThat(queue.fetch()).isEqualTo("6-7x1");
-        assertThat(queue.status().totals().removedByRetention()).isEqualTo(6);
+        assertThat(queue.status().totals().of(Outcome.REMOVED_BY_RETENTION)).isEqualTo(6);
     }
 
     @Test

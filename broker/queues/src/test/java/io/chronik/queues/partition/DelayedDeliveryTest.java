@@ -87,9 +87,8 @@ class DelayedDeliveryTest {
 
         assertThat(queue.fetch()).isEqualTo("0-1x1");
         assertThat(queue.status().totals())
-                .returns(1L, QueueStatus.Totals::malformedDueTimes)
-                .returns(1L, QueueStatus.Totals::tooDistantDueTimes)
-                .returns(1L, QueueStatus.Totals::lastInvalidDueOffset);
+                .returns(2L, totals -> totals.of(Totals.Outcome.INVALID_DUE_TIME))
+                .returns(1L, Totals::lastInvalidDueOffset);
     }
 
     @Test

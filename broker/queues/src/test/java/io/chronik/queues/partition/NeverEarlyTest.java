@@ -2,6 +2,7 @@ package io.chronik.queues.partition;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.queues.partition.Totals.Outcome;
 import org.junit.jupiter.api.Test;
 
 /// Due times that are unusual, or that outlive the settings under which they were accepted.
@@ -29,7 +30,7 @@ class NeverEarlyTest {
                 MemoryLog.record(null, "2027-01-15 08:01:00+0000"),
                 MemoryLog.plain());
         assertThat(queue.consumeAll()).isOne();
-        assertThat(queue.status().totals().malformedDueTimes()).isOne();
+        assertThat(queue.status().totals().of(Outcome.INVALID_DUE_TIME)).isOne();
 
         queue.failOver();
         queue.restore();
@@ -60,7 +61,7 @@ class NeverEarlyTest {
         queue.log.append(MemoryLog.record(null, DUE_MS));
 
         assertThat(queue.fetch()).isEmpty();
-        assertThat(queue.status().totals().tooDistantDueTimes()).isOne();
+        assertThat(queue.status().totals().of(Outcome.INVALID_DUE_TIME)).isOne();
         assertDeliveredOnlyWhenDue("0x1");
     }
 

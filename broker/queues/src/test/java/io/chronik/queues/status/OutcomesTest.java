@@ -4,6 +4,7 @@ import static io.chronik.queues.status.Statuses.accepted;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.runtime.PartitionStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,6 @@ class OutcomesTest {
     }
 
     private long acceptedOf(PartitionStatus... loaded) {
-        int index = Outcomes.KINDS.stream().map(Outcomes.Kind::name).toList().indexOf("accepted");
-        return requireNonNull(outcomes.update(List.of(loaded)).get("workers"))[index];
+        return requireNonNull(outcomes.update(List.of(loaded)).get("workers")).of(Outcome.ACCEPTED);
     }
 }

@@ -3,6 +3,7 @@ package io.chronik.queues.status;
 import io.chronik.log.TestLogs;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.QueueStatus;
+import io.chronik.queues.partition.Totals;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.QueueConfig;
 import java.util.List;
@@ -23,7 +24,8 @@ final class Statuses {
     }
 
     private static QueueStatus queue(QueueStatus.Stall stall, long waiting, long unread, long accepted) {
-        var totals = new QueueStatus.Totals(accepted, accepted, 0, 0, 0, 0, 0, 0, 0, 0, -1);
+        var totals = new Totals();
+        totals.add(Totals.Outcome.ACCEPTED, accepted);
         return new QueueStatus(0, 0, 0, waiting, unread, 0, 0, 0, 0, 0, 0, -1, false, stall, List.of(), totals);
     }
 

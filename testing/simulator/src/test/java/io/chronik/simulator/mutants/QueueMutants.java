@@ -32,7 +32,7 @@ final class QueueMutants {
             mutant(
                     "a record is given up as soon as its last attempt begins",
                     "partition/Lifecycle",
-                    "counters.delivered += run.count();",
+                    "totals.add(Outcome.DELIVERED, run.count());",
                     "if (run.deliveryCount() + 1 >= settings.deliveryCountLimit()) {"
                             + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }",
                     2L),
