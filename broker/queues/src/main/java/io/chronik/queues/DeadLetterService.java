@@ -39,6 +39,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.apache.kafka.common.TopicIdPartition;
@@ -220,7 +221,7 @@ final class DeadLetterService implements HoldSource, CostSource {
         List<String> findings = new ArrayList<>();
         deadLetters.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
         redrives.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
-        retention.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
+        retention.ifBuilt().ifPresent(built -> findings.addAll(built.removed().findings()));
         return findings;
     }
 
@@ -234,23 +235,17 @@ final class DeadLetterService implements HoldSource, CostSource {
                 "chronik_share_redriven_lost", "Redriven records that were deleted before their group received them.");
         var removed = families.counter(
                 "chronik_share_delayed_removed", "Delayed records that were removed before they were due.", "cause");
-        written.add(deadLetters
-                .ifBuilt()
-                .map(built -> built.report().writtenCount())
-                .orElse(0L));
-        stalled.add(deadLetters
-                .ifBuilt()
-                .map(built -> built.report().stalledCount())
-                .orElse(0L));
-        redriven.add(
-                redrives.ifBuilt().map(built -> built.report().returnedCount()).orElse(0L));
-        lost.add(redrives.ifBuilt().map(built -> built.report().lostCount()).orElse(0L));
+        written.add(countOf(deadLetters, built -> built.report().writtenCount()));
+        stalled.add(countOf(deadLetters, built -> built.report().stalledCount()));
+        redriven.add(countOf(redrives, built -> built.report().returnedCount()));
+        lost.add(countOf(redrives, built -> built.report().lostCount()));
         for (Cause cause : Cause.values()) {
-            long count = retention
-                    .ifBuilt()
-                    .map(built -> built.report().removedCount(cause))
-                    .orElse(0L);
+            long count = countOf(retention, built -> built.removed().count(cause));
             removed.add(count, cause.name().toLowerCase(Locale.ROOT));
         }
+    }
+
+    private static <T> long countOf(Lazy<T> part, Function<T, Long> count) {
+        return part.ifBuilt().map(count).orElse(0L);
     }
 }

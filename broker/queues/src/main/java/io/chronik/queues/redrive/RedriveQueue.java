@@ -267,7 +267,7 @@ public final class RedriveQueue {
             int nextBytes =
                     read.batches().isEmpty() ? 0 : read.batches().getFirst().sizeBytes();
             if (nextBytes > maxBytes - sizeBytes && !(atLeastOne && sizeBytes == 0)) break;
-            if (read.batches().isEmpty()) node.report().onLost(target.groupId, target.source, 1);
+            if (read.batches().isEmpty()) node.report().onLost(target.groupId, target.source);
             for (LogRead.Batch batch : partition.acquire(acquisition, read, nowMs())) {
                 batches.add(batch.bytes().duplicate());
                 sizeBytes += batch.sizeBytes();
@@ -340,7 +340,7 @@ public final class RedriveQueue {
         if (isFull && partition.settings().keyOrder()) jobs.omitLaterHalf();
         take();
         for (LogRead next; (next = readAt(partition.nextRedrivenToInspect(nowMs()))) != null; ) {
-            if (next.batches().isEmpty()) node.report().onLost(target.groupId, target.source, 1);
+            if (next.batches().isEmpty()) node.report().onLost(target.groupId, target.source);
             partition.inspect(next, nowMs());
         }
     }
@@ -395,7 +395,7 @@ public final class RedriveQueue {
             Outbox.Listener listener = (first, last) -> onCopied(letter.at(first), letter.at(last));
             TopicIdPartition storedIn = node.partitionOf(letter).orElse(null);
             if (storedIn == null) {
-                node.report().onLost(target.groupId, target.source, 1);
+                node.report().onLost(target.groupId, target.source);
                 lane.execute(() -> onCopied(letter, letter));
                 continue;
             }

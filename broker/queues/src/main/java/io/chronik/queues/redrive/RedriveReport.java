@@ -1,24 +1,25 @@
 package io.chronik.queues.redrive;
 
+import io.chronik.host.logging.RateLimitedLogger;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// Counts and logs what happens to the redriven records of a node. Thread-safe.
 public final class RedriveReport {
     private static final Logger LOG = LoggerFactory.getLogger(RedriveReport.class);
-    private static final long LOG_INTERVAL_MS = 60_000;
+    private static final RateLimitedLogger LOSSES = new RateLimitedLogger(LOG, Level.WARN);
+    private static final RateLimitedLogger FAILURES = new RateLimitedLogger(LOG, Level.WARN);
     private static final long FINDING_MS = 3_600_000;
 
     private final LongSupplier nowMs;
     private long returnedCount;
     private long lostCount;
     private long lostAtMs;
-    private long lossQuietUntilMs = Long.MIN_VALUE;
-    private long failureQuietUntilMs = Long.MIN_VALUE;
 
     RedriveReport(LongSupplier nowMs) {
         this.nowMs = nowMs;
@@ -28,22 +29,17 @@ public final class RedriveReport {
         returnedCount += count;
     }
 
-    synchronized void onLost(String groupId, TopicIdPartition source, int count) {
-        lostCount += count;
+    synchronized void onLost(String groupId, TopicIdPartition source) {
+        lostCount++;
         lostAtMs = nowMs.getAsLong();
-        if (lostAtMs < lossQuietUntilMs) return;
-        lossQuietUntilMs = lostAtMs + LOG_INTERVAL_MS;
-        LOG.atWarn()
+        LOSSES.line()
                 .addKeyValue("group", groupId)
                 .addKeyValue("partition", source.topicPartition())
-                .addKeyValue("records", count)
                 .log("redriven records were deleted before the group received them");
     }
 
-    synchronized void onFailure(String groupId, TopicIdPartition source, String message, Errors error) {
-        if (nowMs.getAsLong() < failureQuietUntilMs) return;
-        failureQuietUntilMs = nowMs.getAsLong() + LOG_INTERVAL_MS;
-        LOG.atWarn()
+    void onFailure(String groupId, TopicIdPartition source, String message, Errors error) {
+        FAILURES.line()
                 .addKeyValue("group", groupId)
                 .addKeyValue("partition", source.topicPartition())
                 .addKeyValue("error", error)

@@ -73,8 +73,8 @@ public final class QueueHolds implements HoldSource {
         this.removed = new RemovedJobs(ports.clock, ports.lane, ports.readers);
     }
 
-    public RetentionReport report() {
-        return removed.report();
+    public RemovedJobs removed() {
+        return removed;
     }
 
     @Override

@@ -4,28 +4,37 @@ import static org.apache.kafka.common.requests.ShareRequestMetadata.FINAL_EPOCH;
 import static org.apache.kafka.common.requests.ShareRequestMetadata.INITIAL_EPOCH;
 
 import io.chronik.base.MemoryPool;
+import io.chronik.host.logging.RateLimitedLogger;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.queues.runtime.ShareShard;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /// The sessions of the groups that share one lane, and the rules of their epochs. Epoch 0 opens a session, each later
 /// request has the next epoch, and -1 closes it and releases the member's records. It runs on that lane.
 final class SessionShard {
+    private static final RateLimitedLogger REJECTED =
+            new RateLimitedLogger(LoggerFactory.getLogger(SessionShard.class), Level.WARN);
+    private static final String AT_LIMIT = "This node has as many share sessions as it allows. Run fewer share"
+            + " consumers, or raise group.share.max.share.sessions.";
+
     private final ShareShard shard;
     private final Supplier<ClusterImage> image;
-    private final SessionLimit limit;
+    private final Semaphore freeSessions;
     private final MemoryPool memory;
     private final Map<ShareSession.Key, ShareSession> sessions = new HashMap<>();
 
-    SessionShard(ShareShard shard, Supplier<ClusterImage> image, SessionLimit limit, MemoryPool memory) {
+    SessionShard(ShareShard shard, Supplier<ClusterImage> image, Semaphore freeSessions, MemoryPool memory) {
         this.shard = shard;
         this.image = image;
-        this.limit = limit;
+        this.freeSessions = freeSessions;
         this.memory = memory;
     }
 
@@ -106,8 +115,9 @@ final class SessionShard {
             rejectAfterWait(call, terms, noMemoryFor(bytes));
             return null;
         }
-        if (!limit.tryTake()) {
-            rejectAfterWait(call, terms, limit.rejection());
+        if (!freeSessions.tryAcquire()) {
+            REJECTED.line().addKeyValue("reason", AT_LIMIT).log("share session rejected");
+            rejectAfterWait(call, terms, AT_LIMIT);
             return null;
         }
         ShareSession session =
@@ -129,7 +139,7 @@ final class SessionShard {
 
     private void remove(ShareSession session) {
         sessions.remove(session.key);
-        limit.giveBack();
+        freeSessions.release();
         session.close();
     }
 

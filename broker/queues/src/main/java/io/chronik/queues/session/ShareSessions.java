@@ -4,20 +4,23 @@ import io.chronik.base.MemoryPool;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.queues.runtime.SharePartitions;
 import java.util.List;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 
 /// The share sessions of a node. It passes each request to the lane of its group. Thread-safe.
 public final class ShareSessions {
     private final SharePartitions partitions;
-    private final SessionLimit limit;
+    private final int maxSessions;
+    private final Semaphore free;
     private final List<SessionShard> shards;
 
     /// `maxSessions` is `group.share.max.share.sessions`.
     public ShareSessions(SharePartitions partitions, Supplier<ClusterImage> image, int maxSessions, MemoryPool memory) {
         this.partitions = partitions;
-        this.limit = new SessionLimit(maxSessions);
+        this.maxSessions = maxSessions;
+        this.free = new Semaphore(maxSessions);
         this.shards = partitions.shards().stream()
-                .map(shard -> new SessionShard(shard, image, limit, memory))
+                .map(shard -> new SessionShard(shard, image, free, memory))
                 .toList();
     }
 
@@ -32,7 +35,7 @@ public final class ShareSessions {
     }
 
     public int count() {
-        return limit.count();
+        return maxSessions - free.availablePermits();
     }
 
     private SessionShard shardOf(ShareCall call) {
