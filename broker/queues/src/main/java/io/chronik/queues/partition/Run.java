@@ -79,70 +79,35 @@ record Run(
     }
 
     Run acquiredBy(String member, long lockExpiresMs) {
-        long size = groupSize == 0 ? count() : groupSize;
-        return new Run(
-                firstOffset,
-                lastOffset,
-                State.ACQUIRED,
-                deliveryCount + 1,
-                member,
-                lockExpiresMs,
-                size,
-                keyHash,
-                listed,
-                inspected);
+        return with(State.ACQUIRED, deliveryCount + 1, member, lockExpiresMs, groupSize == 0 ? count() : groupSize);
     }
 
     Run in(State next, long nextDeadlineMs) {
-        String member = next == State.ACQUIRED ? memberId : "";
-        return new Run(
-                firstOffset,
-                lastOffset,
-                next,
-                deliveryCount,
-                member,
-                nextDeadlineMs,
-                groupSize,
-                keyHash,
-                listed,
-                inspected);
+        return with(next, deliveryCount, next == State.ACQUIRED ? memberId : "", nextDeadlineMs, groupSize);
     }
 
     Run withDeliveryCount(int count) {
-        return new Run(
-                firstOffset, lastOffset, state, count, memberId, deadlineMs, groupSize, keyHash, listed, inspected);
+        return with(state, count, memberId, deadlineMs, groupSize);
     }
 
     Run withKey(long hash) {
-        return new Run(
-                firstOffset,
-                lastOffset,
-                state,
-                deliveryCount,
-                memberId,
-                deadlineMs,
-                groupSize,
-                hash,
-                listed,
-                inspected);
+        return marked(hash, listed, inspected);
     }
 
     Run withInspected(boolean done) {
-        return new Run(
-                firstOffset, lastOffset, state, deliveryCount, memberId, deadlineMs, groupSize, keyHash, listed, done);
+        return marked(keyHash, listed, done);
     }
 
     Run asListed() {
+        return marked(keyHash, true, inspected);
+    }
+
+    private Run with(State next, int count, String member, long untilMs, long size) {
+        return new Run(firstOffset, lastOffset, next, count, member, untilMs, size, keyHash, listed, inspected);
+    }
+
+    private Run marked(long hash, boolean isListed, boolean done) {
         return new Run(
-                firstOffset,
-                lastOffset,
-                state,
-                deliveryCount,
-                memberId,
-                deadlineMs,
-                groupSize,
-                keyHash,
-                true,
-                inspected);
+                firstOffset, lastOffset, state, deliveryCount, memberId, deadlineMs, groupSize, hash, isListed, done);
     }
 }

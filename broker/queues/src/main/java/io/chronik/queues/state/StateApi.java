@@ -81,10 +81,7 @@ record StateApi<Q extends ApiMessage, P, R>(
                             InitializeStateData::partitions),
                     results -> new InitializeShareGroupStateResponse(new InitializeShareGroupStateResponseData()
                             .setResults(map(
-                                    results,
-                                    (id, partitions) -> new InitializeStateResult()
-                                            .setTopicId(id)
-                                            .setPartitions(partitions)))),
+                                    results, InitializeShareGroupStateResponse::toResponseInitializeStateResult))),
                     data -> flat(
                             ((InitializeShareGroupStateResponseData) data).results(),
                             InitializeStateResult::partitions),
@@ -108,10 +105,7 @@ record StateApi<Q extends ApiMessage, P, R>(
                     data -> Request.of(
                             data.groupId(), data.topics(), ReadStateData::topicId, ReadStateData::partitions),
                     results -> new ReadShareGroupStateResponse(new ReadShareGroupStateResponseData()
-                            .setResults(map(
-                                    results,
-                                    (id, partitions) ->
-                                            new ReadStateResult().setTopicId(id).setPartitions(partitions)))),
+                            .setResults(map(results, ReadShareGroupStateResponse::toResponseReadStateResult))),
                     data -> flat(((ReadShareGroupStateResponseData) data).results(), ReadStateResult::partitions),
                     partition -> partition.partition(),
                     result -> new ApiError(result.errorCode(), result.errorMessage()),
@@ -133,11 +127,7 @@ record StateApi<Q extends ApiMessage, P, R>(
                     data -> Request.of(
                             data.groupId(), data.topics(), WriteStateData::topicId, WriteStateData::partitions),
                     results -> new WriteShareGroupStateResponse(new WriteShareGroupStateResponseData()
-                            .setResults(map(
-                                    results,
-                                    (id, partitions) -> new WriteStateResult()
-                                            .setTopicId(id)
-                                            .setPartitions(partitions)))),
+                            .setResults(map(results, WriteShareGroupStateResponse::toResponseWriteStateResult))),
                     data -> flat(((WriteShareGroupStateResponseData) data).results(), WriteStateResult::partitions),
                     partition -> partition.partition(),
                     result -> new ApiError(result.errorCode(), result.errorMessage()),
@@ -159,11 +149,7 @@ record StateApi<Q extends ApiMessage, P, R>(
                     data -> Request.of(
                             data.groupId(), data.topics(), DeleteStateData::topicId, DeleteStateData::partitions),
                     results -> new DeleteShareGroupStateResponse(new DeleteShareGroupStateResponseData()
-                            .setResults(map(
-                                    results,
-                                    (id, partitions) -> new DeleteStateResult()
-                                            .setTopicId(id)
-                                            .setPartitions(partitions)))),
+                            .setResults(map(results, DeleteShareGroupStateResponse::toResponseDeleteStateResult))),
                     data -> flat(((DeleteShareGroupStateResponseData) data).results(), DeleteStateResult::partitions),
                     partition -> partition.partition(),
                     result -> new ApiError(result.errorCode(), result.errorMessage()),
@@ -190,10 +176,7 @@ record StateApi<Q extends ApiMessage, P, R>(
                             ReadStateSummaryData::partitions),
                     results -> new ReadShareGroupStateSummaryResponse(new ReadShareGroupStateSummaryResponseData()
                             .setResults(map(
-                                    results,
-                                    (id, partitions) -> new ReadStateSummaryResult()
-                                            .setTopicId(id)
-                                            .setPartitions(partitions)))),
+                                    results, ReadShareGroupStateSummaryResponse::toResponseReadStateSummaryResult))),
                     data -> flat(
                             ((ReadShareGroupStateSummaryResponseData) data).results(),
                             ReadStateSummaryResult::partitions),

@@ -1,8 +1,12 @@
 package io.chronik.queues.status;
 
+import io.chronik.admin.share.QueueStatusRequest;
+import io.chronik.admin.share.QueueStatusRequest.Response;
 import io.chronik.api.extension.ExtensionService;
+import io.chronik.api.extension.PeerCall;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.net.ClientRequest;
+import io.chronik.net.peer.PeerNetwork;
 import io.chronik.queues.partition.Totals;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.SharePartitions;
@@ -11,14 +15,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /// The parts of this package on one node. Thread-safe; the methods block.
 final class NodeQueueStatus {
     private static final int LANES_WAIT_MS = 1_000;
+    private static final PeerCall<QueueStatusRequest, Response> CALL = new PeerCall<>(
+            QueueStatusRequest.extension(), PeerNetwork.Purpose.QUEUE_STATUS, LedQueues.MAX_WAIT_MS + 1_000);
 
     private final Supplier<Optional<SharePartitions>> runtimeIfUsed;
-    private final PeerLeaders leaders;
+    private final Function<QueueStatusRequest, Response> local;
     private final QueueStatusReader reader;
     private final QueueMonitor monitor;
     private final Outcomes outcomes = new Outcomes();
@@ -31,8 +38,10 @@ final class NodeQueueStatus {
         OldestRecords oldest = new OldestRecords(id ->
                 cluster.replicas().readOnly(id).map(replica -> replica.view().whole()));
         LedQueues led = new LedQueues(cluster.metadata()::image, runtime, oldest);
-        this.leaders = new PeerLeaders(cluster, led);
-        this.reader = new QueueStatusReader(cluster.metadata()::image, leaders);
+        this.local = request -> new Response(led.read(request));
+        this.reader = new QueueStatusReader(
+                cluster.metadata()::image,
+                (nodeId, request) -> CALL.send(cluster, nodeId, request, local).thenApply(Response::partitions));
         this.monitor = new QueueMonitor(before -> CoordinatedGroups.of(cluster, before), reader);
     }
 
@@ -40,8 +49,9 @@ final class NodeQueueStatus {
         return new QueueStatusService(reader);
     }
 
+    /// On the internal listener, a node reports only what it leads.
     void respondToPeer(ClientRequest request) {
-        leaders.respond(request);
+        CALL.respond(request, local);
     }
 
     void collect(MetricFamilies families) {

@@ -40,17 +40,19 @@ final class QueueMonitor {
         Map<List<String>, List<QueuePartition>> queues = current.partitions().stream()
                 .collect(Collectors.groupingBy(
                         id -> List.of(id.group(), id.topic()), LinkedHashMap::new, Collectors.toList()));
-        List<QueuePartition> reported = new ArrayList<>();
-        int count = 0;
+        List<QueuePartition> partitions = new ArrayList<>();
+        List<List<QueuePartition>> reported = new ArrayList<>();
         for (List<QueuePartition> queue : queues.values()) {
-            if (count == MAX_QUEUES || reported.size() + queue.size() > MAX_PARTITIONS) continue;
-            reported.addAll(queue);
-            count++;
+            if (reported.size() == MAX_QUEUES || partitions.size() + queue.size() > MAX_PARTITIONS) continue;
+            partitions.addAll(queue);
+            reported.add(queue);
         }
-        return new Report(
-                current.members(),
-                QueueSummary.of(reported, reader.read(reported, 0)),
-                queues.size() - count,
-                current.isComplete());
+        var results = reader.read(partitions, 0).iterator();
+        List<QueueSummary> summaries = new ArrayList<>();
+        for (List<QueuePartition> queue : reported) {
+            var own = queue.stream().map(_ -> results.next()).toList();
+            summaries.add(QueueSummary.of(queue.getFirst().group(), queue.getFirst().topic(), own));
+        }
+        return new Report(current.members(), summaries, queues.size() - reported.size(), current.isComplete());
     }
 }

@@ -1,10 +1,7 @@
 package io.chronik.queues.status;
 
 import io.chronik.admin.share.QueueCounts;
-import io.chronik.admin.share.QueuePartition;
 import io.chronik.admin.share.QueueStatus;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -23,20 +20,7 @@ record QueueSummary(
         Map<String, Integer> stalled,
         int unavailable) {
 
-    /// `results` belong to `partitions`, in the same order.
-    static List<QueueSummary> of(List<QueuePartition> partitions, List<QueueStatus.Result> results) {
-        Map<List<String>, List<QueueStatus.Result>> byQueue = new LinkedHashMap<>();
-        for (int i = 0; i < partitions.size(); i++) {
-            QueuePartition id = partitions.get(i);
-            byQueue.computeIfAbsent(List.of(id.group(), id.topic()), _ -> new ArrayList<>())
-                    .add(results.get(i));
-        }
-        List<QueueSummary> summaries = new ArrayList<>();
-        byQueue.forEach((names, ofQueue) -> summaries.add(of(names.getFirst(), names.getLast(), ofQueue)));
-        return summaries;
-    }
-
-    private static QueueSummary of(String group, String topic, List<QueueStatus.Result> results) {
+    static QueueSummary of(String group, String topic, List<QueueStatus.Result> results) {
         List<QueueStatus> known =
                 results.stream().flatMap(result -> result.status().stream()).toList();
         List<Long> ages =
