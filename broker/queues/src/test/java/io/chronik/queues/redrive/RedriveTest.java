@@ -27,11 +27,13 @@ import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.redrive.RedriveFixture.Fault;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,6 +52,7 @@ import org.apache.kafka.common.requests.ApiError;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RedriveTest {
@@ -558,6 +561,44 @@ class RedriveTest {
         assertThat(fixture.fetch(fixture.lead(GROUP, 0, PLAIN), "m", 1))
                 .map(Record::timestamp)
                 .containsExactly(-1L);
+    }
+
+    /// The ledger's record is from the code of release 1145487, whose leader of epoch 3 has finished the first letter,
+    /// delivered the second twice, got a reject for the third, and not begun the fourth.
+    @ParameterizedTest
+    @CsvSource({"true, true", "true, false", "false, true", "false, false"})
+    void aRedriveOfTheLastReleaseContinues(boolean isFinalized, boolean copies) {
+        // Given letters without an origin
+        if (!isFinalized) fixture.image = ClusterImage.EMPTY;
+        fixture.produce(5);
+        for (Record job : fixture.topics.records(JOBS)) {
+            var letter = new DeadLetter(JOBS.topicPartition(), job.offset(), GROUP, 1, "", 1, 1, copies, 0, empty());
+            Header[] headers = letter.headersAfter(new Header[0]);
+            fixture.topics.append(
+                    DEAD,
+                    Compression.NONE,
+                    new SimpleRecord(1, copies ? job.key() : null, copies ? job.value() : null, headers));
+        }
+        String key = "0000000000000000000100000000000000010000000000000000000000020000000000000002"
+                + "000000000000000000000000776f726b657273";
+        String value = "00000000000300ff000300430001ff00ff00ff00fb00";
+        fixture.ledger.apply(LedgerCodec.decode(
+                ByteBuffer.wrap(HexFormat.of().parseHex(key)),
+                ByteBuffer.wrap(HexFormat.of().parseHex(value))));
+
+        // When
+        Leader queue = fixture.lead(GROUP, 4, RedriveFixture.settings(100, Backoff.OFF, true));
+
+        // Then the second has its last attempt
+        assertThat(fixture.fetch(queue, "m", 10))
+                .map(record -> text(record.value()))
+                .containsExactly("job 1");
+        fixture.acknowledge(queue, "m", 1, RELEASE);
+        assertThat(acceptAll(queue)).containsExactly(3L);
+        assertThat(fixture.topics.records(DEAD).stream().skip(5))
+                .map(record -> DeadLetter.of(record).orElseThrow().offset())
+                .containsExactly(2L, 1L);
+        assertThat(redrive()).isEqualTo(new RedriveCounts(3, 4, 0, 0, 0, 0));
     }
 
     @Test
