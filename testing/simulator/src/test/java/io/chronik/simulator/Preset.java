@@ -65,7 +65,7 @@ public enum Preset {
         Map<Feature, Integer> odds = switch (this) {
             case FREE -> Map.of(feature, feature.percent);
             case CLUSTER -> Map.of(GROUPS, 20, TRANSACTIONS, 20, COMPACTION, isBad ? 30 : 0);
-            case QUEUE -> Map.of(Feature.QUEUE, 100, TRANSACTIONS, 20);
+            case QUEUE -> Map.of(Feature.QUEUE, 100, TRANSACTIONS, 20, COMPACTION, 20);
             case TIERS -> Map.of(Feature.TIERS, 100, TRANSACTIONS, 35);
             case COMBINED, COMBINED_ABSENCE ->
                 Map.of(

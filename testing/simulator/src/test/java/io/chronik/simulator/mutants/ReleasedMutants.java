@@ -31,6 +31,18 @@ final class ReleasedMutants {
                     157L,
                     169L));
 
+    static final List<Mutant> OF_QUEUES = List.of(
+            mutant(
+                    "released: a throttled consumer acquires records",
+                    "WaitingShareFetch",
+                    "throttleMs == 0 && ",
+                    ""),
+            mutant(
+                    "released: redriven jobs of a key come in the order of their return",
+                    "KeyQueues",
+                    "insert(offset, isHeadInFlight ? 1 : 0)",
+                    "add(offset)"));
+
     static final List<Mutant> ALL = List.of(
             mutant(
                     "released: compaction removes the first batch of an epoch",

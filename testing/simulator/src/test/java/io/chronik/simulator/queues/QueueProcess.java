@@ -22,7 +22,6 @@ import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.PeerTopicClient;
 import io.chronik.queues.partition.QueueSettings;
-import io.chronik.queues.redrive.MemoryLedger;
 import io.chronik.queues.retention.QueueHolds;
 import io.chronik.queues.retention.QueueUses;
 import io.chronik.queues.runtime.QueueConfig;
@@ -45,9 +44,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.function.Supplier;
 import org.apache.kafka.common.protocol.ApiKeys;
 
 /// The production code for queues in one simulated process, wired as in a real node.
@@ -130,8 +127,7 @@ final class QueueProcess {
                         chance,
                         queue.conditions().writeFailurePercent()),
                 deadLetters,
-                new MemoryLedger(queue.cluster().topics().id(0))
-                        .factory(deadLetters, reads, node.metadata()::image, this::toLedger),
+                queue.redrives().factory(process, deadLetters, reads, node.metadata()::image),
                 memory,
                 reads,
                 IDLE_MS));
@@ -139,10 +135,6 @@ final class QueueProcess {
         ShareSessions sessions = new ShareSessions(partitions, node.metadata()::image, MAX_SESSIONS, memory);
         return new ShareApis(
                 sessions, node.leaders(), ReadAuthorizer.ALL, FetchMeter.NONE, node.metadata()::image, MAX_FETCH_BYTES);
-    }
-
-    private <T> CompletionStage<T> toLedger(Supplier<T> request) {
-        return CompletableFuture.completedFuture(request.get());
     }
 
     private DeadLetters deadLetters(WallClock clock, MemoryPool memory) {

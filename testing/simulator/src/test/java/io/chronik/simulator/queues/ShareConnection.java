@@ -21,6 +21,7 @@ import org.apache.kafka.common.requests.AbstractResponse;
 final class ShareConnection {
     private final Cluster cluster;
     private final QueueOracle oracle;
+    private final SharedQuota quota;
     private final SimulatedNode.RunningNode node;
     private final ObservedProcess observed;
     private final ApiHandler handler;
@@ -38,6 +39,7 @@ final class ShareConnection {
             Runnable reset) {
         this.cluster = queue.cluster();
         this.oracle = queue.oracle();
+        this.quota = queue.quota();
         this.node = node;
         this.observed = observed;
         this.handler = handler;
@@ -94,6 +96,11 @@ final class ShareConnection {
         }
 
         @Override
+        public long throttleMs() {
+            return quota.throttleMs();
+        }
+
+        @Override
         public boolean isSent() {
             return sent;
         }
@@ -114,6 +121,7 @@ final class ShareConnection {
         private void observe(ShareReply reply) {
             checkError(reply.error());
             check(reply.acquiredCount() <= meaning.recordLimit(), "Q6: %s acquires too much: %s", exchange, reply);
+            if (reply.acquiredCount() > 0) quota.onAcquired(exchange);
             oracle.onResponse(exchange, !sent && reply.acquiredCount() > 0);
             for (ShareReply.Part part : reply.parts()) {
                 checkError(part.error());
@@ -122,7 +130,9 @@ final class ShareConnection {
                         exchange, part.partition(), reply.error() == Errors.NONE && part.ackError() == Errors.NONE);
             }
             for (ShareReply.Part part : reply.parts()) {
-                if (!part.counts().isEmpty())
+                if (part.isRedriven())
+                    oracle.redrives().onAcquired(exchange, part.partition(), part.counts(), part.contents());
+                else if (!part.counts().isEmpty())
                     oracle.onAcquired(exchange, part.partition(), part.counts(), part.contents());
             }
         }

@@ -25,12 +25,14 @@ import org.apache.kafka.common.requests.ShareFetchResponse;
 record ShareReply(Errors error, List<Part> parts) {
     /// @param counts the delivery count of each acquired offset
     /// @param contents the records that were sent for them
+    /// @param isRedriven whether they come from dead letters. Only such a batch has no leader epoch.
     record Part(
             int partition,
             Errors error,
             Errors ackError,
             SortedMap<Long, Integer> counts,
-            Map<Long, Content> contents) {}
+            Map<Long, Content> contents,
+            boolean isRedriven) {}
 
     /// Closes the response's log slices.
     static ShareReply of(AbstractResponse response, SimulatedTopics topics) {
@@ -45,7 +47,8 @@ record ShareReply(Errors error, List<Part> parts) {
         for (var topic : acknowledge.data().responses()) {
             for (var partition : topic.partitions()) {
                 Errors error = Errors.forCode(partition.errorCode());
-                parts.add(new Part(index(topics, topic.topicId()), Errors.NONE, error, new TreeMap<>(), Map.of()));
+                int index = index(topics, topic.topicId());
+                parts.add(new Part(index, Errors.NONE, error, new TreeMap<>(), Map.of(), false));
             }
         }
         return new ShareReply(acknowledge.error(), parts);
@@ -69,6 +72,7 @@ record ShareReply(Errors error, List<Part> parts) {
         }
         Map<Long, Content> contents = new HashMap<>();
         long lastOffset = -1;
+        boolean isRedriven = false;
         for (RecordBatch batch : SentRecords.of(partition.records()).batches()) {
             check(
                     batch.baseOffset() > lastOffset && batch.isValid(),
@@ -76,6 +80,7 @@ record ShareReply(Errors error, List<Part> parts) {
                     batch,
                     lastOffset);
             lastOffset = batch.lastOffset();
+            isRedriven = batch.partitionLeaderEpoch() == RecordBatch.NO_PARTITION_LEADER_EPOCH;
             for (Record record : batch) {
                 if (counts.containsKey(record.offset())) contents.put(record.offset(), Content.of(record));
             }
@@ -85,7 +90,8 @@ record ShareReply(Errors error, List<Part> parts) {
                 Errors.forCode(partition.errorCode()),
                 Errors.forCode(partition.acknowledgeErrorCode()),
                 counts,
-                contents);
+                contents,
+                isRedriven);
     }
 
     int acquiredCount() {

@@ -51,6 +51,8 @@ public final class SimulatedQueue implements Activity {
     private final RuleHistory rules;
     private final QueueOracle oracle;
     private final QueueOperator operator;
+    private final SharedQuota quota;
+    private final SimulatedRedrives redrives;
     private final Map<Integer, QueueProcess> processes = new HashMap<>();
     private final List<SimulatedShareConsumer> consumers = new ArrayList<>();
     private final long[] lastReceivedOffsets;
@@ -65,6 +67,8 @@ public final class SimulatedQueue implements Activity {
         this.rules = new RuleHistory(cluster.chance("group settings"));
         this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs);
         this.operator = new QueueOperator(cluster, cluster.chance("queue operator"), rules);
+        this.quota = new SharedQuota(cluster);
+        this.redrives = new SimulatedRedrives(cluster, oracle.redrives());
         this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
         cluster.addReplicaListener(oracle::afterEvent);
         cluster.oracle().addListener(oracle::onCommitted);
@@ -84,6 +88,7 @@ public final class SimulatedQueue implements Activity {
     public void start() {
         cluster.trace("%s, from the latest offset: %s, %s", conditions, rules.startsAtLatest(), rules.versions());
         operator.start();
+        redrives.start();
         if (conditions.closeConnectionsMs > 0)
             cluster.every(
                     conditions.closeConnectionsMs,
@@ -131,6 +136,7 @@ public final class SimulatedQueue implements Activity {
         new Producers(cluster).settle();
         cluster.transactions().settle();
         cluster.await("Q11: the queue stalls", oracle::anyUnfinished, MAX_STALL_MS, oracle::finishedCount);
+        redrives.settle();
         consumers.forEach(SimulatedShareConsumer::stop);
         cluster.awaitThat("Q10: the state topic is not pruned", oracle::isStateTopicPruned);
         cluster.reached().addAll(oracle.atEnd());
@@ -160,6 +166,14 @@ public final class SimulatedQueue implements Activity {
 
     Cluster cluster() {
         return cluster;
+    }
+
+    SharedQuota quota() {
+        return quota;
+    }
+
+    SimulatedRedrives redrives() {
+        return redrives;
     }
 
     Conditions conditions() {

@@ -39,6 +39,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - Q11: after recovery, every record is finished.
 /// - Q12: retention deletes no job that is not due.
 ///
+/// `SharedQuota` and [RedriveOracle] have the rest.
+///
 /// A promise binds the leader that has made it and all later ones. A replaced leader that has not heard of its
 /// successor yet may still deliver what it has in memory.
 public final class QueueOracle {
@@ -52,6 +54,7 @@ public final class QueueOracle {
     private final Verdicts verdicts;
     private final DeliveryChecks deliveries;
     private final WrittenTopics written;
+    private final RedriveOracle redrives;
     private final long clockSkewMs;
     /// By tiered partition, the highest log start offset that a leader has had.
     private final long[] startOffsets;
@@ -68,7 +71,12 @@ public final class QueueOracle {
         for (int i = 0; i < cluster.topics().dataCount(); i++) partitions.add(new ModelPartition(i, rules));
         this.verdicts = new Verdicts(this::mayBeGone, rules.startsAtLatest(), seen);
         this.deliveries = new DeliveryChecks(seen, clockSkewMs);
-        this.written = new WrittenTopics(cluster, partitions, rules.fromStart(), verdicts, seen);
+        this.redrives = new RedriveOracle(cluster, rules.fromStart(), this::now, seen, clockSkewMs);
+        this.written = new WrittenTopics(cluster, partitions, rules.fromStart(), verdicts, redrives, seen);
+    }
+
+    public RedriveOracle redrives() {
+        return redrives;
     }
 
     /// A leader has declared `batch` committed, in any partition of the cluster.
@@ -85,6 +93,7 @@ public final class QueueOracle {
         for (int i = 0; i < partitions.size(); i++) states.add(node.stateOf(i));
         Exchange exchange = new Exchange(node, request, now(), states);
         boolean mayHoldAnything = overtakeFetches(node, request.member());
+        redrives.onArrived(exchange);
         for (Ack ack : request.acks()) onArrived(ack, exchange, mayHoldAnything);
         if (request.endsSession()) {
             node.endHolds(request.member(), exchange.arrived.timeMs());
@@ -145,6 +154,7 @@ public final class QueueOracle {
     private void onConfirmed(byte type, ModelRecord record, Exchange exchange) {
         Delivery held = record.heldBySenderOf(exchange);
         if (type == Ack.ACCEPT) {
+            redrives.onAcceptConfirmed(record, exchange);
             finish(record, promise(exchange.node, record.partition, "the confirmed accept"));
         } else if (type == Ack.REJECT) {
             record.rejections.add(promise(exchange.node, record.partition, "the confirmed reject"));
@@ -194,6 +204,7 @@ public final class QueueOracle {
         record.deliveries.add(delivery);
         delivery.exchange.node.holds.add(delivery);
         if (record.content.key() != null) checkKeyOrder(delivery);
+        redrives.checkOrder(record, Long.MAX_VALUE, delivery.exchange);
     }
 
     private void checkKeyOrder(Delivery delivery) {

@@ -29,6 +29,7 @@ public final class WrittenTopics {
     private final List<ModelPartition> partitions;
     private final RuleHistory.Span rules;
     private final Verdicts verdicts;
+    private final RedriveOracle redrives;
     private final Set<Situation> seen;
 
     WrittenTopics(
@@ -36,21 +37,23 @@ public final class WrittenTopics {
             List<ModelPartition> partitions,
             RuleHistory.Span rules,
             Verdicts verdicts,
+            RedriveOracle redrives,
             Set<Situation> seen) {
         this.cluster = cluster;
         this.partitions = partitions;
         this.rules = rules;
         this.verdicts = verdicts;
+        this.redrives = redrives;
         this.seen = seen;
     }
 
     void onCommitted(int partition, RecordBatch batch) {
         if (isStateTopic(partition)) batch.forEach(this::onState);
         else if (cluster.topics().name(partition).equals(SimulatedTopics.DEAD_LETTERS))
-            batch.forEach(letter -> onDeadLetter(Content.of(letter)));
+            batch.forEach(letter -> onDeadLetter(letter.offset(), Content.of(letter)));
     }
 
-    private void onDeadLetter(Content letter) {
+    private void onDeadLetter(long letterOffset, Content letter) {
         String topic = letter.headers().get(DEAD_LETTER_HEADER + "topic");
         long offset = Long.parseLong(Objects.requireNonNull(letter.headers().get(DEAD_LETTER_HEADER + "offset")));
         ModelRecord record = null;
@@ -66,6 +69,7 @@ public final class WrittenTopics {
                 letter,
                 record);
         record.deadLettered = true;
+        redrives.onDeadLetter(record, letterOffset, letter);
         seen.add(Situation.DEAD_LETTER);
     }
 
