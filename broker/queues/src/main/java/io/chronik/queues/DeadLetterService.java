@@ -17,10 +17,8 @@ import io.chronik.queues.deadletter.DeadLetterResumption;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.NodeDestinations;
-import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.deadletter.PeerTopicClient;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
-import io.chronik.queues.redrive.RedriveQueue;
 import io.chronik.queues.redrive.Redrives;
 import io.chronik.queues.retention.QueueHolds;
 import io.chronik.queues.retention.QueueUses;
@@ -51,10 +49,10 @@ import org.jspecify.annotations.Nullable;
 /// Plugs dead letters, redrive and the retention of queues into a node. Every node loads this class; each of the
 /// three is built on first use. Thread-safe.
 final class DeadLetterService implements HoldSource, CostSource {
-    private final Lazy<DeadLetters> deadLetters = new Lazy<>(this::newDeadLetters);
-    private final Lazy<KeptReads> reads =
+    final Lazy<DeadLetters> deadLetters = new Lazy<>(this::newDeadLetters);
+    final Lazy<KeptReads> reads =
             new Lazy<>(() -> new KeptReads(cluster().memory().pool(MemoryKind.QUEUES)));
-    private final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get(), reads()));
+    final Lazy<Redrives> redrives = new Lazy<>(() -> new Redrives(cluster(), deadLetters.get(), reads.get()));
     private final Lazy<QueueHolds> retention = new Lazy<>(this::newHolds);
     private volatile @Nullable Supplier<StateStore> states;
 
@@ -94,18 +92,6 @@ final class DeadLetterService implements HoldSource, CostSource {
             @Override
             public void onNotLeading(ReadOnlyReplica partition, int leaderEpoch) {}
         });
-    }
-
-    Outbox.Factory outboxes() {
-        return deadLetters.get();
-    }
-
-    KeptReads reads() {
-        return reads.get();
-    }
-
-    RedriveQueue.Factory redrives() {
-        return redrives.get();
     }
 
     private ClusterContext cluster() {

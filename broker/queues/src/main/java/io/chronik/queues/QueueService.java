@@ -17,7 +17,7 @@ import io.chronik.server.feature.ClusterContext;
 record QueueService(SharePartitions partitions, ShareApis apis) implements AutoCloseable {
     private static final long IDLE_MS = 300_000;
 
-    static QueueService start(ClusterContext cluster, StateStore store, DeadLetterService deadLetters) {
+    static QueueService start(ClusterContext cluster, StateStore store, DeadLetterService letters) {
         NodeConfig node = cluster.node().config();
         Lanes lanes = cluster.node().lanes();
         MemoryPool memory = cluster.memory().pool(MemoryKind.QUEUES);
@@ -28,10 +28,10 @@ record QueueService(SharePartitions partitions, ShareApis apis) implements AutoC
                 new PartitionLookup(cluster.metadata(), cluster.replicas()),
                 new ShareSettings(node),
                 store,
-                deadLetters.outboxes(),
-                deadLetters.redrives(),
+                letters.deadLetters.get(),
+                letters.redrives.get(),
                 memory,
-                deadLetters.reads(),
+                letters.reads.get(),
                 IDLE_MS));
         cluster.metadata().addListener(partitions);
         int maxSessions = node.settings().number("group.share.max.share.sessions");

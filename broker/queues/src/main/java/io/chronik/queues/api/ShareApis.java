@@ -25,31 +25,18 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles ShareFetch and ShareAcknowledge requests. It checks what needs no state, and passes the rest to the member's
 /// session. Thread-safe.
-public final class ShareApis {
+///
+/// @param maxFetchBytes the node's `fetch.max.bytes`
+public record ShareApis(
+        ShareSessions sessions,
+        LeaderHints leaders,
+        ReadAuthorizer authorizer,
+        FetchMeter meter,
+        Supplier<ClusterImage> image,
+        int maxFetchBytes) {
     private static final int MAX_MEMBER_ID_CHARS = 36;
     private static final byte BATCH_OPTIMIZED = 0;
     private static final byte RECORD_LIMIT = 1;
-
-    private final ShareSessions sessions;
-    private final ShareResponder responder;
-    private final ReadAuthorizer authorizer;
-    private final Supplier<ClusterImage> image;
-    private final int maxFetchBytes;
-
-    /// `maxFetchBytes` is the node's `fetch.max.bytes`.
-    public ShareApis(
-            ShareSessions sessions,
-            LeaderHints leaders,
-            ReadAuthorizer authorizer,
-            FetchMeter meter,
-            Supplier<ClusterImage> image,
-            int maxFetchBytes) {
-        this.sessions = sessions;
-        this.responder = new ShareResponder(leaders, meter);
-        this.authorizer = authorizer;
-        this.image = image;
-        this.maxFetchBytes = maxFetchBytes;
-    }
 
     public void fetch(ClientRequest request) {
         ShareFetchRequestData data = (ShareFetchRequestData) request.body().data();
@@ -57,7 +44,7 @@ public final class ShareApis {
             check(data.groupId(), data.memberId());
             checkFetch(data);
         } catch (ApiException invalid) {
-            responder.toFetch(request, rejection(invalid));
+            responder().toFetch(request, rejection(invalid));
             return;
         }
         ShareCall call = new ShareCall(
@@ -67,7 +54,7 @@ public final class ShareApis {
                 data.shareSessionEpoch(),
                 authorizer,
                 AcknowledgementReader.read(data),
-                result -> request.guarded(() -> responder.toFetch(request, result))
+                result -> request.guarded(() -> responder().toFetch(request, result))
                         .run());
         sessions.fetch(call, termsOf(data));
     }
@@ -78,7 +65,7 @@ public final class ShareApis {
         try {
             check(data.groupId(), data.memberId());
         } catch (ApiException invalid) {
-            responder.toAcknowledge(request, rejection(invalid));
+            responder().toAcknowledge(request, rejection(invalid));
             return;
         }
         sessions.acknowledge(new ShareCall(
@@ -88,8 +75,12 @@ public final class ShareApis {
                 data.shareSessionEpoch(),
                 authorizer,
                 AcknowledgementReader.read(data),
-                result -> request.guarded(() -> responder.toAcknowledge(request, result))
+                result -> request.guarded(() -> responder().toAcknowledge(request, result))
                         .run()));
+    }
+
+    private ShareResponder responder() {
+        return new ShareResponder(leaders, meter);
     }
 
     private void check(@Nullable String groupId, @Nullable String memberId) {

@@ -9,19 +9,19 @@ import java.util.function.ToIntFunction;
 import org.apache.kafka.common.TopicIdPartition;
 
 /// Opens the outboxes of a node, and holds what they share. Thread-safe.
-public final class DeadLetters implements Outbox.Factory {
+public record DeadLetters(
+        Destination.Source destinations,
+        TopicClient client,
+        ToIntFunction<String> maxBatchBytes,
+        MemoryPool memory,
+        WallClock clock,
+        Turns turns,
+        DeadLetterReport report)
+        implements Outbox.Factory {
     /// Each attempt holds a fetch response, the records that it has decoded, and a batch of them.
     private static final int COPIES = 3;
 
     private static final int CONCURRENT_ATTEMPTS = 16;
-
-    private final Destination.Source destinations;
-    private final TopicClient client;
-    private final WallClock clock;
-    private final Turns turns;
-    private final ToIntFunction<String> maxBatchBytes;
-    private final MemoryPool memory;
-    private final DeadLetterReport report;
 
     /// `lane` is for this object alone.
     ///
@@ -33,13 +33,8 @@ public final class DeadLetters implements Outbox.Factory {
             MemoryPool memory,
             WallClock clock,
             Lane lane) {
-        this.maxBatchBytes = maxBatchBytes;
-        this.memory = memory;
-        this.destinations = destinations;
-        this.client = client;
-        this.clock = clock;
-        this.turns = new Turns(lane, CONCURRENT_ATTEMPTS);
-        this.report = new DeadLetterReport(lane::nowMs);
+        Turns turns = new Turns(lane, CONCURRENT_ATTEMPTS);
+        this(destinations, client, maxBatchBytes, memory, clock, turns, new DeadLetterReport(lane::nowMs));
     }
 
     @Override
@@ -53,22 +48,6 @@ public final class DeadLetters implements Outbox.Factory {
     public Outbox openForRedriven(
             String groupId, TopicIdPartition source, TopicIdPartition storedIn, Lane lane, Outbox.Listener listener) {
         return new PartitionOutbox(this, new Letters(groupId, source, _ -> -1, storedIn), lane, listener);
-    }
-
-    public DeadLetterReport report() {
-        return report;
-    }
-
-    public TopicClient client() {
-        return client;
-    }
-
-    Destination.Source destinations() {
-        return destinations;
-    }
-
-    public WallClock clock() {
-        return clock;
     }
 
     /// The share of the memory, in turns, of an attempt that reads `topic`. Two attempts always fit, so that one that

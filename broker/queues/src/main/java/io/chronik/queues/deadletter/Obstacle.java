@@ -1,7 +1,8 @@
 package io.chronik.queues.deadletter;
 
+import static io.chronik.net.response.ErrorResponses.causeOf;
+
 import io.chronik.api.request.ErrorMapping;
-import java.util.concurrent.CompletionException;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 
@@ -39,7 +40,7 @@ record Obstacle(Scope scope, String reason) {
     static Obstacle ofCreation(String topic, Throwable failure) {
         return new Obstacle(
                 Scope.TOPIC,
-                "the dead-letter topic " + topic + " cannot be created (" + messageOf(failure)
+                "the dead-letter topic " + topic + " cannot be created (" + causeOf(failure).getMessage()
                         + "). Fix that, or create it with " + Destination.ENABLE + "=true");
     }
 
@@ -47,7 +48,7 @@ record Obstacle(Scope scope, String reason) {
         Errors error = ErrorMapping.of(failure);
         String record = "offset " + offset + " of " + from.topicPartition() + " cannot be read";
         return switch (error) {
-            case MESSAGE_TOO_LARGE -> new Obstacle(Scope.RECORD, record + ": " + messageOf(failure));
+            case MESSAGE_TOO_LARGE -> new Obstacle(Scope.RECORD, record + ": " + causeOf(failure).getMessage());
             case CORRUPT_MESSAGE ->
                 new Obstacle(Scope.RECORD, record + " because it is corrupt. See chronik health for damaged logs");
             default -> new Obstacle(Scope.PASSING, record + " (" + error + "). See chronik health");
@@ -86,11 +87,5 @@ record Obstacle(Scope scope, String reason) {
             default ->
                 new Obstacle(Scope.PASSING, partition + " cannot be written (" + error + "). See chronik health");
         };
-    }
-
-    private static String messageOf(Throwable failure) {
-        Throwable cause =
-                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return String.valueOf(cause.getMessage());
     }
 }

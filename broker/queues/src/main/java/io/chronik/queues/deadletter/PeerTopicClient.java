@@ -3,6 +3,7 @@ package io.chronik.queues.deadletter;
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
 
 import io.chronik.admin.record.LeaderRequest;
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.peer.PeerConnection;
 import io.chronik.net.peer.PeerNetwork.Purpose;
@@ -43,7 +44,8 @@ public record PeerTopicClient(
                 .map(fetched -> fetched.map(PeerTopicClient::copyOnHeap));
         return send(partition, Purpose.CLIENT_READS, request)
                 .thenCompose(fetched -> fetched.isPresent()
-                        ? CompletableFuture.supplyAsync(() -> Selection.of(fetched.get(), offsets, maxBytes), decoder)
+                        ? CompletableFuture.supplyAsync(
+                                () -> Selection.of(fetched.get(), offsets, maxBytes, ReadMemory.OF_PROCESS), decoder)
                         : outOfRange(partition, offset));
     }
 

@@ -29,10 +29,6 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
     /// the caller must count for as long as it keeps them.
     ///
     /// @throws org.apache.kafka.common.errors.ApiException if the first offset cannot be read
-    public static Selection of(MemoryRecords batches, List<Long> offsets, int maxBytes) {
-        return of(batches, offsets, maxBytes, ReadMemory.OF_PROCESS);
-    }
-
     static Selection of(MemoryRecords batches, List<Long> offsets, int maxBytes, ReadMemory memory) {
         Picker picker = new Picker(new TreeSet<>(offsets), maxBytes);
         try (ReadMemory.Share share = memory.open()) {

@@ -157,7 +157,7 @@ final class Intake {
                 return;
             }
             flush();
-            if (keyHash != RecordScan.NO_KEY) keys.activate(keyHash, offset);
+            if (keyHash != RecordScan.NO_KEY) keys.activate(keyHash, offset, false);
             lifecycle.enter(Run.ready(offset, offset).withKey(keyHash), dueMs, nowMs);
         }
 

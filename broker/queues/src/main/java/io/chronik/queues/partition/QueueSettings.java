@@ -50,11 +50,7 @@ public record QueueSettings(
     /// @param retentionMs the topic's `retention.ms`; negative if unlimited
     /// @param isLimited whether a longer delay is invalid, and not only reported
     public record Delay(boolean enabled, String header, long retentionMs, boolean isLimited, DueForms forms) {
-        public static final Delay OFF = new Delay(false, "chronik.due", -1);
-
-        public Delay(boolean enabled, String header, long retentionMs) {
-            this(enabled, header, retentionMs, true, DueForms.STRICT);
-        }
+        public static final Delay OFF = new Delay(false, "chronik.due", -1, true, DueForms.STRICT);
 
         /// The longest valid delay; negative if unlimited.
         public long maxMs() {
@@ -77,7 +73,7 @@ public record QueueSettings(
     /// @param delayedKeys with order per key, the keys whose next record is not due
     /// @param storesKeys whether every possible leader reads a state that has the keys of waiting records
     public record Limits(int parkedRecords, int delayedKeys, boolean storesKeys) {
-        public static final Limits DEFAULTS = new Limits(4_000_000, 100_000);
+        public static final Limits DEFAULTS = new Limits(4_000_000, 100_000, true);
 
         /// What a snapshot needs for a key's delayed record and for its backlog.
         private static final int KEY_BYTES = 36;
@@ -86,10 +82,6 @@ public record QueueSettings(
         private static final int WINDOW_BYTES = 512 * 1024;
 
         private static final int MIN_DELAYED_KEYS = 1_000;
-
-        public Limits(int parkedRecords, int delayedKeys) {
-            this(parkedRecords, delayedKeys, true);
-        }
 
         /// The defaults, or less if a snapshot of the state could otherwise exceed `maxBytes`.
         public static Limits forSnapshotsOf(int maxBytes, boolean storesKeys) {

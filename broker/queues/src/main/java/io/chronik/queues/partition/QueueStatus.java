@@ -5,18 +5,15 @@ import java.util.List;
 /// What an operator sees of a share partition. Counts are offsets, so they include transaction markers and compacted
 /// records that have not been read yet.
 ///
-/// @param oldestUnfinishedOffset -1 if every record is finished. Among many delayed records, it is a lower bound.
 /// @param oldestDueOffset the oldest unfinished record that is not known to be delayed, or -1
 /// @param waiting records that can be delivered now, or have not been read yet
 /// @param unread those of the waiting records that have not been read yet
 /// @param blockedByKey records behind an earlier record of their key
 /// @param dead records that were ever copied to the dead-letter topic; it survives a failover
-/// @param nextDueMs when the next delay or back-off ends, or -1
 /// @param restoring whether delayed records or the backlogs of keys are still being read from the log
 /// @param holders by ascending offset
 public record QueueStatus(
         long startOffset,
-        long oldestUnfinishedOffset,
         long oldestDueOffset,
         long waiting,
         long unread,
@@ -26,7 +23,6 @@ public record QueueStatus(
         long blockedByKey,
         long archiving,
         long dead,
-        long nextDueMs,
         boolean restoring,
         Stall stall,
         List<Holder> holders,

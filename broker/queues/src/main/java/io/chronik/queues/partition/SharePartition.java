@@ -252,18 +252,16 @@ public final class SharePartition {
                 changed ? journal.ticket() : 0, changed && located.getFirst().firstOffset() < 0);
     }
 
-    /// Releases a member's records at the end of its session. Returns a ticket, or 0 if nothing needs to be stored.
+    /// Releases a member's records at the end of its session.
     ///
     /// @param usesAttempt false if the node, not the consumer, has ended the session
-    public long releaseMember(String memberId, boolean usesAttempt, long nowMs) {
-        List<Run> held = table.removeHeld(memberId::equals);
-        for (Run run : held) {
+    public void releaseMember(String memberId, boolean usesAttempt, long nowMs) {
+        for (Run run : table.removeHeld(memberId::equals)) {
             totals.add(Outcome.RELEASED, run.count());
             if (usesAttempt) lifecycle.retry(run, nowMs);
             else lifecycle.undoDelivery(run);
         }
         advance(nowMs);
-        return usesAttempt && !held.isEmpty() ? journal.ticket() : 0;
     }
 
     /// Takes back records whose response was never sent, without using up an attempt.
@@ -361,7 +359,6 @@ public final class SharePartition {
         }
         return new QueueStatus(
                 startOffset(),
-                unread > 0 || startOffset() < window.endOffset() ? startOffset() : -1,
                 orNone(oldestDue),
                 table.count(State.READY) + unread,
                 unread,
@@ -371,7 +368,6 @@ public final class SharePartition {
                 table.countWithRedriven(State.BLOCKED) + keys.backlogCount(),
                 table.countWithRedriven(State.ARCHIVING),
                 journal.deadLetterCount(),
-                orNone(waits.nextDueMs()),
                 restoreOffset() >= 0,
                 unread > 0 ? window.stall(lifecycle.settings()) : QueueStatus.Stall.NONE,
                 holders,

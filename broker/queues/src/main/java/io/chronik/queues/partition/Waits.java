@@ -50,14 +50,14 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
         while (hasRoom()) {
             KeyQueues.Promoted next = keys.promote();
             if (next == null) return;
-            if (settings.keyOrder()) keys.activate(next.keyHash(), next.offset());
+            if (settings.keyOrder()) keys.activate(next.keyHash(), next.offset(), false);
             long keyHash = settings.keyOrder() ? next.keyHash() : RecordScan.NO_KEY;
             unpark(next.offset(), keyHash, !settings.delay().enabled());
         }
     }
 
     /// When the next back-off or delay ends, or `Long.MAX_VALUE`.
-    long nextDueMs() {
+    private long nextDueMs() {
         long delayedMs = Math.min(table.nextDeadlineMs(State.DELAYED), dueIndex.nextDueMs());
         return Math.min(delayedMs, table.nextDeadlineMs(State.BACKING_OFF));
     }

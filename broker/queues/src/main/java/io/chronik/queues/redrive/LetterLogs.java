@@ -39,7 +39,7 @@ final class LetterLogs {
 
     /// [LedgerPage#NO_EPOCH] while the partition does not exist, or an older release may have to read the page.
     int leaderEpoch(LetterId letter) {
-        return image.partition(partitionOf(letter))
+        return image.partition(partitionOf(image, letter))
                 .filter(_ -> LostHistory.isRecorded(image))
                 .map(PartitionImage::leaderEpoch)
                 .orElse(LedgerPage.NO_EPOCH);
@@ -69,7 +69,7 @@ final class LetterLogs {
                     ? Optional.of(page.before(LedgerPage.LETTERS, leaderEpoch(start)))
                     : Optional.empty();
         }
-        return asked.computeIfAbsent(partitionOf(start), leaders).map(log -> {
+        return asked.computeIfAbsent(partitionOf(image, start), leaders).map(log -> {
             LogPosition position = log.positionInEpoch(start.offset() + page.usedCount(), epochOf(start, page));
             long endOffset = switch (Fate.of(position, log)) {
                 case Fate.Continues _, Fate.Removed _, Fate.Renamed _ -> position.offset();
@@ -90,15 +90,11 @@ final class LetterLogs {
     /// A page without an epoch was written before any election could be recorded.
     private int epochOf(LetterId start, LedgerPage page) {
         if (page.letterEpoch() != LedgerPage.NO_EPOCH) return page.letterEpoch();
-        return image.recovery().losses().of(partitionOf(start).topicId(), start.partition()).stream()
+        return image.recovery().losses().of(partitionOf(image, start).topicId(), start.partition()).stream()
                 .filter(loss -> loss.cause() == Loss.Cause.UNCLEAN_ELECTION)
                 .findFirst()
                 .map(loss -> loss.leaderEpoch() - 1)
                 .orElseGet(() -> leaderEpoch(start));
-    }
-
-    private TopicIdPartition partitionOf(LetterId letter) {
-        return partitionOf(image, letter);
     }
 
     private static TopicIdPartition partitionOf(ClusterImage image, LetterId letter) {

@@ -30,8 +30,4 @@ record RedriveContext(
     boolean pagesLetters() {
         return MetadataVersions.finalized(images.get()) >= MetadataVersions.WHOLE_QUEUES;
     }
-
-    Optional<TopicIdPartition> partitionOf(LetterId letter) {
-        return partitions.apply(letter);
-    }
 }

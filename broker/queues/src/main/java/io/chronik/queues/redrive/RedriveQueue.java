@@ -112,7 +112,7 @@ public final class RedriveQueue {
     private boolean isReading;
     private boolean isClosed;
     private @Nullable String failure;
-    private Lane.@Nullable Timer poll;
+    private Lane.Timer poll = () -> {};
 
     RedriveQueue(RedriveContext node, Target target, Consumer<RedriveQueue> onClosed) {
         this.node = node;
@@ -246,7 +246,7 @@ public final class RedriveQueue {
         if (!wanted.isEmpty()) {
             isReading = true;
             String topic =
-                    node.partitionOf(wanted.getFirst()).orElse(target.source).topic();
+                    node.partitions().apply(wanted.getFirst()).orElse(target.source).topic();
             DeadLetters reads = node.deadLetters();
             int weight = Math.max(reads.weightOf(topic, 0), reads.weightOf(target.source.topic(), 0));
             reads.whenThereIsRoom(weight, lane, this::read);
@@ -393,7 +393,7 @@ public final class RedriveQueue {
             if (letter == null) continue;
             copying.put(letter, position);
             Outbox.Listener listener = (first, last) -> onCopied(letter.at(first), letter.at(last));
-            TopicIdPartition storedIn = node.partitionOf(letter).orElse(null);
+            TopicIdPartition storedIn = node.partitions().apply(letter).orElse(null);
             if (storedIn == null) {
                 node.report().onLost(target.groupId, target.source);
                 lane.execute(() -> onCopied(letter, letter));
@@ -446,7 +446,7 @@ public final class RedriveQueue {
     public void close() {
         if (isClosed) return;
         isClosed = true;
-        if (poll != null) poll.cancel();
+        poll.cancel();
         keep(new HashMap<>());
         closeOutboxes();
         onClosed.accept(this);

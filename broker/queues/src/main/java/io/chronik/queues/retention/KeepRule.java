@@ -24,7 +24,8 @@ sealed interface KeepRule {
     /// Holds a delayed job that its group has not finished, also if the group has not read it yet.
     ///
     /// @param header of the due time; empty if the group has no delays now
-    record Delayed(StoredJobs jobs, String header, long nowMs) implements KeepRule {
+    /// @param includesDue false to hold only those that are not due yet
+    record Delayed(StoredJobs jobs, String header, long nowMs, boolean includesDue) implements KeepRule {
         @Override
         public long fromOffset() {
             return header.isEmpty() && jobs.state().extension().schedules().isEmpty()
@@ -45,28 +46,10 @@ sealed interface KeepRule {
         @Override
         public Optional<Hold> holdOf(Record record) {
             long dueMs = jobs.dueMs(record, header);
-            return dueMs >= 0 && dueMs >= Math.min(record.timestamp(), nowMs)
+            return dueMs >= 0 && dueMs >= (includesDue ? Math.min(record.timestamp(), nowMs) : nowMs + 1)
                     ? Optional.of(Hold.from(HoldKind.DELAYED_JOBS, jobs.group(), record.offset())
                             .until(dueMs + StoredJobs.GRACE_MS))
                     : Optional.empty();
-        }
-    }
-
-    /// Those of the `delayed` jobs that are not due yet.
-    record NotDue(Delayed delayed) implements KeepRule {
-        @Override
-        public long fromOffset() {
-            return delayed.fromOffset();
-        }
-
-        @Override
-        public List<String> dueHeaders() {
-            return delayed.dueHeaders();
-        }
-
-        @Override
-        public Optional<Hold> holdOf(Record record) {
-            return delayed.holdOf(record).filter(hold -> hold.untilMs() - StoredJobs.GRACE_MS > delayed.nowMs);
         }
     }
 

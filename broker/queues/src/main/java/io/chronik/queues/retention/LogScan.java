@@ -29,8 +29,7 @@ final class LogScan {
     private final Executor readers;
     private final ReadMemory memory;
     private final Predicate<Record> visitor;
-    private final long endOffset;
-    private final List<String> dueHeaders;
+    private final Range range;
     private final CompletableFuture<Long> done = new CompletableFuture<>();
     private long offset;
     private long leftBytes;
@@ -47,17 +46,11 @@ final class LogScan {
         this.memory = memory;
         this.visitor = visitor;
         this.offset = range.fromOffset;
-        this.endOffset = range.endOffset;
-        this.dueHeaders = range.dueHeaders;
+        this.range = range;
         this.leftBytes = range.maxBytes;
     }
 
     /// Goes on while `visitor` returns true. Completes with the offset reached, or fails if the log is unreadable.
-    static CompletableFuture<Long> run(
-            ReadOnlyReplica partition, Range range, Executor readers, Predicate<Record> visitor) {
-        return run(partition, range, readers, ReadMemory.OF_PROCESS, visitor);
-    }
-
     static CompletableFuture<Long> run(
             ReadOnlyReplica partition, Range range, Executor readers, ReadMemory memory, Predicate<Record> visitor) {
         LogScan scan = new LogScan(partition, range, readers, memory, visitor);
@@ -66,7 +59,7 @@ final class LogScan {
     }
 
     private void next() {
-        if (offset >= endOffset || leftBytes <= 0) done.complete(Math.min(offset, endOffset));
+        if (offset >= range.endOffset || leftBytes <= 0) done.complete(Math.min(offset, range.endOffset));
         else {
             var _ = CompletableFuture.runAsync(this::read, readers).whenComplete((_, failure) -> {
                 if (failure != null) done.completeExceptionally(failure);
@@ -80,11 +73,11 @@ final class LogScan {
         for (var damaged : log.damage()) {
             if (damaged.contains(offset) && !log.awaitsRepair(damaged)) offset = damaged.toOffset();
         }
-        if (offset >= endOffset) {
+        if (offset >= range.endOffset) {
             next();
             return;
         }
-        switch (log.tryRead(offset, endOffset, READ_BYTES, true)) {
+        switch (log.tryRead(offset, range.endOffset, READ_BYTES, true)) {
             case LogSlice slice -> {
                 if (visit(slice)) next();
                 else done.complete(offset);
@@ -123,17 +116,17 @@ final class LogScan {
         long fromOffset = offset;
         leftBytes -= batches.sizeInBytes();
         Predicate<Record> inRange =
-                record -> record.offset() < fromOffset || record.offset() >= endOffset || visitor.test(record);
+                record -> record.offset() < fromOffset || record.offset() >= range.endOffset || visitor.test(record);
         for (RecordBatch batch : batches.batches()) {
             batch.ensureValid(); // Another replica may have it intact.
             List<Long> tooLarge = new ArrayList<>();
             boolean goesOn = BatchDecoder.forEach(batch, inRange, tooLarge::add, beforeLarge);
-            if (!LargeRecords.withoutValues(batch, tooLarge, dueHeaders).stream()
+            if (!LargeRecords.withoutValues(batch, tooLarge, range.dueHeaders).stream()
                             .allMatch(inRange)
                     || !goesOn) return false;
             offset = batch.nextOffset();
         }
-        if (offset == fromOffset) offset = endOffset; // Compaction has left nothing up to there.
+        if (offset == fromOffset) offset = range.endOffset; // Compaction has left nothing up to there.
         return true;
     }
 }

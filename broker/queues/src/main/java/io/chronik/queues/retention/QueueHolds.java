@@ -1,5 +1,6 @@
 package io.chronik.queues.retention;
 
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.api.records.HoldSource;
 import io.chronik.base.Lane;
 import io.chronik.metadata.ClusterImage;
@@ -8,6 +9,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.TopicImage;
 import io.chronik.metadata.controller.topics.GroupWaits;
 import io.chronik.metadata.share.AwaitedGroups;
+import io.chronik.partitions.coordinator.Results;
 import io.chronik.queues.deadletter.Turns;
 import io.chronik.queues.partition.stored.StoredState;
 import io.chronik.queues.state.StateStore;
@@ -150,14 +152,9 @@ public final class QueueHolds implements HoldSource {
                                         .thenApply(peek -> ruleOf(group, peek))),
                         awaitedHeaders.stream()
                                 .map(header -> CompletableFuture.completedFuture(
-                                        unread(AWAITED, header, ports.clock.retentionNowMs()))))
+                                        unread(AWAITED, header, ports.clock.retentionNowMs(), true))))
                 .toList();
-        return CompletableFuture.allOf(rules.toArray(CompletableFuture[]::new))
-                .thenCompose(_ -> removed.watch(
-                        partition,
-                        endOffset,
-                        cause,
-                        rules.stream().map(CompletableFuture::resultNow).toList()));
+        return Results.ofAll(rules).thenCompose(all -> removed.watch(partition, endOffset, cause, all));
     }
 
     private CompletableFuture<List<Hold>> find(Search search, Turns turns) {
@@ -176,8 +173,7 @@ public final class QueueHolds implements HoldSource {
                 // A group here may have finished the jobs that are due, but it can only have skipped the others.
                 boolean isRead = uses.groups().stream()
                         .anyMatch(group -> group.dueHeader().equals(header));
-                KeepRule.Delayed all = unread(AWAITED, header, search.nowMs);
-                parts.add(whileAwaited(search, isRead ? new KeepRule.NotDue(all) : all));
+                parts.add(whileAwaited(search, unread(AWAITED, header, search.nowMs, !isRead)));
             }
             for (QueueUses.Group group : uses.groups())
                 parts.add(stored(group, search.partition.id(), search.wanted.endOffset())
@@ -197,8 +193,8 @@ public final class QueueHolds implements HoldSource {
         return awaited(id).map(AwaitedGroups::dueHeaders).orElse(List.of());
     }
 
-    private static KeepRule.Delayed unread(String holder, String header, long nowMs) {
-        return new KeepRule.Delayed(new StoredJobs(holder, StoredState.startingAt(0)), header, nowMs);
+    private static KeepRule.Delayed unread(String holder, String header, long nowMs, boolean includesDue) {
+        return new KeepRule.Delayed(new StoredJobs(holder, StoredState.startingAt(0)), header, nowMs, includesDue);
     }
 
     private Optional<AwaitedGroups> awaited(TopicIdPartition id) {
@@ -243,12 +239,14 @@ public final class QueueHolds implements HoldSource {
             case StateStore.Peek.StartOnly(long startOffset) -> StoredState.startingAt(startOffset);
             case StateStore.Peek.Absent _ -> StoredState.startingAt(Long.MAX_VALUE);
         };
-        return new KeepRule.Delayed(new StoredJobs(group.id(), state), group.dueHeader(), ports.clock.retentionNowMs());
+        StoredJobs jobs = new StoredJobs(group.id(), state);
+        return new KeepRule.Delayed(jobs, group.dueHeader(), ports.clock.retentionNowMs(), true);
     }
 
     private CompletableFuture<List<Hold>> ofGroup(Search search, QueueUses.Group group, StateStore.Peek peek) {
         return switch (peek) {
-            case StateStore.Peek.Absent _ -> whileAwaited(search, unread(group.id(), group.dueHeader(), search.nowMs));
+            case StateStore.Peek.Absent _ ->
+                whileAwaited(search, unread(group.id(), group.dueHeader(), search.nowMs, true));
             case StateStore.Peek.StartOnly(long startOffset) ->
                 CompletableFuture.completedFuture(List.of(Hold.from(HoldKind.UNKNOWN, NAME, Math.max(0, startOffset))));
             case StateStore.Peek.Found _ -> {
@@ -296,7 +294,7 @@ public final class QueueHolds implements HoldSource {
                 search.wanted.endOffset(),
                 search.maxBytes,
                 rule.dueHeaders());
-        return LogScan.run(search.partition, range, ports.readers, record -> {
+        return LogScan.run(search.partition, range, ports.readers, ReadMemory.OF_PROCESS, record -> {
                     Hold hold = rule.holdOf(record).orElse(null);
                     if (hold == null) return true;
                     boolean isOverdue = hold.untilMs() < search.nowMs;

@@ -1,5 +1,6 @@
 package io.chronik.queues.retention;
 
+import io.chronik.admin.scan.ReadMemory;
 import io.chronik.api.records.HoldSource;
 import io.chronik.api.records.HoldSource.Cause;
 import io.chronik.base.Lane;
@@ -80,7 +81,7 @@ public final class RemovedJobs {
 
     private CompletableFuture<Count> scan(ReadOnlyReplica partition, LogScan.Range range, Predicate<Record> counts) {
         AtomicLong count = new AtomicLong();
-        return LogScan.run(partition, range, readers, record -> {
+        return LogScan.run(partition, range, readers, ReadMemory.OF_PROCESS, record -> {
                     if (counts.test(record)) count.incrementAndGet();
                     return true;
                 })

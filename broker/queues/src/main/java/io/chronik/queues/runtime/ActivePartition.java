@@ -139,7 +139,7 @@ final class ActivePartition {
     }
 
     void release(String memberId, boolean usesAttempt) {
-        var _ = partition.releaseMember(memberId, usesAttempt, nowMs);
+        partition.releaseMember(memberId, usesAttempt, nowMs);
     }
 
     void extendLocks(String memberId, long waitedMs) {

@@ -2,7 +2,6 @@ package io.chronik.queues.runtime;
 
 import io.chronik.api.history.LogFacts;
 import io.chronik.api.request.ErrorMapping;
-import io.chronik.base.Lane;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView.TimestampAndOffset;
 import io.chronik.log.read.NotLoaded;
@@ -27,14 +26,12 @@ final class StateLoader {
 
     private final Leadership leadership;
     private final RuntimeContext context;
-    private final Lane lane;
     private final SharePartitionLeader owner;
     private boolean cancelled;
 
     StateLoader(Leadership leadership, SharePartitionLeader owner) {
         this.leadership = leadership;
         this.context = leadership.context();
-        this.lane = leadership.lane();
         this.owner = owner;
     }
 
@@ -109,14 +106,12 @@ final class StateLoader {
     }
 
     private void onLane(Runnable event) {
-        lane.execute(() -> {
+        leadership.lane().execute(() -> {
             if (!cancelled) event.run();
         });
     }
 
     private void after(long delayMs, Runnable event) {
-        var _ = lane.after(delayMs, () -> {
-            if (!cancelled) event.run();
-        });
+        var _ = leadership.lane().after(delayMs, () -> onLane(event));
     }
 }

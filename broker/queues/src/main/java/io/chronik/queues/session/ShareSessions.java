@@ -10,14 +10,12 @@ import java.util.function.Supplier;
 /// The share sessions of a node. It passes each request to the lane of its group. Thread-safe.
 public final class ShareSessions {
     private final SharePartitions partitions;
-    private final int maxSessions;
     private final Semaphore free;
     private final List<SessionShard> shards;
 
     /// `maxSessions` is `group.share.max.share.sessions`.
     public ShareSessions(SharePartitions partitions, Supplier<ClusterImage> image, int maxSessions, MemoryPool memory) {
         this.partitions = partitions;
-        this.maxSessions = maxSessions;
         this.free = new Semaphore(maxSessions);
         this.shards = partitions.shards().stream()
                 .map(shard -> new SessionShard(shard, image, free, memory))
@@ -34,8 +32,8 @@ public final class ShareSessions {
         shard.execute(() -> shard.acknowledge(call));
     }
 
-    public int count() {
-        return maxSessions - free.availablePermits();
+    public int freeCount() {
+        return free.availablePermits();
     }
 
     private SessionShard shardOf(ShareCall call) {

@@ -17,18 +17,9 @@ import org.apache.kafka.server.share.SharePartitionKey;
 
 /// The [StateStore] on the share coordinator. It translates between the share partition's types and Kafka's messages,
 /// and numbers its calls for the [CallOrder].
-final class LeaderStore implements StateStore {
+record LeaderStore(StateClient client, ResetNotices notices, AtomicLong sequence) implements StateStore {
     private static final long PATIENCE_MS = 8_000;
     private static final long PEEK_PATIENCE_MS = 2_000;
-
-    private final StateClient client;
-    private final ResetNotices notices;
-    private final AtomicLong sequence = new AtomicLong();
-
-    LeaderStore(StateClient client, ResetNotices notices) {
-        this.client = client;
-        this.notices = notices;
-    }
 
     @Override
     public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {

@@ -9,10 +9,8 @@ import io.chronik.net.peer.PeerNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -35,7 +33,7 @@ final class PeerCalls {
     private final Lane lane;
     private final Map<Destination, Rounds> rounds = new HashMap<>();
     /// Waiting or in flight. A leader has one write for each share partition, which bounds them.
-    private final Set<Attempt<?, ?>> unfinished = new LinkedHashSet<>();
+    private final Map<CompletableFuture<?>, Attempt<?, ?>> unfinished = new LinkedHashMap<>();
     private ClusterImage image = ClusterImage.EMPTY;
 
     private record Destination(int nodeId, PeerNetwork.Purpose purpose) {}
@@ -47,24 +45,15 @@ final class PeerCalls {
         int inFlight;
     }
 
-    private static final class Attempt<P, R> {
-        final StateApi<?, P, R> api;
-        final SharePartitionKey key;
-        final P request;
-        final TopicPartition coordinator;
-        final int coordinatorEpoch;
-        final CompletableFuture<R> result = new CompletableFuture<>();
-
-        Attempt(StateApi<?, P, R> api, SharePartitionKey key, P request, int partition, int coordinatorEpoch) {
-            this.api = api;
-            this.key = key;
-            this.request = request;
-            this.coordinator = new TopicPartition(Topic.SHARE_GROUP_STATE_TOPIC_NAME, partition);
-            this.coordinatorEpoch = coordinatorEpoch;
-        }
-
+    private record Attempt<P, R>(
+            StateApi<?, P, R> api,
+            SharePartitionKey key,
+            P request,
+            int partition,
+            int coordinatorEpoch,
+            CompletableFuture<R> result) {
         boolean isMisdirected(ClusterImage image) {
-            return image.partition(coordinator)
+            return image.partition(new TopicPartition(Topic.SHARE_GROUP_STATE_TOPIC_NAME, partition))
                     .filter(now -> now.leaderEpoch() > coordinatorEpoch)
                     .isPresent();
         }
@@ -79,13 +68,14 @@ final class PeerCalls {
     /// `coordinator`. The call may still take effect then.
     <P, R> CompletableFuture<R> send(
             StateApi<?, P, R> api, SharePartitionKey key, P request, int partition, PartitionImage coordinator) {
-        Attempt<P, R> attempt = new Attempt<>(api, key, request, partition, coordinator.leaderEpoch());
+        Attempt<P, R> attempt =
+                new Attempt<>(api, key, request, partition, coordinator.leaderEpoch(), new CompletableFuture<>());
         boolean ofLeader = api.equals(StateApi.READ) || api.equals(StateApi.WRITE);
         var to = new Destination(
                 coordinator.leader(), ofLeader ? PeerNetwork.Purpose.SHARE_STATE : PeerNetwork.Purpose.SHARE_ADMIN);
         lane.execute(() -> {
             Rounds ofNode = rounds.computeIfAbsent(to, _ -> new Rounds());
-            unfinished.add(attempt);
+            unfinished.put(attempt.result, attempt);
             ofNode.waiting.add(attempt);
             if (attempt.isMisdirected(image)) abandon(List.of(attempt));
             startRound(to, ofNode);
@@ -97,7 +87,7 @@ final class PeerCalls {
     void onImage(ClusterImage next) {
         lane.execute(() -> {
             image = next;
-            abandon(unfinished.stream()
+            abandon(unfinished.values().stream()
                     .filter(attempt -> attempt.isMisdirected(next))
                     .toList());
         });
@@ -107,7 +97,7 @@ final class PeerCalls {
         if (ofNode.inFlight == MAX_ROUNDS) return;
         Map<Batch, List<Attempt<?, ?>>> batches = new LinkedHashMap<>();
         for (Attempt<?, ?> attempt : ofNode.waiting) {
-            if (!unfinished.contains(attempt)) continue;
+            if (!unfinished.containsKey(attempt.result)) continue;
             batches.computeIfAbsent(new Batch(attempt.api, attempt.key.groupId()), _ -> new ArrayList<>())
                     .add(attempt);
         }
@@ -147,7 +137,7 @@ final class PeerCalls {
                             abandon(attempts);
                             return;
                         }
-                        attempts.forEach(unfinished::remove);
+                        attempts.forEach(attempt -> unfinished.remove(attempt.result));
                         for (int i = 0; i < results.size(); i++)
                             ((Attempt<P, R>) attempts.get(i)).result.complete(results.get(i));
                     });
@@ -156,7 +146,7 @@ final class PeerCalls {
     }
 
     private void abandon(List<Attempt<?, ?>> attempts) {
-        attempts.forEach(unfinished::remove);
+        attempts.forEach(attempt -> unfinished.remove(attempt.result));
         attempts.forEach(attempt -> attempt.result.completeExceptionally(Errors.NOT_COORDINATOR.exception()));
     }
 }

@@ -17,25 +17,20 @@ import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Tells the leader of a partition that an operator has reset or deleted a share group's state for it. Otherwise it
 /// would deliver from the old position until its next write is fenced. Any thread.
-final class ResetNotices implements ApiHandler {
+record ResetNotices(
+        int nodeId, MetadataService metadata, PeerNetwork peers, List<Consumer<SharePartitionKey>> listeners)
+        implements ApiHandler {
     private static final PeerCall<Reset, Noted> CALL = new PeerCall<>(
             new Extension<>(Tags.PEER_SHARE_RESET, "share groups", Reset.class, Noted.class),
             PeerNetwork.Purpose.SHARE_ADMIN,
             2_000);
-
-    private final int nodeId;
-    private final MetadataService metadata;
-    private final PeerNetwork peers;
-    private final List<Consumer<SharePartitionKey>> listeners = new CopyOnWriteArrayList<>();
 
     private record Reset(String groupId, Uuid topicId, int partition) {}
 
     private record Noted() {}
 
     ResetNotices(int nodeId, MetadataService metadata, PeerNetwork peers) {
-        this.nodeId = nodeId;
-        this.metadata = metadata;
-        this.peers = peers;
+        this(nodeId, metadata, peers, new CopyOnWriteArrayList<>());
     }
 
     void addListener(Consumer<SharePartitionKey> listener) {

@@ -23,13 +23,7 @@ public final class ShareStates {
     /// @param beforeReset must succeed before a state is reset or deleted
     public static Supplier<StateStore> install(
             ClusterContext cluster, Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
-        Lazy<StateService> service = new Lazy<>(() -> build(cluster, beforeReset));
-        return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), service);
-    }
-
-    private static StateService build(
-            ClusterContext cluster, Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
-        return StateService.onThreads(new StateService.Context(
+        Lazy<StateService> service = new Lazy<>(() -> StateService.onThreads(new StateService.Context(
                 cluster.nodeId(),
                 cluster.node().config().settings().set(),
                 cluster.metadata(),
@@ -37,7 +31,8 @@ public final class ShareStates {
                 cluster.peers(),
                 cluster.memory().pool(MemoryKind.QUEUES),
                 cluster.node().lanes().lane("share-state"),
-                beforeReset));
+                beforeReset)));
+        return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), service);
     }
 
     /// The simulator and tests call this with a service of their own making.

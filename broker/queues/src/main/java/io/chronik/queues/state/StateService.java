@@ -14,6 +14,7 @@ import io.chronik.partitions.coordinator.ShareStateAdmin;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.apache.kafka.common.internals.Topic;
@@ -68,7 +69,7 @@ record StateService(
         return new StateService(
                 coordinator,
                 new StateHandler(topic, coordinator),
-                new LeaderStore(client, notices),
+                new LeaderStore(client, notices, new AtomicLong()),
                 new GroupStore(client, notices, node.beforeReset()),
                 notices,
                 remote);

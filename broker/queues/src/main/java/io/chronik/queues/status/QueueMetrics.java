@@ -1,6 +1,5 @@
 package io.chronik.queues.status;
 
-import io.chronik.admin.share.QueueCounts;
 import io.chronik.api.metrics.MetricFamilies;
 import io.chronik.api.metrics.MetricFamilies.Family;
 import io.chronik.queues.partition.Totals;
@@ -13,10 +12,6 @@ final class QueueMetrics {
     private static final double MS_PER_SECOND = 1_000;
 
     private QueueMetrics() {}
-
-    static void collectNothing(MetricFamilies families) {
-        collect(families, QueueMonitor.Report.NONE, Map.of());
-    }
 
     /// `outcomes` are those of [Outcomes#update].
     static void collect(MetricFamilies families, QueueMonitor.Report report, Map<String, Totals> outcomes) {
@@ -74,22 +69,17 @@ final class QueueMetrics {
         for (QueueSummary queue : report.queues()) {
             queue.records().ifPresent(counts -> {
                 lag.add(counts.unfinished(), queue.group(), queue.topic());
-                byState(counts).forEach((state, count) -> records.add(count, queue.group(), queue.topic(), state));
+                records.add(counts.waiting(), queue.group(), queue.topic(), "waiting");
+                records.add(counts.inFlight(), queue.group(), queue.topic(), "in_flight");
+                records.add(counts.backingOff(), queue.group(), queue.topic(), "backing_off");
+                records.add(counts.delayed(), queue.group(), queue.topic(), "delayed");
+                records.add(counts.blockedByKey(), queue.group(), queue.topic(), "blocked_by_key");
+                records.add(counts.deadLettering(), queue.group(), queue.topic(), "dead_lettering");
+                records.add(counts.dead(), queue.group(), queue.topic(), "dead");
             });
             queue.oldestAgeMs().ifPresent(ageMs -> age.add(ageMs / MS_PER_SECOND, queue.group(), queue.topic()));
             queue.stalled().forEach((reason, count) -> stalled.add(count, queue.group(), queue.topic(), reason));
             unavailable.add(queue.unavailable(), queue.group(), queue.topic());
         }
-    }
-
-    private static Map<String, Long> byState(QueueCounts counts) {
-        return Map.of(
-                "waiting", counts.waiting(),
-                "in_flight", counts.inFlight(),
-                "backing_off", counts.backingOff(),
-                "delayed", counts.delayed(),
-                "blocked_by_key", counts.blockedByKey(),
-                "dead_lettering", counts.deadLettering(),
-                "dead", counts.dead());
     }
 }

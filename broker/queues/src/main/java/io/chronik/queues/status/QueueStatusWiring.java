@@ -7,6 +7,7 @@ import io.chronik.base.Tags;
 import io.chronik.queues.runtime.SharePartitions;
 import io.chronik.server.feature.ClusterContext;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
@@ -27,7 +28,7 @@ public final class QueueStatusWiring {
                 cluster.apis(), Tags.QUEUE_STATUS, request -> status.get().respondToPeer(request));
         cluster.node().metrics().register(families -> {
             if (hasShareGroups(cluster)) status.get().collect(families);
-            else QueueMetrics.collectNothing(families);
+            else QueueMetrics.collect(families, QueueMonitor.Report.NONE, Map.of());
         });
         cluster.node()
                 .health()

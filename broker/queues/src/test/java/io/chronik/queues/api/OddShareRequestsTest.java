@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.base.Backoff;
 import io.chronik.net.RecordedRequest;
 import io.chronik.queues.partition.QueueSettings.Delay;
+import io.chronik.queues.partition.scan.DueForms;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -25,7 +26,7 @@ class OddShareRequestsTest extends OnQueueNode {
     @CsvSource({"1, false", "2, false", "2, true"})
     void everyRequestGetsAResponseAndAllMemoryIsFreed(int version, boolean readsRecords) {
         // Given
-        Delay delay = readsRecords ? new Delay(true, "due", -1) : Delay.OFF;
+        Delay delay = readsRecords ? new Delay(true, "due", -1, true, DueForms.STRICT) : Delay.OFF;
         node.configure(settings(100, false, Backoff.OFF, delay, readsRecords));
         for (int i = 0; i < 20; i++) node.produce(i % 2, 1 + random.nextInt(30), random.nextBoolean() ? 1 : 900);
         ann.version = version;

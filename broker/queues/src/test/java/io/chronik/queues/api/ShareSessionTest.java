@@ -43,7 +43,7 @@ class ShareSessionTest extends OnQueueNode {
     void onlyAFetchWithoutAcknowledgementsOpensASession() {
         assertThat(ann.acknowledge(0, 0, ACCEPT)).isEqualTo(Errors.INVALID_SHARE_SESSION_EPOCH);
         assertThat(bob.ask(bob.requests.fetchAcknowledging(0, 0, ACCEPT))).isEqualTo("INVALID_REQUEST");
-        assertThat(node.sessions.count()).isZero();
+        assertThat(node.sessions.freeCount()).isEqualTo(QueueNode.MAX_SESSIONS);
     }
 
     @Test
@@ -98,7 +98,7 @@ class ShareSessionTest extends OnQueueNode {
         String response = ann.fetch(IntStream.range(0, 1_000).toArray());
         // Then
         assertThat(response).isEqualTo("SHARE_SESSION_LIMIT_REACHED");
-        assertThat(node.sessions.count()).isZero();
+        assertThat(node.sessions.freeCount()).isEqualTo(QueueNode.MAX_SESSIONS);
     }
 
     @Test
@@ -110,7 +110,7 @@ class ShareSessionTest extends OnQueueNode {
         String response = ann.ask(ann.requests.fetchAcknowledging(0, 1, ACCEPT).setShareSessionEpoch(-1));
         // Then
         assertThat(response).isEqualTo("p0");
-        assertThat(node.sessions.count()).isZero();
+        assertThat(node.sessions.freeCount()).isEqualTo(QueueNode.MAX_SESSIONS);
         assertThat(bob.fetch(0)).isEqualTo("p0 2-3x2");
     }
 

@@ -15,6 +15,7 @@ import io.chronik.metadata.link.MirrorState;
 import io.chronik.net.RecordedRequest;
 import io.chronik.queues.partition.Acknowledgement;
 import io.chronik.queues.partition.QueueSettings.Delay;
+import io.chronik.queues.partition.scan.DueForms;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -28,7 +29,7 @@ import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class WaitingShareFetchTest extends OnQueueNode {
-    private static final Delay DELAY = new Delay(true, "due", -1);
+    private static final Delay DELAY = new Delay(true, "due", -1, true, DueForms.STRICT);
 
     @Test
     void anEmptyFetchWaitsExactlyItsTime() {

@@ -2,6 +2,7 @@ package io.chronik.queues.deadletter;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.chronik.admin.scan.ReadMemory;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ public final class InMemoryTopics implements TopicClient {
         return CompletableFuture.supplyAsync(
                 () -> offsets.getFirst() < startOffset(partition)
                         ? Selection.deletedBefore(startOffset(partition))
-                        : Selection.of(from(partition, offsets.getFirst()), offsets, maxBytes),
+                        : Selection.of(from(partition, offsets.getFirst()), offsets, maxBytes, ReadMemory.OF_PROCESS),
                 Runnable::run);
     }
 

@@ -133,7 +133,7 @@ class DelayedDeliveryTest {
         queue.log.append(dueIn(5_000));
 
         assertThat(queue.fetch()).isEmpty();
-        assertThat(queue.status().nextDueMs()).isEqualTo(START_MS + 5_000);
+        assertThat(queue.partition.nextDeadlineMs()).isEqualTo(START_MS + 5_000);
     }
 
     @Test
@@ -151,7 +151,7 @@ class DelayedDeliveryTest {
 
     @Test
     void aClockThatWasADayAheadCausesNoStallOnceItIsCorrected() {
-        queue.configure(tuning -> tuning.limits = new Limits(100, 1));
+        queue.configure(tuning -> tuning.limits = new Limits(100, 1, true));
         queue.sleep(86_400_000);
         queue.log.append(plain());
         queue.consumeAll();
@@ -164,7 +164,7 @@ class DelayedDeliveryTest {
 
     @Test
     void atTheLimitThePartitionStallsVisiblyUntilRecordsAreDue() {
-        queue.configure(tuning -> tuning.limits = new Limits(2, 10));
+        queue.configure(tuning -> tuning.limits = new Limits(2, 10, true));
         queue.log.append(dueIn(100), dueIn(200), plain(), dueIn(200), plain());
 
         assertThat(queue.fetch()).isEqualTo("2x1");

@@ -134,7 +134,7 @@ class OrderPerKeyTest {
     void tooManyDelayedKeysStallVisibly() {
         queue.configure(tuning -> {
             tuning.delay = true;
-            tuning.limits = new Limits(100, 1);
+            tuning.limits = new Limits(100, 1, true);
         });
         queue.log.append(record("x", START_MS + 100));
         queue.log.append(keyed("y"));

@@ -56,7 +56,7 @@ class RetryBackoffTest {
         queue.fetch();
         queue.sleep(LOCK_MS);
         queue.flush();
-        long endMs = queue.status().nextDueMs();
+        long endMs = queue.partition.nextDeadlineMs();
         queue.sleep(900);
 
         queue.failOver();

@@ -73,7 +73,7 @@ class SharePartitionModelTest {
                 tuning.backoff = random.nextBoolean() ? Backoff.OFF : new Backoff(2_000, 9_000);
                 tuning.delay = random.nextInt(3) > 0;
                 tuning.keyOrder = random.nextBoolean();
-                tuning.limits = random.nextInt(4) == 0 ? new Limits(5, 2) : Limits.DEFAULTS;
+                tuning.limits = random.nextInt(4) == 0 ? new Limits(5, 2, true) : Limits.DEFAULTS;
             });
             queue.log.batchesPerRead = 1 + random.nextInt(5);
             model = new RecordModel(queue.tuning);

@@ -3,6 +3,7 @@ package io.chronik.queues.partition;
 import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueSettings.Delay;
 import io.chronik.queues.partition.QueueSettings.Limits;
+import io.chronik.queues.partition.scan.DueForms;
 
 /// Mutable [QueueSettings], with Kafka's defaults.
 final class Tuning {
@@ -26,8 +27,9 @@ final class Tuning {
     Limits limits = Limits.DEFAULTS;
 
     QueueSettings settings() {
-        Delay delays =
-                asOnNodes ? Delay.of(header, retentionMs, deadLetters, true) : new Delay(delay, header, retentionMs);
+        Delay delays = asOnNodes
+                ? Delay.of(header, retentionMs, deadLetters, true)
+                : new Delay(delay, header, retentionMs, true, DueForms.STRICT);
         return new QueueSettings(
                 LOCK_MS,
                 deliveryCountLimit,

@@ -251,7 +251,7 @@ class RedriveTest {
         fixture.fail(GROUP, 1, 1_200);
         fixture.fail(GROUP, 0, 0);
         redrive();
-        var limits = new QueueSettings.Limits(1, 1);
+        var limits = new QueueSettings.Limits(1, 1, true);
         var settings =
                 new QueueSettings(1_000, 3, 50, PLAIN.window(), true, true, Backoff.OFF, PLAIN.delay(), true, limits);
 
@@ -336,7 +336,7 @@ class RedriveTest {
                         PLAIN.backoff(),
                         delay,
                         true,
-                        new QueueSettings.Limits(9, 0)));
+                        new QueueSettings.Limits(9, 0, true)));
 
         redrive();
 

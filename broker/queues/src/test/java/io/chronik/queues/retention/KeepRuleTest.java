@@ -59,7 +59,7 @@ class KeepRuleTest {
         "30, due, 99999999999999999, false"
     })
     void aDelayedJobIsHeldUntilItsGroupHasFinishedIt(long offset, String header, String due, boolean isHeld) {
-        var hold = new KeepRule.Delayed(JOBS, "due", 2_000)
+        var hold = new KeepRule.Delayed(JOBS, "due", 2_000, true)
                 .holdOf(record(offset, new RecordHeader(header, due.getBytes(UTF_8))));
 
         assertThat(hold.map(Hold::untilMs))
@@ -78,7 +78,7 @@ class KeepRuleTest {
     @ParameterizedTest
     @CsvSource({"1000, 2000, true", "900, 800, true", "900, 2000, false"})
     void aJobIsHeldAlsoIfItsTimestampIsItsDueTimeOrLater(String due, long nowMs, boolean isHeld) {
-        var hold = new KeepRule.Delayed(JOBS, "due", nowMs)
+        var hold = new KeepRule.Delayed(JOBS, "due", nowMs, true)
                 .holdOf(record(30, new RecordHeader("due", due.getBytes(UTF_8))));
 
         assertThat(hold.isPresent()).isEqualTo(isHeld);
@@ -96,10 +96,10 @@ class KeepRuleTest {
     @Test
     void neitherADeletedNorAnOverdueJobHidesALaterOne() {
         List<ListedRange> listed = List.of(
-                new ListedRange(1, 1, 1, GRACE_MS, false),
-                new ListedRange(5, 5, 1, 1, false),
-                new ListedRange(7, 7, 1, GRACE_MS, false),
-                new ListedRange(9, 9, 1, GRACE_MS, false));
+                new ListedRange(1, 1, 1, GRACE_MS, false, 0),
+                new ListedRange(5, 5, 1, 1, false, 0),
+                new ListedRange(7, 7, 1, GRACE_MS, false, 0),
+                new ListedRange(9, 9, 1, GRACE_MS, false, 0));
         var state = new StoredState(1, List.of(), new StateExtension(1, 0, List.of(), List.of(), listed, List.of()));
 
         assertThat(new StoredJobs("g", state).holds(2, 2 * GRACE_MS))
@@ -113,7 +113,7 @@ class KeepRuleTest {
     }
 
     private static StoredJobs failed(long firstOffset, long lastOffset) {
-        List<ListedRange> listed = List.of(new ListedRange(firstOffset, lastOffset, 1, 0, true));
+        List<ListedRange> listed = List.of(new ListedRange(firstOffset, lastOffset, 1, 0, true, 0));
         return new StoredJobs(
                 "g", new StoredState(1, List.of(), new StateExtension(1, 0, List.of(), List.of(), listed, List.of())));
     }

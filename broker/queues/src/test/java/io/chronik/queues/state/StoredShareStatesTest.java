@@ -65,7 +65,7 @@ class StoredShareStatesTest {
                 0,
                 List.of(new StoredSchedule(new DelayRule("due", 1, DueForms.STRICT, true), true, 0, 0, regions)),
                 List.of(),
-                List.of(new ListedRange(8, last, 1, 5_000, false)),
+                List.of(new ListedRange(8, last, 1, 5_000, false, 0)),
                 List.of(new StoredBacklog(1, 7, last, last - 6)));
     }
 }

@@ -23,7 +23,7 @@ final class Writes {
                 0,
                 List.of(),
                 List.of(),
-                List.of(new ListedRange(offset, offset, 1, 5_000, false)),
+                List.of(new ListedRange(offset, offset, 1, 5_000, false, 0)),
                 List.of());
         return new StateWrite(sequence, 0, 0, List.of(StoredRange.finished(offset, offset)), change);
     }

@@ -26,7 +26,7 @@ final class Statuses {
     private static QueueStatus queue(QueueStatus.Stall stall, long waiting, long unread, long accepted) {
         var totals = new Totals();
         totals.add(Totals.Outcome.ACCEPTED, accepted);
-        return new QueueStatus(0, 0, 0, waiting, unread, 0, 0, 0, 0, 0, 0, -1, false, stall, List.of(), totals);
+        return new QueueStatus(0, 0, waiting, unread, 0, 0, 0, 0, 0, 0, false, stall, List.of(), totals);
     }
 
     private static PartitionStatus of(String group, TopicIdPartition id, QueueStatus queue) {

@@ -22,6 +22,7 @@ import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.deadletter.PeerTopicClient;
 import io.chronik.queues.partition.QueueSettings;
+import io.chronik.queues.partition.scan.DueForms;
 import io.chronik.queues.retention.QueueHolds;
 import io.chronik.queues.retention.QueueUses;
 import io.chronik.queues.runtime.QueueConfig;
@@ -163,7 +164,7 @@ final class QueueProcess {
                 rules.deadLetters(),
                 new Backoff(rules.backoffMs(), rules.backoffMaxMs()),
                 rules.delay()
-                        ? new QueueSettings.Delay(true, Content.DUE_HEADER, RETENTION_MS)
+                        ? new QueueSettings.Delay(true, Content.DUE_HEADER, RETENTION_MS, true, DueForms.STRICT)
                         : QueueSettings.Delay.OFF,
                 rules.keyOrder(),
                 queue.conditions().limits());

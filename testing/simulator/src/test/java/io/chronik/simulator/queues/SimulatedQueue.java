@@ -40,7 +40,7 @@ public final class SimulatedQueue implements Activity {
                     chance.percent(50) ? 0 : (int) chance.between(30, 400),
                     chance.percent(80)
                             ? QueueSettings.Limits.DEFAULTS
-                            : new QueueSettings.Limits((int) chance.between(2, 12), (int) chance.between(1, 4)));
+                            : new QueueSettings.Limits((int) chance.between(2, 12), (int) chance.between(1, 4), true));
         }
     }
 

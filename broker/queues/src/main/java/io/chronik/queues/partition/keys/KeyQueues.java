@@ -48,10 +48,6 @@ public final class KeyQueues {
         return active.containsKey(keyHash) || backlogs.containsKey(keyHash);
     }
 
-    public void activate(long keyHash, long offset) {
-        activate(keyHash, offset, false);
-    }
-
     /// Active records are in offset order, except that a head which is in flight stays first.
     public void activate(long keyHash, long offset, boolean isHeadInFlight) {
         active.computeIfAbsent(keyHash, _ -> new OffsetQueue()).insert(offset, isHeadInFlight ? 1 : 0);

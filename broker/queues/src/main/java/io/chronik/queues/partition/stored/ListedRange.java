@@ -6,9 +6,6 @@ package io.chronik.queues.partition.stored;
 /// @param keyHash of a record that holds back its key, or 0. It serves while the record cannot be read.
 public record ListedRange(
         long firstOffset, long lastOffset, int deliveryCount, long notBeforeMs, boolean archiving, long keyHash) {
-    public ListedRange(long firstOffset, long lastOffset, int deliveryCount, long notBeforeMs, boolean archiving) {
-        this(firstOffset, lastOffset, deliveryCount, notBeforeMs, archiving, 0);
-    }
 
     ListedRange slice(long first, long last) {
         return new ListedRange(first, last, deliveryCount, notBeforeMs, archiving, keyHash);

@@ -24,7 +24,7 @@ class StateExtensionTest {
                     4,
                     List.of(new StoredSchedule.Region(5, 8, 2, 7)))),
             List.of(new OffsetRange(10, 19), new OffsetRange(22, 22)),
-            List.of(new ListedRange(10, 19, 1, 6, false)),
+            List.of(new ListedRange(10, 19, 1, 6, false, 0)),
             List.of(new StoredBacklog(-1, 20, 30, 4)));
 
     @Test
@@ -39,7 +39,7 @@ class StateExtensionTest {
 
     @Test
     void anUpdateReplacesItsOffsetsAndKeys() {
-        ListedRange retried = new ListedRange(12, 12, 2, 0, false);
+        ListedRange retried = new ListedRange(12, 12, 2, 0, false, 0);
         StoredBacklog other = new StoredBacklog(5, 40, 41, 2);
         List<OffsetRange> cleared = List.of(new OffsetRange(12, 13), new OffsetRange(19, 25));
         StateExtension update = new StateExtension(
@@ -48,7 +48,8 @@ class StateExtensionTest {
         StateExtension merged = STATE.merge(update);
 
         assertThat(merged.listed())
-                .containsExactly(new ListedRange(10, 11, 1, 6, false), retried, new ListedRange(14, 18, 1, 6, false));
+                .containsExactly(
+                        new ListedRange(10, 11, 1, 6, false, 0), retried, new ListedRange(14, 18, 1, 6, false, 0));
         assertThat(merged.backlogs()).containsExactly(other);
         assertThat(merged.schedules()).isEmpty();
         assertThat(merged.merge(STATE)).as("after a late update").isEqualTo(merged);
