@@ -36,12 +36,20 @@ final class ReleasedMutants {
                     "released: a throttled consumer acquires records",
                     "WaitingShareFetch",
                     "throttleMs == 0 && ",
-                    ""),
+                    "",
+                    5L),
             mutant(
                     "released: redriven jobs of a key come in the order of their return",
                     "KeyQueues",
                     "insert(offset, isHeadInFlight ? 1 : 0)",
-                    "add(offset)"));
+                    "add(offset)",
+                    92L),
+            mutant(
+                    "released: jobs behind their key are not stored, so compaction removes them",
+                    "Intake",
+                    "journal.requestWrite();",
+                    "",
+                    1L));
 
     static final List<Mutant> ALL = List.of(
             mutant(

@@ -42,7 +42,7 @@ record ObservedStore(
     @Override
     public CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write) {
         cluster().trace("%s writes in epoch %d of partition %d: %s", observed, leaderEpoch, index(key), write);
-        Runnable onStored = oracle().onStateWrite(observed, index(key), write);
+        Consumer<Boolean> onStored = oracle().onStateWrite(observed, index(key), write);
         boolean fails = !cluster().network().isCalm() && chance.percent(failurePercent);
         CompletableFuture<Void> result = new CompletableFuture<>();
         if (fails && chance.percent(50)) {
@@ -50,7 +50,7 @@ record ObservedStore(
             return result;
         }
         var _ = store.write(key, leaderEpoch, stateEpoch, write).whenComplete((_, failure) -> {
-            if (failure == null) cluster().time().failOn(onStored);
+            if (failure == null) cluster().time().failOn(() -> onStored.accept(!fails));
             if (failure != null) fail(result, failure);
             else if (fails) fail(result, Errors.COORDINATOR_NOT_AVAILABLE.exception());
             else result.complete(null);

@@ -16,11 +16,13 @@ import io.chronik.simulator.queues.model.ModelRecord.Release;
 import io.chronik.simulator.queues.model.ModelRecord.Transaction;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Checks the queue of one share group, which consumes all data partitions.
@@ -37,7 +39,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - Q9: a leader gives a record to one consumer at a time, and a node that knows it is not the leader to none.
 /// - Q10: the stored state is proportional to the window, and the state topic is pruned.
 /// - Q11: after recovery, every record is finished.
-/// - Q12: retention deletes no job that is not due.
+/// - Q12: retention deletes no job that is not due, and a leader stores that a job waits behind its key, or
+///   retention and compaction would not spare it.
 ///
 /// `SharedQuota` and [RedriveOracle] have the rest.
 ///
@@ -204,7 +207,25 @@ public final class QueueOracle {
         record.deliveries.add(delivery);
         delivery.exchange.node.holds.add(delivery);
         if (record.content.key() != null) checkKeyOrder(delivery);
+        checkBacklogsAreStored(delivery);
         redrives.checkOrder(record, Long.MAX_VALUE, delivery.exchange);
+    }
+
+    /// The leader has read all records before the delivered one, and has had nothing to write.
+    private void checkBacklogsAreStored(Delivery delivery) {
+        Tenure tenure = delivery.tenure;
+        if (tenure == null || tenure.atRestSince == null || !delivery.exchange.arrived.isAfter(tenure.atRestSince))
+            return;
+        if (!rules.fromStart().always(GroupRules::keyOrder)) return;
+        Set<String> heldKeys = new HashSet<>();
+        for (ModelRecord earlier : partitions.get(delivery.record.partition).unfinished()) {
+            String key = earlier.content.key();
+            if (earlier.offset >= delivery.record.offset) return;
+            if (key == null || earlier.transaction != Transaction.COMMITTED || verdicts.isDeleted(earlier)) continue;
+            check(!heldKeys.contains(key) || tenure.knows(earlier), "Q12: %s waits, and is not stored", earlier);
+            if (!tenure.hasLeftWindow(earlier) && earlier.deliveries.stream().anyMatch(delivery::sharesTenureWith))
+                heldKeys.add(key);
+        }
     }
 
     private void checkKeyOrder(Delivery delivery) {
@@ -247,11 +268,16 @@ public final class QueueOracle {
         if (!state.ranges().isEmpty()) seen.add(Situation.LOADED_UNFINISHED_RECORDS);
     }
 
-    /// Before the write is sent. Returns what to run when it is confirmed.
-    public Runnable onStateWrite(ObservedProcess node, int partition, StateWrite write) {
+    /// Before the write is sent. Returns what to call when it is stored, with whether the leader hears of that.
+    public Consumer<Boolean> onStateWrite(ObservedProcess node, int partition, StateWrite write) {
         Tenure tenure = Objects.requireNonNull(node.tenure(partition));
         tenure.add(write.startOffset(), write.ranges(), write.extension());
-        return whenDurable(tenure, node, partition, write.startOffset());
+        tenure.atRestSince = null;
+        Runnable onDurable = whenDurable(tenure, node, partition, write.startOffset());
+        return isConfirmed -> {
+            onDurable.run();
+            if (isConfirmed) tenure.atRestSince = now();
+        };
     }
 
     public void onStateWriteFailed() {

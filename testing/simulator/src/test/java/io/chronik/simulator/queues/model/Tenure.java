@@ -7,6 +7,7 @@ import io.chronik.queues.partition.stored.StoredRange;
 import io.chronik.queues.partition.stored.StoredSchedule;
 import java.util.BitSet;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// One load of a share partition by a leader, and the state that this leader has read and asked to store since.
 final class Tenure {
@@ -14,6 +15,10 @@ final class Tenure {
 
     /// Counts the loads of this partition by this process.
     final int number;
+
+    /// When its last write was confirmed. Null while one is in flight, or has failed.
+    @Nullable
+    Moment atRestSince;
 
     private final BitSet finishedInRanges = new BitSet();
     private StateExtension extension = StateExtension.NONE;
@@ -29,6 +34,11 @@ final class Tenure {
             if (range.isFinished()) finishedInRanges.set((int) range.firstOffset(), (int) range.lastOffset() + 1);
         }
         extension = extension.merge(update);
+    }
+
+    /// Whether the state calls `record` finished, or says why it waits.
+    boolean knows(ModelRecord record) {
+        return finishedInRanges.get((int) record.offset);
     }
 
     /// Whether `record` is finished, unless it waits in a backlog or a schedule.
