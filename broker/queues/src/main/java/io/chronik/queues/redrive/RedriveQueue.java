@@ -435,11 +435,9 @@ public final class RedriveQueue {
             return Optional.of(
                     "too many redriven records are not due yet, and those behind them wait; delete their dead letters, or switch delays off");
         if (search.isPartial() && (partition.settings().keyOrder() || jobs.parkedCount() == 0))
-            return Optional.of(
-                    "over 10,000 records are redriven, which is too many before the upgrade is complete; finalize the upgrade");
+            return Optional.of("over 10,000 records are redriven, and wait until you finalize the upgrade");
         if (failure == null && jobs.omitsAny() && !search.isComplete())
-            return Optional.of(
-                    "too many records are redriven to sort them at once, so the leader reads them in rounds; wait, or raise the heap");
+            return Optional.of("too many records are redriven to sort them at once; wait, or raise the heap");
         return Optional.ofNullable(failure);
     }
 

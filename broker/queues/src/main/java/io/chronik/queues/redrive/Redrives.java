@@ -5,7 +5,6 @@ import io.chronik.admin.redrive.RedriveResponse;
 import io.chronik.api.extension.ExtensionService;
 import io.chronik.api.history.ClusterLogs;
 import io.chronik.api.history.LogFacts;
-import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.MemoryKind;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
@@ -115,9 +114,9 @@ public final class Redrives implements RedriveQueue.Factory {
         if (!context.pagesLetters()) return CompletableFuture.completedFuture(key);
         return topic.send(new LedgerRequest.Withdraw(new QueueId(key.groupId(), key.topicId(), key.partition())))
                 .toCompletableFuture()
-                .exceptionally(failure -> {
-                    throw Errors.COORDINATOR_NOT_AVAILABLE.exception("The group's redriven records cannot be taken back ("
-                            + ErrorMapping.of(failure) + "). See chronik health, and try again.");
+                .exceptionally(_ -> {
+                    throw Errors.COORDINATOR_NOT_AVAILABLE.exception(
+                            "Redriven records cannot be taken back while their ledger fails. See chronik health.");
                 });
     }
 
