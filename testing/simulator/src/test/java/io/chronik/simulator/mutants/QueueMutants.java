@@ -35,7 +35,7 @@ final class QueueMutants {
                     "totals.add(Outcome.DELIVERED, run.count());",
                     "if (run.deliveryCount() + 1 >= settings.deliveryCountLimit()) {"
                             + " giveUp(run.withDeliveryCount(run.deliveryCount() + 1), Cause.DELIVERY_LIMIT); return; }",
-                    2L),
+                    7L),
             mutant(
                     "delayed records are due early",
                     "Waits",
@@ -47,14 +47,14 @@ final class QueueMutants {
                     "StoredRuns",
                     "if (range.notBeforeMs() == 0) return State.READY;",
                     "if (range.notBeforeMs() >= 0) return State.READY;",
-                    55L),
+                    143L),
             mutant(
                     "a new leader skips the records that were in flight",
                     "StoredRuns",
                     "if (range.firstOffset() > next) runs.add(",
                     "if (range.firstOffset() < 0) runs.add(",
-                    5L),
-            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 19L),
+                    1L),
+            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 7L),
             mutant(
                     "an acknowledgement is confirmed before it is stored",
                     "ActivePartition",
@@ -77,19 +77,19 @@ final class QueueMutants {
                     "Leadership",
                     "view.leading() && view.leaderEpoch() == leaderEpoch",
                     "true",
-                    6L),
+                    1L),
             mutant(
                     "a snapshot of the state leaves out the extension",
                     "StateShard",
                     "whole ? states.extensionOf(key).merge(change) : change",
                     "change",
-                    5L),
+                    6L),
             mutant(
                     "a repeated initialization erases the state",
                     "StateShard",
                     "StateTags.replacedEpochOf(request).orElse(storedEpoch) != storedEpoch",
                     "storedEpoch < 0",
-                    7L),
+                    6L),
             mutant(
                     "the state topic is never pruned",
                     "StateRecords",
@@ -105,5 +105,5 @@ final class QueueMutants {
                     "PartitionOutbox",
                     "onFailed(dead, new Obstacle(Obstacle.Scope.TOPIC, reason));",
                     "onWritten(new Letters.Batch(dead, org.apache.kafka.common.record.internal.MemoryRecords.EMPTY, 0, 0, false));",
-                    17L));
+                    3L));
 }
