@@ -58,8 +58,6 @@ public interface PeerNetwork extends AutoCloseable {
         CLIENT_WRITES,
         /// Fetches of the node as a client.
         CLIENT_READS,
-        /// Requests of the node as a client to group coordinators.
-        CLIENT_GROUPS,
         /// Asks a leader how much of its logs is uploaded.
         STORAGE_STATUS,
         /// Asks a leader what holds the records of a topic, or a follower how much of its disk they take.
