@@ -86,7 +86,8 @@ final class DeadLetterService implements HoldSource, CostSource {
             public void onLeading(ReadOnlyReplica partition, int leaderEpoch) {
                 Set<String> groups = uses().deadLetterGroups();
                 var stateTopic = cluster().metadata().image().topic(Topic.SHARE_GROUP_STATE_TOPIC_NAME);
-                if (!groups.isEmpty() && stateTopic.isPresent()) resumption.get().onLeading(partition.id(), groups);
+                if (!groups.isEmpty() && stateTopic.isPresent())
+                    resumption.get().onLeading(partition.id(), groups);
             }
 
             @Override

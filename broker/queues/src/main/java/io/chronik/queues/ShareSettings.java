@@ -24,8 +24,8 @@ record ShareSettings(NodeConfig node) implements QueueConfig.Source {
 
     @Override
     public QueueConfig of(ClusterImage image, String groupId, String topic) {
-        EffectiveConfig effective =
-                new EffectiveConfig(CATALOG, image, node.nodeId(), node.settings().set());
+        EffectiveConfig effective = new EffectiveConfig(
+                CATALOG, image, node.nodeId(), node.settings().set());
         Map<String, String> own = image.configOf(new ConfigResource(ConfigResource.Type.GROUP, groupId));
         UnaryOperator<String> value =
                 name -> effective.valueIf(ConfigResource.Type.GROUP, own, name).strip();

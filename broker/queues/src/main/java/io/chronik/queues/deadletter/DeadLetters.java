@@ -50,8 +50,8 @@ public record DeadLetters(
         return new PartitionOutbox(this, new Letters(groupId, source, _ -> -1, storedIn), lane, listener);
     }
 
-    /// The share of the memory, in turns, of an attempt that reads `topic`. Two attempts always fit, so that one that
-    /// hangs does not stop the others.
+    /// The share of the memory, in turns, of an attempt that reads `topic`. Two attempts always fit, so that one
+    /// that hangs does not stop the others.
     ///
     /// @param readBytes of the decompressed records, which can be far more than a batch; 0 if unknown
     public int weightOf(String topic, long readBytes) {
@@ -60,8 +60,8 @@ public record DeadLetters(
         return Math.clamp(Math.ceilDiv(bytes, turnBytes), 1, CONCURRENT_ATTEMPTS / 2);
     }
 
-    /// Runs `attempt` on `lane` when there is memory for its [weight][#weightOf]. It must run its argument when it has
-    /// ended.
+    /// Runs `attempt` on `lane` when there is memory for its [weight][#weightOf]. It must run its argument when it
+    /// has ended.
     public void whenThereIsRoom(int weight, Lane lane, Consumer<Runnable> attempt) {
         turns.take(weight, () -> lane.execute(() -> attempt.accept(() -> turns.release(weight))));
     }

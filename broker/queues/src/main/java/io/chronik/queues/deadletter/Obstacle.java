@@ -40,15 +40,17 @@ record Obstacle(Scope scope, String reason) {
     static Obstacle ofCreation(String topic, Throwable failure) {
         return new Obstacle(
                 Scope.TOPIC,
-                "the dead-letter topic " + topic + " cannot be created (" + causeOf(failure).getMessage()
-                        + "). Fix that, or create it with " + Destination.ENABLE + "=true");
+                "the dead-letter topic " + topic + " cannot be created ("
+                        + causeOf(failure).getMessage() + "). Fix that, or create it with " + Destination.ENABLE
+                        + "=true");
     }
 
     static Obstacle ofRead(TopicIdPartition from, long offset, Throwable failure) {
         Errors error = ErrorMapping.of(failure);
         String record = "offset " + offset + " of " + from.topicPartition() + " cannot be read";
         return switch (error) {
-            case MESSAGE_TOO_LARGE -> new Obstacle(Scope.RECORD, record + ": " + causeOf(failure).getMessage());
+            case MESSAGE_TOO_LARGE ->
+                new Obstacle(Scope.RECORD, record + ": " + causeOf(failure).getMessage());
             case CORRUPT_MESSAGE ->
                 new Obstacle(Scope.RECORD, record + " because it is corrupt. See chronik health for damaged logs");
             default -> new Obstacle(Scope.PASSING, record + " (" + error + "). See chronik health");

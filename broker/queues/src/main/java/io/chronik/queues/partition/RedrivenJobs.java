@@ -80,8 +80,8 @@ public final class RedrivenJobs {
         Map<LetterId, OffsetHeap> kept = new TreeMap<>();
         long keptCount = Math.ceilDiv(parkedCount, 2);
         for (long i = 0; i < keptCount; i++)
-            unpark((letter, offset) -> kept.computeIfAbsent(letter.at(0), _ -> new OffsetHeap())
-                    .add(offset, letter.offset()));
+            unpark((letter, offset) ->
+                    kept.computeIfAbsent(letter.at(0), _ -> new OffsetHeap()).add(offset, letter.offset()));
         omittedOffset = Math.min(omittedOffset, firstParkedOffset());
         parked.clear();
         parked.putAll(kept);

@@ -145,8 +145,8 @@ public final class SharePartition {
         return waits.nextDeadlineMs();
     }
 
-    /// Ends an event. The owner promises the next one within the returned time, unless that is `Long.MAX_VALUE`. If it
-    /// comes late, the node has stalled, and acknowledgements may be waiting.
+    /// Ends an event. The owner promises the next one within the returned time, unless that is `Long.MAX_VALUE`. If
+    /// it comes late, the node has stalled, and acknowledgements may be waiting.
     public long sleep(long nowMs) {
         long deadlineMs = nextDeadlineMs();
         asleepSinceMs = nowMs;

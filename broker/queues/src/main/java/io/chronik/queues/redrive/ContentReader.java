@@ -52,7 +52,8 @@ record ContentReader(RedriveContext node, String groupId, TopicIdPartition sourc
                 .map(LetterId::offset)
                 .sorted()
                 .toList();
-        return node.partitions().apply(first)
+        return node.partitions()
+                .apply(first)
                 .map(partition -> node.deadLetters().client().read(partition, offsets, READ_BYTES))
                 .orElseGet(() -> CompletableFuture.completedFuture(Selection.deletedBefore(Long.MAX_VALUE)))
                 .thenCompose(read -> {

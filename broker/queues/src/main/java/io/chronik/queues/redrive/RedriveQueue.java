@@ -245,8 +245,10 @@ public final class RedriveQueue {
         List<LetterId> wanted = isReading ? List.of() : wanted();
         if (!wanted.isEmpty()) {
             isReading = true;
-            String topic =
-                    node.partitions().apply(wanted.getFirst()).orElse(target.source).topic();
+            String topic = node.partitions()
+                    .apply(wanted.getFirst())
+                    .orElse(target.source)
+                    .topic();
             DeadLetters reads = node.deadLetters();
             int weight = Math.max(reads.weightOf(topic, 0), reads.weightOf(target.source.topic(), 0));
             reads.whenThereIsRoom(weight, lane, this::read);

@@ -1,7 +1,6 @@
 package io.chronik.queues.retention;
 
 import io.chronik.admin.scan.ReadMemory;
-import io.chronik.api.records.HoldSource;
 import io.chronik.api.records.HoldSource.Cause;
 import io.chronik.base.Lane;
 import io.chronik.replication.ReadOnlyReplica;

@@ -77,13 +77,14 @@ final class StateWriter {
 
     /// A write fails only after many attempts, so the next one needs no pause.
     private void writeToLedger(List<StoredLetter> letters) {
-        var _ = redriven.store(letters).whenComplete((_, thrown) -> leadership.lane().execute(() -> {
-            if (closed) return;
-            partition.onLedgerWriteEnded(thrown == null, leadership.wallClockMs());
-            List<Ticket> decided = take(thrown == null ? partition::isDurable : Applied::needsLedger);
-            owner.onChange();
-            respond(decided, thrown == null ? ApiError.NONE : StoreErrors.forClient(thrown));
-        }));
+        var _ = redriven.store(letters)
+                .whenComplete((_, thrown) -> leadership.lane().execute(() -> {
+                    if (closed) return;
+                    partition.onLedgerWriteEnded(thrown == null, leadership.wallClockMs());
+                    List<Ticket> decided = take(thrown == null ? partition::isDurable : Applied::needsLedger);
+                    owner.onChange();
+                    respond(decided, thrown == null ? ApiError.NONE : StoreErrors.forClient(thrown));
+                }));
     }
 
     boolean hasWritten() {

@@ -80,8 +80,8 @@ record StateApi<Q extends ApiMessage, P, R>(
                             InitializeStateData::topicId,
                             InitializeStateData::partitions),
                     results -> new InitializeShareGroupStateResponse(new InitializeShareGroupStateResponseData()
-                            .setResults(map(
-                                    results, InitializeShareGroupStateResponse::toResponseInitializeStateResult))),
+                            .setResults(
+                                    map(results, InitializeShareGroupStateResponse::toResponseInitializeStateResult))),
                     data -> flat(
                             ((InitializeShareGroupStateResponseData) data).results(),
                             InitializeStateResult::partitions),

@@ -33,7 +33,8 @@ final class QueueMetrics {
         families.omit("share_outcomes", (long) outcomes.size() - QueueMonitor.MAX_GROUPS);
         outcomes.entrySet().stream().limit(QueueMonitor.MAX_GROUPS).forEach(group -> {
             for (Outcome kind : Outcome.values())
-                counts.add(group.getValue().of(kind), group.getKey(), kind.name().toLowerCase(Locale.ROOT));
+                counts.add(
+                        group.getValue().of(kind), group.getKey(), kind.name().toLowerCase(Locale.ROOT));
         });
     }
 

@@ -51,7 +51,8 @@ final class QueueMonitor {
         List<QueueSummary> summaries = new ArrayList<>();
         for (List<QueuePartition> queue : reported) {
             var own = queue.stream().map(_ -> results.next()).toList();
-            summaries.add(QueueSummary.of(queue.getFirst().group(), queue.getFirst().topic(), own));
+            summaries.add(
+                    QueueSummary.of(queue.getFirst().group(), queue.getFirst().topic(), own));
         }
         return new Report(current.members(), summaries, queues.size() - reported.size(), current.isComplete());
     }

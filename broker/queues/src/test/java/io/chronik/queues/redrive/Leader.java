@@ -109,10 +109,11 @@ final class Leader {
     }
 
     private void write(List<StoredLetter> letters) {
-        var _ = queue.store(letters).whenComplete((_, failure) -> run(() -> {
-            partition.onLedgerWriteEnded(failure == null, lane.nowMs());
-            if (failure != null) respond(AcknowledgeResult.Applied::needsLedger, Errors.forException(failure));
-        }));
+        var _ = queue.store(letters)
+                .whenComplete((_, failure) -> run(() -> {
+                    partition.onLedgerWriteEnded(failure == null, lane.nowMs());
+                    if (failure != null) respond(AcknowledgeResult.Applied::needsLedger, Errors.forException(failure));
+                }));
     }
 
     private void respond(Predicate<AcknowledgeResult.Applied> isDecided, Errors error) {

@@ -563,8 +563,8 @@ class RedriveTest {
                 .containsExactly(-1L);
     }
 
-    /// The ledger's record is from the code of release 1145487, whose leader of epoch 3 has finished the first letter,
-    /// delivered the second twice, got a reject for the third, and not begun the fourth.
+    /// The ledger's record is from the code of release 1145487, whose leader of epoch 3 has finished the first
+    /// letter, delivered the second twice, got a reject for the third, and not begun the fourth.
     @ParameterizedTest
     @CsvSource({"true, true", "true, false", "false, true", "false, false"})
     void aRedriveOfTheLastReleaseContinues(boolean isFinalized, boolean copies) {

@@ -36,8 +36,7 @@ public final class NettyPeerNetwork implements PeerNetwork {
 
     /// These connections get the client APIs. Those know the cluster by another id after a recovery, so the peer's
     /// identity is not checked; the requests name topics by id.
-    private static final Set<Purpose> AS_CLIENT =
-            EnumSet.of(Purpose.CLIENT_WRITES, Purpose.CLIENT_READS);
+    private static final Set<Purpose> AS_CLIENT = EnumSet.of(Purpose.CLIENT_WRITES, Purpose.CLIENT_READS);
 
     private sealed interface Key {
         record Node(int nodeId, Purpose purpose, int slot) implements Key {}

@@ -76,14 +76,14 @@ final class QueueProcess {
         this.chance = chance;
         this.observed = new ObservedProcess(node.nodeId(), node.process(), node.node()::partition);
         this.store = LaneShareStates.on(
-                node.nodeId(),
-                COORDINATOR,
-                node.apis(),
-                node.coordinators(),
-                node.metadata(),
-                node.peers(),
-                node.process()::quietLane,
-                node.process().slowLane())
+                        node.nodeId(),
+                        COORDINATOR,
+                        node.apis(),
+                        node.coordinators(),
+                        node.metadata(),
+                        node.peers(),
+                        node.process()::quietLane,
+                        node.process().slowLane())
                 .get();
         node.node().onClientDrop(this::closeConnections);
         node.registry()

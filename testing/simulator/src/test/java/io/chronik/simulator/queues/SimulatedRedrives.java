@@ -103,6 +103,7 @@ final class SimulatedRedrives {
     }
 
     private SharePartitionKey keyOf(int partition) {
-        return SharePartitionKey.getInstance(SimulatedQueue.GROUP, cluster.topics().id(partition));
+        return SharePartitionKey.getInstance(
+                SimulatedQueue.GROUP, cluster.topics().id(partition));
     }
 }

@@ -76,8 +76,8 @@ public final class RedriveOracle {
         if (redriveCount == job.letters.size()) job.letters.add(new Letter(record.partition, offset));
     }
 
-    /// Returns the letters that `picks` selects among those whose job is not in the queue, in the order of their first
-    /// failures. The caller must redrive them now.
+    /// Returns the letters that `picks` selects among those whose job is not in the queue, in the order of their
+    /// first failures. The caller must redrive them now.
     public List<Letter> redrive(Predicate<Letter> picks) {
         List<Letter> picked = new ArrayList<>();
         for (Job job : jobs.values()) {
@@ -137,7 +137,8 @@ public final class RedriveOracle {
             Round round = job.rounds.getLast();
             round.isAccepted = true;
             if (round.fetches.stream()
-                    .anyMatch(fetch -> fetch.node.equals(exchange.node) && fetch.member().equals(exchange.member())))
+                    .anyMatch(fetch ->
+                            fetch.node.equals(exchange.node) && fetch.member().equals(exchange.member())))
                 round.accepts.add(exchange);
         }
     }
