@@ -45,6 +45,9 @@ public final class LostMajority implements Activity {
             new InternalFormats(new StoredOffsets(), new StoredTransactions(), new StoredShareStates());
     private static final int FIRST_NEW_CLIENT = 11;
 
+    /// A client asks nodes at random for the leader, and four of five may be lost.
+    private static final long LEADER_SEARCH_MS = 40_000;
+
     private final long seed;
     private final SeededRandom chance;
     private final Cluster old;
@@ -169,9 +172,14 @@ public final class LostMajority implements Activity {
         next.clients().forEach(SimulatedClient::start);
         next.transactions().ids().forEach(TransactionalId::slowDown);
         next.transactions().ids().forEach(TransactionalId::start);
-        next.awaitThat(
+        next.await(
                 "R6: the survivors acknowledge nothing",
-                () -> next.clients().stream().allMatch(client -> client.ackedCount() > 0));
+                () -> next.clients().stream()
+                        .filter(client -> client.ackedCount() == 0)
+                        .findFirst()
+                        .map(client -> "partition " + client.partition()),
+                LEADER_SEARCH_MS,
+                () -> 0);
         next.awaitThat(
                 "R6: the survivors commit no transaction",
                 () -> next.transactions().ids().stream().allMatch(TransactionalId::commits));
