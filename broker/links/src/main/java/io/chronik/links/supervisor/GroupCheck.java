@@ -99,7 +99,7 @@ record GroupCheck(LocalGroups local) {
                     active,
                     "Offsets are beyond the end of a mirror, so new records would be skipped. Stop the members, and"
                             + " move the offsets back with chronik group reset."));
-        return problems;
+        return List.copyOf(problems);
     }
 
     private Map<CopiedOffset.Key, OffsetAndMetadata> movesTo(Map<TopicPartition, MirroredRange> ends) {

@@ -206,7 +206,7 @@ public final class StateComparison {
                         && here.containsKey(config.name())) inherited.put(config.name(), config.value());
             found.addAll(differing(resource, inherited));
         }
-        return found;
+        return List.copyOf(found);
     }
 
     /// The settings that switch a feature on, and the others too if the link does not follow them.

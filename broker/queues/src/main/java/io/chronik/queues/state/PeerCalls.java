@@ -9,8 +9,10 @@ import io.chronik.net.peer.PeerNetwork;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.internals.Topic;
@@ -33,7 +35,7 @@ final class PeerCalls {
     private final Lane lane;
     private final Map<Destination, Rounds> rounds = new HashMap<>();
     /// Waiting or in flight. A leader has one write for each share partition, which bounds them.
-    private final Map<CompletableFuture<?>, Attempt<?, ?>> unfinished = new LinkedHashMap<>();
+    private final Set<Attempt<?, ?>> unfinished = new LinkedHashSet<>();
     private ClusterImage image = ClusterImage.EMPTY;
 
     private record Destination(int nodeId, PeerNetwork.Purpose purpose) {}
@@ -45,15 +47,24 @@ final class PeerCalls {
         int inFlight;
     }
 
-    private record Attempt<P, R>(
-            StateApi<?, P, R> api,
-            SharePartitionKey key,
-            P request,
-            int partition,
-            int coordinatorEpoch,
-            CompletableFuture<R> result) {
+    private static final class Attempt<P, R> {
+        final StateApi<?, P, R> api;
+        final SharePartitionKey key;
+        final P request;
+        final TopicPartition coordinator;
+        final int coordinatorEpoch;
+        final CompletableFuture<R> result = new CompletableFuture<>();
+
+        Attempt(StateApi<?, P, R> api, SharePartitionKey key, P request, int partition, int coordinatorEpoch) {
+            this.api = api;
+            this.key = key;
+            this.request = request;
+            this.coordinator = new TopicPartition(Topic.SHARE_GROUP_STATE_TOPIC_NAME, partition);
+            this.coordinatorEpoch = coordinatorEpoch;
+        }
+
         boolean isMisdirected(ClusterImage image) {
-            return image.partition(new TopicPartition(Topic.SHARE_GROUP_STATE_TOPIC_NAME, partition))
+            return image.partition(coordinator)
                     .filter(now -> now.leaderEpoch() > coordinatorEpoch)
                     .isPresent();
         }
@@ -68,14 +79,13 @@ final class PeerCalls {
     /// `coordinator`. The call may still take effect then.
     <P, R> CompletableFuture<R> send(
             StateApi<?, P, R> api, SharePartitionKey key, P request, int partition, PartitionImage coordinator) {
-        Attempt<P, R> attempt =
-                new Attempt<>(api, key, request, partition, coordinator.leaderEpoch(), new CompletableFuture<>());
+        Attempt<P, R> attempt = new Attempt<>(api, key, request, partition, coordinator.leaderEpoch());
         boolean ofLeader = api.equals(StateApi.READ) || api.equals(StateApi.WRITE);
         var to = new Destination(
                 coordinator.leader(), ofLeader ? PeerNetwork.Purpose.SHARE_STATE : PeerNetwork.Purpose.SHARE_ADMIN);
         lane.execute(() -> {
             Rounds ofNode = rounds.computeIfAbsent(to, _ -> new Rounds());
-            unfinished.put(attempt.result, attempt);
+            unfinished.add(attempt);
             ofNode.waiting.add(attempt);
             if (attempt.isMisdirected(image)) abandon(List.of(attempt));
             startRound(to, ofNode);
@@ -87,7 +97,7 @@ final class PeerCalls {
     void onImage(ClusterImage next) {
         lane.execute(() -> {
             image = next;
-            abandon(unfinished.values().stream()
+            abandon(unfinished.stream()
                     .filter(attempt -> attempt.isMisdirected(next))
                     .toList());
         });
@@ -97,7 +107,7 @@ final class PeerCalls {
         if (ofNode.inFlight == MAX_ROUNDS) return;
         Map<Batch, List<Attempt<?, ?>>> batches = new LinkedHashMap<>();
         for (Attempt<?, ?> attempt : ofNode.waiting) {
-            if (!unfinished.containsKey(attempt.result)) continue;
+            if (!unfinished.contains(attempt)) continue;
             batches.computeIfAbsent(new Batch(attempt.api, attempt.key.groupId()), _ -> new ArrayList<>())
                     .add(attempt);
         }
@@ -137,7 +147,7 @@ final class PeerCalls {
                             abandon(attempts);
                             return;
                         }
-                        attempts.forEach(attempt -> unfinished.remove(attempt.result));
+                        attempts.forEach(unfinished::remove);
                         for (int i = 0; i < results.size(); i++)
                             ((Attempt<P, R>) attempts.get(i)).result.complete(results.get(i));
                     });
@@ -146,7 +156,7 @@ final class PeerCalls {
     }
 
     private void abandon(List<Attempt<?, ?>> attempts) {
-        attempts.forEach(attempt -> unfinished.remove(attempt.result));
+        attempts.forEach(unfinished::remove);
         attempts.forEach(attempt -> attempt.result.completeExceptionally(Errors.NOT_COORDINATOR.exception()));
     }
 }

@@ -72,7 +72,7 @@ final class SimulatedRedrives {
     void start() {
         if (chance.percent(50) || cluster.has(Feature.TRASH)) return;
         int percent = chance.pick(List.of(30, 100));
-        cluster.every((int) chance.between(50, 800), chance, () -> {
+        cluster.every(chance.between(50, 800), chance, () -> {
             for (Letter letter : oracle.redrive(_ -> chance.percent(percent))) {
                 cluster.trace("the operator redrives %s", letter);
                 ledger.redrive(keyOf(letter.partition()), letter.offset());
