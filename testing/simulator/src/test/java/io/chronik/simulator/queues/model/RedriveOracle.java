@@ -82,7 +82,6 @@ public final class RedriveOracle {
         List<Letter> picked = new ArrayList<>();
         for (Job job : jobs.values()) {
             if (!isDead(job) || !picks.test(job.letters.getLast())) continue;
-            if (!job.rounds.isEmpty()) seen.add(Situation.REDRIVEN_AGAIN);
             job.rounds.add(new Round(job.letters.getLast(), now.get()));
             picked.add(job.letters.getLast());
         }
