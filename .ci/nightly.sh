@@ -10,7 +10,7 @@ nightly_stage() {
     ecosystem) testing/integration-tests/run.sh ecosystem ;;
     upgrade) one_test testing/integration-tests/upgrade.sh af6ff0d && one_test testing/integration-tests/upgrade.sh 56d5fe4 &&
       one_test testing/integration-tests/upgrade.sh e0a2483 && one_test testing/integration-tests/upgrade.sh 1145487 &&
-      soak ReleasedLinkTest ;;
+      soak ReleasedLinkTest UpgradeEventsTest ;;
     years) one_test testing/integration-tests/years.sh "$(scaled 12)" ;;
     simulations) nightly_simulations ;;
     fuzz)

@@ -1,6 +1,8 @@
 package io.chronik.it.history;
 
+import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /// What can happen to a log: the rows of the table. Each happens once with all nodes up, and once while a node is down.
 enum Event {
@@ -37,7 +39,9 @@ enum Event {
 
     MOVED_REPLICAS(Effect.KEEPS, TopicEvents::movedReplicas),
     LOST_REPLICA(Effect.KEEPS, Outage.ONLY_REPLICA, TopicEvents::lostReplica),
-    FULL_DISK(Effect.KEEPS, Outage.FULL_DISK, TopicEvents::fullDisk),
+    FULL_DISK(Effect.KEEPS, Outage.FULL_DISK, TopicEvents::moreRecords),
+    UPGRADE_BEGUN(Effect.KEEPS, Outage.FIRST_UPGRADED, TopicEvents::moreRecords),
+    UPGRADE_FINALIZED(Effect.KEEPS, Outage.LAST_UPGRADED, TopicEvents::moreRecords),
 
     NEW_SCHEMA_VERSION(Effect.KEEPS, row -> row.schemas()::addField),
     RENAMED_FIELD(Effect.KEEPS, row -> row.schemas()::renameField),
@@ -65,6 +69,13 @@ enum Event {
         this.effect = effect;
         this.outage = outage;
         this.steps = steps;
+    }
+
+    /// All but those that need an earlier release.
+    static List<Event> ofThisBuild() {
+        return Stream.of(values())
+                .filter(event -> event != UPGRADE_BEGUN && event != UPGRADE_FINALIZED)
+                .toList();
     }
 
     Steps stepsFor(Row row) {

@@ -26,7 +26,7 @@ class EventSequencesTest {
 
         // When
         for (int site = 0; site < Soak.length(1, 8); site++) {
-            try (Trial trial = new Trial(table)) {
+            try (Trial trial = new Trial(table, Site::new)) {
                 trial.run(randomSequences(random));
             }
         }
@@ -37,11 +37,12 @@ class EventSequencesTest {
 
     /// One step in three is an event for the whole cluster.
     private static List<List<Row.Case>> randomSequences(Random random) {
-        List<Event> wide = Stream.of(Event.values())
+        List<Event> wide = Event.ofThisBuild().stream()
                 .filter(event -> event.outage.isClusterWide())
                 .toList();
-        List<Event> narrow =
-                Stream.of(Event.values()).filter(event -> !wide.contains(event)).toList();
+        List<Event> narrow = Event.ofThisBuild().stream()
+                .filter(event -> !wide.contains(event))
+                .toList();
         List<List<Event>> choices = Stream.generate(() -> random.nextInt(3) == 0 ? List.of(any(wide, random)) : narrow)
                 .limit(SEQUENCE_LENGTH)
                 .toList();

@@ -24,7 +24,7 @@ class EventTableTest {
     @Timeout(value = 3, unit = TimeUnit.HOURS) // Each cell that fails may wait for the deadline.
     void everyFollowerAgreesWithTheLogAfterEveryEvent() {
         // Given
-        String all = Stream.of(Event.values()).map(Event::name).collect(joining(","));
+        String all = Event.ofThisBuild().stream().map(Event::name).collect(joining(","));
         List<List<Row.Case>> rows = Stream.of(System.getProperty("it.rows", all).split(","))
                 .flatMap(row -> row.contains("/") ? Stream.of(row) : Stream.of(row + "/up", row + "/down"))
                 .map(row ->
@@ -33,7 +33,7 @@ class EventTableTest {
         Table table = new Table();
 
         // When
-        try (Trial trial = new Trial(table)) {
+        try (Trial trial = new Trial(table, Site::new)) {
             rows.stream()
                     .collect(groupingBy(EventTableTest::outages, LinkedHashMap::new, toList()))
                     .values()

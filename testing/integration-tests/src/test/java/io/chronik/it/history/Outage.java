@@ -69,6 +69,41 @@ enum Outage {
         }
     },
 
+    /// The same as [#NODE], after the other nodes were upgraded one by one. The killed ones return with their release.
+    FIRST_UPGRADED {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            for (int id : site.cluster().others(Site.ABSENT)) {
+                site.cluster().node(id).terminate();
+                site.cluster().node(id).thisBuild().start();
+                site.cluster().awaitHealthy(3);
+                leadUp.run();
+            }
+            Trial.concurrently(rows, row -> {
+                row.moveTo(Row.ALL_NODES);
+                row.compare(Effect.KEEPS);
+            });
+            killFollowers(site);
+        }
+    },
+
+    /// The same as [#NODE], but the killed nodes return with this build, and both clusters are finalized.
+    LAST_UPGRADED {
+        @Override
+        void stage(Site site, List<Row> rows, Runnable leadUp) {
+            NODE.stage(site, rows, leadUp);
+            site.cluster().node(Site.ABSENT).thisBuild();
+            site.standby().thisBuild();
+        }
+
+        @Override
+        void end(Site site) {
+            site.chronik(FINALIZE);
+            Site.await("the standby's upgrade")
+                    .untilAsserted(() -> Site.run(site.standby(), FINALIZE).expectSuccess());
+        }
+    },
+
     /// Only node 1 keeps its disk.
     MAJORITY {
         @Override
@@ -137,6 +172,7 @@ enum Outage {
         }
     };
 
+    private static final String FINALIZE = "cluster upgrade finalize";
     private static final List<String> INTERNAL_TOPICS =
             List.of("__consumer_offsets", "__share_group_state", RegistryHttp.TOPIC);
 

@@ -65,6 +65,17 @@ final class Site implements AutoCloseable {
     private final Map<String, SharedRun<JsonNode>> statuses = new ConcurrentHashMap<>();
     private volatile ClusterProcess cluster = newCluster();
 
+    /// All its nodes run the last release. They have no authorizer, with which it rejects anonymous Iceberg readers.
+    static Site ofLastRelease() {
+        Site site = new Site();
+        Path release = Program.lastRelease();
+        Stream.concat(Stream.of(site.standby), site.cluster.ids().stream().map(site.cluster::node))
+                .forEach(node -> node.launcher(release)
+                        .set("authorizer.class.name", "")
+                        .environment("CHRONIK_CLASS_ARCHIVE", "off"));
+        return site;
+    }
+
     /// The deadline follows the load, which changes during so long a test.
     static ConditionFactory await(String what) {
         return ClusterProcess.await(what)

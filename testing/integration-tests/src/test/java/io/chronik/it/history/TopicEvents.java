@@ -116,7 +116,8 @@ final class TopicEvents {
         };
     }
 
-    static Steps fullDisk(Row row) {
+    /// For an event that is all in its [Outage].
+    static Steps moreRecords(Row row) {
         return Steps.of(() -> {}, () -> row.writer().write(row.site().cluster(), Writer.FEW), () -> {});
     }
 

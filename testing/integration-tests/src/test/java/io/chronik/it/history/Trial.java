@@ -17,20 +17,24 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /// Takes sets of rows through their events, one set after the other on the same site. The rows of a set take each
 /// step at the same time, and share one outage for each event of their sequences. A row that fails takes no further
 /// event, and the next set gets a new site.
 final class Trial implements AutoCloseable {
     private final Table table;
+    private final Supplier<Site> sites;
     private final Set<Row> failed = ConcurrentHashMap.newKeySet();
     private final long startNs = System.nanoTime();
 
-    private Site site = new Site();
+    private Site site;
     private int rowCount;
 
-    Trial(Table table) {
+    Trial(Table table, Supplier<Site> sites) {
         this.table = table;
+        this.sites = sites;
+        this.site = sites.get();
     }
 
     /// @param sequences of equal length. A cluster-wide event must be at the same place in all.
@@ -38,7 +42,7 @@ final class Trial implements AutoCloseable {
         if (!failed.isEmpty()) {
             close();
             failed.clear();
-            site = new Site();
+            site = sites.get();
         }
         List<Row> rows = sequences.stream()
                 .map(cases -> new Row(site, rowCount++, cases, (cell, cause) -> failCell(label(cases), cell, cause)))

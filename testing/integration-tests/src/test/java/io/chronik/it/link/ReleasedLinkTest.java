@@ -29,12 +29,7 @@ import org.junit.jupiter.api.Test;
 @Tag("nightly")
 @Tag("upgrade")
 class ReleasedLinkTest {
-    private static final String RELEASE = "1145487";
-
-    private final Path release = Path.of(Command.run(Duration.ofHours(1), List.of("./release.sh", RELEASE))
-            .expectSuccess()
-            .out()
-            .strip());
+    private final Path release = Program.lastRelease();
     private final Path directory = TempDirs.create("chronik-it-released-link");
     private final NodeProcess sourceNode = node("source");
     private final NodeProcess targetNode = node("target");

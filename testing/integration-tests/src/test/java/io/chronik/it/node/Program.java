@@ -5,6 +5,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// The files of the Debian package and the image, with their Java runtime. All nodes and commands of the tests run
@@ -33,6 +35,14 @@ public final class Program {
 
     public static Path launcher() {
         return home().resolve("bin/chronik");
+    }
+
+    /// The `bin/chronik` of the last release. The first call builds it.
+    public static Path lastRelease() {
+        return Path.of(Command.run(Duration.ofHours(1), List.of("./release.sh", "1145487"))
+                .expectSuccess()
+                .out()
+                .strip());
     }
 
     static Path java() {
