@@ -28,6 +28,8 @@ public final class SharePartition {
     /// Only a late timer shows a pause, and the wall clock can jump. So no timer is longer than this.
     private static final long MAX_SLEEP_MS = 1_000;
 
+    private static final long MAX_CREDIT_MS = 5 * MAX_SLEEP_MS;
+
     private final RunTable table = new RunTable();
     private final Totals totals = new Totals();
     private final DueIndex dueIndex;
@@ -43,6 +45,10 @@ public final class SharePartition {
     private final RedrivenJobs redriven;
     private long asleepSinceMs;
     private long wakeMs = Long.MAX_VALUE;
+
+    /// A stall may have begun at any time in the sleep before it, so locks get that sleep back too, out of this
+    /// credit. Only time without a stall earns it, or timers that are always late would keep locks for ever.
+    private long creditMs = MAX_CREDIT_MS;
 
     private SharePartition(StoredState stored, long endOffset, QueueSettings settings, long jitterSeed) {
         dueIndex = new DueIndex(stored.extension().schedules());
@@ -129,7 +135,10 @@ public final class SharePartition {
     /// Ends the locks and waits that are over.
     public void advance(long nowMs) {
         if (nowMs - STALL_MS > wakeMs) {
-            waits.extendLocks(_ -> true, nowMs - asleepSinceMs, nowMs);
+            long sleptMs = Math.min(wakeMs - asleepSinceMs, creditMs);
+            waits.extendLocks(_ -> true, nowMs - wakeMs + sleptMs, nowMs);
+            creditMs -= sleptMs;
+            asleepSinceMs = nowMs;
             wakeMs = Long.MAX_VALUE;
         }
         window.advance(nowMs);
@@ -149,6 +158,7 @@ public final class SharePartition {
     /// it comes late, the node has stalled, and acknowledgements may be waiting.
     public long sleep(long nowMs) {
         long deadlineMs = nextDeadlineMs();
+        creditMs += Math.clamp(nowMs - asleepSinceMs, 0, MAX_CREDIT_MS - creditMs);
         asleepSinceMs = nowMs;
         wakeMs = deadlineMs == Long.MAX_VALUE ? deadlineMs : Math.clamp(deadlineMs, nowMs + 1, nowMs + MAX_SLEEP_MS);
         return wakeMs == Long.MAX_VALUE ? wakeMs : wakeMs - nowMs;

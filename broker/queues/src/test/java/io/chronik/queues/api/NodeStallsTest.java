@@ -40,6 +40,34 @@ class NodeStallsTest extends OnQueueNode {
     }
 
     @Test
+    void theLockOfAHungWorkerExpiresOnANodeWhoseTimersAreAlwaysLate() {
+        node.produce(0, 1, 1);
+        ann.fetch(0);
+
+        for (long elapsedMs = 0; elapsedMs < 2 * LOCK_MS; elapsedMs += 1_200) {
+            node.time.pause(1_200);
+            node.time.settle();
+        }
+
+        assertThat(bob.fetch(0)).isEqualTo("p0 0-0x2");
+    }
+
+    @Test
+    void aLockOutlastsEachOfManyPausesThatBeginJustBeforeItsEnd() {
+        ann.fetch(0);
+        for (int offset = 0; offset < 10; offset++) {
+            node.produce(0, 1, 1);
+            ann.fetch();
+            node.time.advance(LOCK_MS - 500);
+
+            node.time.pause(10_000);
+            node.time.settle();
+
+            assertThat(ann.acknowledge(offset, offset, ACCEPT)).isEqualTo(Errors.NONE);
+        }
+    }
+
+    @Test
     void onlyTheMemberThatWaitsForTheCoordinatorKeepsItsLocksInAllPartitions() {
         // Given
         ann.fetch(0, 1);
