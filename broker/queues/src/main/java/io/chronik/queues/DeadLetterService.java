@@ -207,7 +207,6 @@ final class DeadLetterService implements HoldSource, CostSource {
     private List<String> findings() {
         List<String> findings = new ArrayList<>();
         deadLetters.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
-        redrives.ifBuilt().ifPresent(built -> findings.addAll(built.report().findings()));
         retention.ifBuilt().ifPresent(built -> findings.addAll(built.removed().findings()));
         return findings;
     }
@@ -224,8 +223,8 @@ final class DeadLetterService implements HoldSource, CostSource {
                 "chronik_share_delayed_removed", "Delayed records that were removed before they were due.", "cause");
         written.add(countOf(deadLetters, built -> built.report().writtenCount()));
         stalled.add(countOf(deadLetters, built -> built.report().stalledCount()));
-        redriven.add(countOf(redrives, built -> built.report().returnedCount()));
-        lost.add(countOf(redrives, built -> built.report().lostCount()));
+        redriven.add(countOf(deadLetters, built -> built.report().redrivenCount()));
+        lost.add(countOf(deadLetters, built -> built.report().lostCount()));
         for (Cause cause : Cause.values()) {
             long count = countOf(retention, built -> built.removed().count(cause));
             removed.add(count, cause.name().toLowerCase(Locale.ROOT));

@@ -9,18 +9,21 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import org.apache.kafka.common.TopicIdPartition;
+import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.spi.LoggingEventBuilder;
 
-/// What the outboxes of a node have written and still hold, for metrics, health findings and the log.
-/// Thread-safe.
+/// What the outboxes of a node have written and still hold, and what has become of its redriven records, for
+/// metrics, health findings and the log. Thread-safe.
 public final class DeadLetterReport {
     private static final Logger LOG = LoggerFactory.getLogger(DeadLetterReport.class);
     private static final long LOG_INTERVAL_MS = 60_000;
     private static final int MAX_FINDINGS = 10;
     private static final long LOSS_FINDING_MS = 24 * 3_600_000L;
+
+    private static final long REDRIVE_FINDING_MS = 3_600_000;
 
     private record Backlog(
             Letters letters, long count, @Nullable String stall) {}
@@ -39,6 +42,9 @@ public final class DeadLetterReport {
     private final Map<Outbox, Backlog> backlogs = new LinkedHashMap<>();
     private final Map<Line, Long> loggedAtMs = new HashMap<>();
     private long writtenCount;
+    private long redrivenCount;
+    private long lostCount;
+    private long lostAtMs;
 
     DeadLetterReport(LongSupplier nowMs) {
         this.nowMs = nowMs;
@@ -48,7 +54,7 @@ public final class DeadLetterReport {
     synchronized void onBacklog(Outbox outbox, Letters letters, long count) {
         String stall = outbox.stall().orElse(null);
         backlogs.put(outbox, new Backlog(letters, count, stall));
-        if (stall != null) warn(letters, LOG.atWarn().addKeyValue("reason", stall), "dead letters are stalled");
+        if (stall != null) warn(letters.groupId(), letters.source(), "reason", stall, "dead letters are stalled");
     }
 
     synchronized void onIdle(Outbox outbox) {
@@ -80,9 +86,25 @@ public final class DeadLetterReport {
                 new Loss(letters, withoutOriginal, nowMs.getAsLong()),
                 (earlier, added) -> new Loss(letters, earlier.count + added.count, added.atMs));
         warn(
-                letters,
-                LOG.atWarn().addKeyValue("records", withoutOriginal),
+                letters.groupId(),
+                letters.source(),
+                "records",
+                withoutOriginal,
                 "failed records were deleted or compacted before they could be copied to the dead-letter topic");
+    }
+
+    public synchronized void onRedriven(long count) {
+        redrivenCount += count;
+    }
+
+    public synchronized void onRedrivenLost(String groupId, TopicIdPartition source) {
+        lostCount++;
+        lostAtMs = nowMs.getAsLong();
+        warn(groupId, source, "nodeTotal", lostCount, "redriven records were deleted before the group received them");
+    }
+
+    public synchronized void onRedriveFailed(String groupId, TopicIdPartition source, String message, Errors error) {
+        warn(groupId, source, "error", error, message);
     }
 
     private void forgetOldLosses() {
@@ -91,20 +113,32 @@ public final class DeadLetterReport {
     }
 
     /// Logs each message once a minute for each group.
-    private void warn(Letters letters, LoggingEventBuilder event, String message) {
+    private void warn(String groupId, TopicIdPartition source, String key, Object value, String message) {
         long now = nowMs.getAsLong();
-        Line line = new Line(letters.groupId(), message);
+        Line line = new Line(groupId, message);
         Long lastMs = loggedAtMs.get(line);
         if (lastMs != null && now - lastMs < LOG_INTERVAL_MS) return;
         loggedAtMs.values().removeIf(atMs -> now - atMs >= LOG_INTERVAL_MS);
         loggedAtMs.put(line, now);
-        event.addKeyValue("group", letters.groupId())
-                .addKeyValue("partition", letters.source().topicPartition())
+        LOG.atWarn()
+                .addKeyValue("group", groupId)
+                .addKeyValue("partition", source.topicPartition())
+                .addKeyValue(key, value)
                 .log(message);
     }
 
     public synchronized long writtenCount() {
         return writtenCount;
+    }
+
+    /// The dead letters that clients of this node have returned.
+    public synchronized long redrivenCount() {
+        return redrivenCount;
+    }
+
+    /// The redriven records that were deleted before their group received them.
+    public synchronized long lostCount() {
+        return lostCount;
     }
 
     /// How many outboxes are stalled.
@@ -113,6 +147,7 @@ public final class DeadLetterReport {
     }
 
     /// One sentence for each group whose dead letters are stalled, and for a day for each loss or misreading.
+    /// Lost redriven records are reported for an hour.
     public synchronized List<String> findings() {
         Map<String, List<Backlog>> byGroup = new TreeMap<>();
         for (Backlog one : backlogs.values()) {
@@ -133,6 +168,10 @@ public final class DeadLetterReport {
                 misreadings.values().stream().map(Misreading::finding).toList(),
                 MAX_FINDINGS,
                 "topics have dead letters in another schema context"));
+        if (lostCount > 0 && nowMs.getAsLong() - lostAtMs <= REDRIVE_FINDING_MS)
+            findings.add("redriven records were deleted before their share group received them (" + lostCount
+                    + " since this node started): raise the dead-letter topic's retention, and keep the group's"
+                    + " consumers running after a redrive");
         return findings;
     }
 

@@ -3,6 +3,7 @@ package io.chronik.queues.redrive;
 import io.chronik.api.history.LogFacts;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.queues.deadletter.DeadLetterReport;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.KeptReads;
 import io.chronik.queues.partition.stored.LetterId;
@@ -25,8 +26,11 @@ record RedriveContext(
         Function<TopicIdPartition, Optional<LogFacts>> sources,
         Function<Uuid, Optional<Uuid>> mirrored,
         Supplier<ClusterImage> images,
-        KeptReads memory,
-        RedriveReport report) {
+        KeptReads memory) {
+    DeadLetterReport report() {
+        return deadLetters.report();
+    }
+
     boolean pagesLetters() {
         return MetadataVersions.finalized(images.get()) >= MetadataVersions.WHOLE_QUEUES;
     }

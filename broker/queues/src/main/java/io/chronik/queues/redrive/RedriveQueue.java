@@ -269,7 +269,7 @@ public final class RedriveQueue {
             int nextBytes =
                     read.batches().isEmpty() ? 0 : read.batches().getFirst().sizeBytes();
             if (nextBytes > maxBytes - sizeBytes && !(atLeastOne && sizeBytes == 0)) break;
-            if (read.batches().isEmpty()) node.report().onLost(target.groupId, target.source);
+            if (read.batches().isEmpty()) node.report().onRedrivenLost(target.groupId, target.source);
             for (LogRead.Batch batch : partition.acquire(acquisition, read, nowMs())) {
                 batches.add(batch.bytes().duplicate());
                 sizeBytes += batch.sizeBytes();
@@ -342,7 +342,7 @@ public final class RedriveQueue {
         if (isFull && partition.settings().keyOrder()) jobs.omitLaterHalf();
         take();
         for (LogRead next; (next = readAt(partition.nextRedrivenToInspect(nowMs()))) != null; ) {
-            if (next.batches().isEmpty()) node.report().onLost(target.groupId, target.source);
+            if (next.batches().isEmpty()) node.report().onRedrivenLost(target.groupId, target.source);
             partition.inspect(next, nowMs());
         }
     }
@@ -366,7 +366,7 @@ public final class RedriveQueue {
     private void onFailed(String what, Throwable thrown) {
         Errors error = ErrorMapping.of(thrown);
         failure = "the leader " + what + ": " + error.message();
-        node.report().onFailure(target.groupId, target.source, what + "; retrying", error);
+        node.report().onRedriveFailed(target.groupId, target.source, what + "; retrying", error);
     }
 
     private void later(long delayMs, Runnable event) {
@@ -397,7 +397,7 @@ public final class RedriveQueue {
             Outbox.Listener listener = (first, last) -> onCopied(letter.at(first), letter.at(last));
             TopicIdPartition storedIn = node.partitions().apply(letter).orElse(null);
             if (storedIn == null) {
-                node.report().onLost(target.groupId, target.source);
+                node.report().onRedrivenLost(target.groupId, target.source);
                 lane.execute(() -> onCopied(letter, letter));
                 continue;
             }

@@ -15,6 +15,7 @@ import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.protocol.extension.Extension;
+import io.chronik.queues.deadletter.DeadLetterReport;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.redrive.LedgerRequest.Candidate;
 import io.chronik.quorum.controller.MetadataService;
@@ -45,7 +46,7 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// Enters a client's dead letters in the ledger, on whichever node receives the request, and tells the leaders of
 /// their share partitions.
-record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveReport report)
+record RedriveService(MetadataService metadata, LedgerTopic ledger, DeadLetterReport report)
         implements ExtensionService<RedriveRequest, RedriveResponse> {
     private static final int MAX_GROUP_CHARS = 1_000;
     private static final long WAKE_PATIENCE_MS = 3_000;
@@ -103,7 +104,7 @@ record RedriveService(MetadataService metadata, LedgerTopic ledger, RedriveRepor
         await(ledger.create());
         RedriveResponse response = outcomesOf(await(ledger.send(asked)));
         if (request.dryRun()) return response;
-        report.onReturned(returnedCount(response));
+        report.onRedriven(returnedCount(response));
         Supplier<CompletableFuture<?>> wake = () -> wake(candidates, metadata.image());
         if (ordersKeys(request.group(), image))
             awaitLeaders(wake, CompletableFuture.delayedExecutor(WAKE_PAUSE_MS, TimeUnit.MILLISECONDS));

@@ -62,8 +62,7 @@ public final class Redrives implements RedriveQueue.Factory {
                                 LogFacts.ofLocalLog(cluster.metadata().image(), replica)),
                 id -> cluster.metadata().image().links().mirror(id).map(Mirror::sourceTopicId),
                 cluster.metadata()::image,
-                memory,
-                new RedriveReport(cluster.node().lanes().lane("redrive")::nowMs));
+                memory);
         cluster.node().lanes().every(SWEEP_MS, () -> {
             if (topic.exists()) Thread.startVirtualThread(this::sweep);
         });
@@ -87,10 +86,6 @@ public final class Redrives implements RedriveQueue.Factory {
 
     public ExtensionService<RedriveRequest, RedriveResponse> service() {
         return new RedriveService(cluster.metadata(), topic, context.report());
-    }
-
-    public RedriveReport report() {
-        return context.report();
     }
 
     /// For each dead-letter partition, the first offset that was redriven and is not finished, or `Long.MAX_VALUE`.

@@ -40,8 +40,7 @@ public final class MemoryLedger {
                 _ -> Optional.empty(),
                 _ -> Optional.empty(),
                 images,
-                memory,
-                new RedriveReport(() -> 0));
+                memory);
         return target -> {
             RedriveQueue queue = new RedriveQueue(context, target, queues::remove);
             queues.add(queue);

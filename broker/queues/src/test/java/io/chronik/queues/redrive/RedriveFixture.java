@@ -21,6 +21,7 @@ import io.chronik.coordinators.VirtualLanes;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.queues.deadletter.DeadLetterReport;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.Destination;
 import io.chronik.queues.deadletter.InMemoryTopics;
@@ -61,7 +62,6 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     final VirtualLanes lanes = new VirtualLanes();
     final InMemoryTopics topics = new InMemoryTopics();
-    final RedriveReport report = new RedriveReport(lanes::nowMs);
     final Ledger ledger = new Ledger();
     Supplier<Fault> faults = () -> Fault.NONE;
     final MemoryPool memory = new MemoryPool(new MemoryLimit(MemoryKind.QUEUES, 100, 4 << 20, -1, 1), (_, _) -> {});
@@ -82,6 +82,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
             memory,
             lanes::nowMs,
             lanes.lane());
+    final DeadLetterReport report = deadLetters.report();
     private final List<Leader> leaders = new ArrayList<>();
 
     static QueueSettings settings(int window, Backoff backoff, boolean keyOrder) {
@@ -135,14 +136,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     Leader lead(String group, int leaderEpoch, QueueSettings settings) {
         RedriveContext context = new RedriveContext(
-                this,
-                deadLetters,
-                _ -> Optional.of(DEAD),
-                _ -> Optional.of(source),
-                _ -> mirrored,
-                () -> image,
-                reads,
-                report);
+                this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), _ -> mirrored, () -> image, reads);
         leaders.add(new Leader(this, context, group, leaderEpoch, settings));
         return leaders.getLast();
     }

@@ -9,6 +9,9 @@ import static io.chronik.queues.redrive.RedriveFixture.JOBS;
 import static java.util.Optional.empty;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import io.chronik.admin.redrive.PausedRedrives;
 import io.chronik.admin.redrive.Redrive;
 import io.chronik.admin.redrive.RedriveCounts;
@@ -37,9 +40,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.LongStream;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
@@ -54,6 +59,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 class RedriveTest {
     private static final String GROUP = "workers";
@@ -470,6 +476,30 @@ class RedriveTest {
         assertThat(queue.waiting()).isZero();
         assertThat(redrive()).isEqualTo(new RedriveCounts(1, 2, 0, 0, 0, 0));
         assertThat(offsets(fixture.fetch(queue, "m", 10))).containsExactly(1L);
+    }
+
+    @Test
+    void aLedgerThatKeepsFailingIsLoggedOnceAMinute() {
+        // Given
+        Queue<ILoggingEvent> lines = new ConcurrentLinkedQueue<>();
+        AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent line) {
+                if (String.valueOf(line.getKeyValuePairs()).contains("without-ledger")) lines.add(line);
+            }
+        };
+        appender.start();
+        Logger log = (Logger) LoggerFactory.getLogger("io.chronik.queues");
+        log.addAppender(appender);
+        fixture.faults = () -> RedriveFixture.Fault.LOSE_REQUEST;
+
+        // When
+        fixture.lead("without-ledger", 0, PLAIN);
+        fixture.lanes.advance(170_000);
+        log.detachAppender(appender);
+
+        // Then
+        assertThat(lines).hasSize(3).allMatch(line -> line.getMessage().startsWith("cannot reach the redrive topic"));
     }
 
     @Test
