@@ -13,7 +13,10 @@ import io.chronik.queues.session.ShareFetchTerms;
 import io.chronik.queues.session.ShareResult;
 import io.chronik.queues.session.ShareSessions;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.errors.InvalidRequestException;
@@ -40,47 +43,51 @@ public record ShareApis(
 
     public void fetch(ClientRequest request) {
         ShareFetchRequestData data = (ShareFetchRequestData) request.body().data();
+        Consumer<ShareResult> respond = respondWith(ShareResponder::toFetch, request);
         try {
             check(data.groupId(), data.memberId());
             checkFetch(data);
         } catch (ApiException invalid) {
-            responder().toFetch(request, rejection(invalid));
+            respond.accept(rejection(invalid));
             return;
         }
+        var acknowledgements = AcknowledgementReader.read(data);
         ShareCall call = new ShareCall(
                 request,
                 data.groupId(),
                 data.memberId(),
                 data.shareSessionEpoch(),
                 authorizer,
-                AcknowledgementReader.read(data),
-                result -> request.guarded(() -> responder().toFetch(request, result))
-                        .run());
+                acknowledgements,
+                respond);
         sessions.fetch(call, termsOf(data));
     }
 
     public void acknowledge(ClientRequest request) {
         ShareAcknowledgeRequestData data =
                 (ShareAcknowledgeRequestData) request.body().data();
+        Consumer<ShareResult> respond = respondWith(ShareResponder::toAcknowledge, request);
         try {
             check(data.groupId(), data.memberId());
         } catch (ApiException invalid) {
-            responder().toAcknowledge(request, rejection(invalid));
+            respond.accept(rejection(invalid));
             return;
         }
+        var acknowledgements = AcknowledgementReader.read(data);
         sessions.acknowledge(new ShareCall(
                 request,
                 data.groupId(),
                 data.memberId(),
                 data.shareSessionEpoch(),
                 authorizer,
-                AcknowledgementReader.read(data),
-                result -> request.guarded(() -> responder().toAcknowledge(request, result))
-                        .run()));
+                acknowledgements,
+                respond));
     }
 
-    private ShareResponder responder() {
-        return new ShareResponder(leaders, meter);
+    private Consumer<ShareResult> respondWith(BiConsumer<ShareResponder, ShareResult> response, ClientRequest request) {
+        ShareResponder responder = new ShareResponder(request, leaders, meter, new LinkedHashMap<>());
+        return result ->
+                request.guarded(() -> response.accept(responder, result)).run();
     }
 
     private void check(@Nullable String groupId, @Nullable String memberId) {
@@ -115,15 +122,8 @@ public record ShareApis(
                 for (int partition : topic.partitions()) forgotten.add(new PartitionId(topic.topicId(), partition));
         }
         FetchLimits limits = FetchLimits.of(data.maxWaitMs(), data.minBytes(), data.maxBytes(), maxFetchBytes);
+        boolean recordLimit = data.shareAcquireMode() == RECORD_LIMIT;
         return new ShareFetchTerms(
-                added,
-                forgotten,
-                limits.maxWaitMs(),
-                limits.minBytes(),
-                limits.maxBytes(),
-                data.maxRecords(),
-                data.batchSize(),
-                data.shareAcquireMode() == RECORD_LIMIT,
-                data.isRenewAck());
+                added, forgotten, limits, data.maxRecords(), data.batchSize(), recordLimit, data.isRenewAck());
     }
 }

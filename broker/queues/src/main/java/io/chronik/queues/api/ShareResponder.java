@@ -22,11 +22,13 @@ import org.apache.kafka.common.requests.ApiError;
 import org.apache.kafka.common.requests.ShareAcknowledgeResponse;
 import org.apache.kafka.common.requests.ShareFetchResponse;
 
-/// Builds, counts and sends the responses to ShareFetch and ShareAcknowledge. Thread-safe.
-record ShareResponder(LeaderHints leaders, FetchMeter meter) {
+/// Builds, counts and sends the response to one ShareFetch or ShareAcknowledge request.
+///
+/// @param hinted collects the leaders that the response names (KIP-951)
+record ShareResponder(ClientRequest request, LeaderHints leaders, FetchMeter meter, Map<Integer, Node> hinted) {
     private static final LeaderHints.Leader NO_LEADER = new LeaderHints.Leader(-1, -1);
 
-    void toFetch(ClientRequest request, ShareResult result) {
+    void toFetch(ShareResult result) {
         LinkedHashMap<TopicIdPartition, ShareFetchResponseData.PartitionData> partitions = new LinkedHashMap<>();
         switch (result) {
             case ShareResult.Rejected(ApiError error) -> {
@@ -35,15 +37,14 @@ record ShareResponder(LeaderHints leaders, FetchMeter meter) {
                 request.reply(response);
             }
             case ShareResult.Served served -> {
-                Hints hints = new Hints(request);
-                for (PartitionResult each : served.partitions()) partitions.put(keyOf(each), fetched(each, hints));
-                request.reply(
-                        ShareFetchResponse.of(Errors.NONE, 0, partitions, hints.nodes(), served.lockDurationMs()));
+                for (PartitionResult each : served.partitions()) partitions.put(keyOf(each), fetched(each));
+                request.reply(ShareFetchResponse.of(
+                        Errors.NONE, 0, partitions, List.copyOf(hinted.values()), served.lockDurationMs()));
             }
         }
     }
 
-    private ShareFetchResponseData.PartitionData fetched(PartitionResult result, Hints hints) {
+    private ShareFetchResponseData.PartitionData fetched(PartitionResult result) {
         var data = new ShareFetchResponseData.PartitionData()
                 .setPartitionIndex(result.id().partition())
                 .setRecords(MemoryRecords.EMPTY)
@@ -65,7 +66,7 @@ record ShareResponder(LeaderHints leaders, FetchMeter meter) {
             case Delivery.Failed(ApiError error) -> {
                 data.setErrorCode(error.error().code()).setErrorMessage(error.message());
                 if (LeaderHints.fit(error.error())) {
-                    LeaderHints.Leader leader = hints.leaderOf(result.id());
+                    LeaderHints.Leader leader = leaderOf(result.id());
                     data.currentLeader().setLeaderId(leader.nodeId()).setLeaderEpoch(leader.epoch());
                 }
                 meter.onFetchFailed(result.topic());
@@ -74,30 +75,29 @@ record ShareResponder(LeaderHints leaders, FetchMeter meter) {
         return data;
     }
 
-    void toAcknowledge(ClientRequest request, ShareResult result) {
+    void toAcknowledge(ShareResult result) {
         switch (result) {
             case ShareResult.Rejected(ApiError error) ->
                 request.reply(new ShareAcknowledgeResponse(new ShareAcknowledgeResponseData()
                         .setErrorCode(error.error().code())
                         .setErrorMessage(error.message())));
             case ShareResult.Served served -> {
-                Hints hints = new Hints(request);
                 var partitions = new LinkedHashMap<TopicIdPartition, ShareAcknowledgeResponseData.PartitionData>();
-                for (PartitionResult each : served.partitions()) partitions.put(keyOf(each), acknowledged(each, hints));
+                for (PartitionResult each : served.partitions()) partitions.put(keyOf(each), acknowledged(each));
                 request.reply(ShareAcknowledgeResponse.of(
-                        Errors.NONE, 0, partitions, hints.nodes(), served.lockDurationMs()));
+                        Errors.NONE, 0, partitions, List.copyOf(hinted.values()), served.lockDurationMs()));
             }
         }
     }
 
-    private static ShareAcknowledgeResponseData.PartitionData acknowledged(PartitionResult result, Hints hints) {
+    private ShareAcknowledgeResponseData.PartitionData acknowledged(PartitionResult result) {
         ApiError error = result.acknowledged();
         var data = new ShareAcknowledgeResponseData.PartitionData()
                 .setPartitionIndex(result.id().partition())
                 .setErrorCode(error.error().code())
                 .setErrorMessage(error.message());
         if (LeaderHints.fit(error.error())) {
-            LeaderHints.Leader leader = hints.leaderOf(result.id());
+            LeaderHints.Leader leader = leaderOf(result.id());
             data.currentLeader().setLeaderId(leader.nodeId()).setLeaderEpoch(leader.epoch());
         }
         return data;
@@ -107,26 +107,11 @@ record ShareResponder(LeaderHints leaders, FetchMeter meter) {
         return new TopicIdPartition(result.id().topicId(), result.id().partition(), result.topic());
     }
 
-    /// The leaders that one response names (KIP-951).
-    private final class Hints {
-        private final ClientRequest request;
-        private final Map<Integer, Node> nodes = new LinkedHashMap<>();
-
-        Hints(ClientRequest request) {
-            this.request = request;
-        }
-
-        LeaderHints.Leader leaderOf(PartitionId id) {
-            LeaderHints.Leader leader =
-                    leaders.leader("", id.topicId(), id.partition()).orElse(NO_LEADER);
-            leaders.node(leader.nodeId(), request.connection())
-                    .ifPresent(
-                            node -> nodes.put(node.id(), new Node(node.id(), node.host(), node.port(), node.rack())));
-            return leader;
-        }
-
-        List<Node> nodes() {
-            return List.copyOf(nodes.values());
-        }
+    private LeaderHints.Leader leaderOf(PartitionId id) {
+        LeaderHints.Leader leader =
+                leaders.leader("", id.topicId(), id.partition()).orElse(NO_LEADER);
+        leaders.node(leader.nodeId(), request.connection())
+                .ifPresent(node -> hinted.put(node.id(), new Node(node.id(), node.host(), node.port(), node.rack())));
+        return leader;
     }
 }

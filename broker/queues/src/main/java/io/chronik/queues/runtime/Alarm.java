@@ -1,14 +1,13 @@
 package io.chronik.queues.runtime;
 
 import io.chronik.base.Lane;
-import org.jspecify.annotations.Nullable;
 
 /// A timer for a deadline that mostly moves back. It is only ever brought forward, so most changes cost nothing, and
 /// its event must check what is due. It belongs to its lane.
 public final class Alarm {
     private final Lane lane;
     private final Runnable event;
-    private Lane.@Nullable Timer timer;
+    private Lane.Timer timer = () -> {};
     private long dueMs = Long.MAX_VALUE;
 
     public Alarm(Lane lane, Runnable event) {
@@ -26,15 +25,13 @@ public final class Alarm {
     }
 
     public void cancel() {
-        if (timer != null) timer.cancel();
-        timer = null;
+        timer.cancel();
         dueMs = Long.MAX_VALUE;
     }
 
     /// A timer that was cancelled too late still arrives here.
     private void ring(long setForMs) {
         if (setForMs != dueMs) return;
-        timer = null;
         dueMs = Long.MAX_VALUE;
         event.run();
     }

@@ -2,10 +2,11 @@ package io.chronik.queues.runtime;
 
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.source.ImageListener;
-import java.util.ArrayList;
+import io.chronik.partitions.coordinator.Results;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.protocol.Errors;
@@ -33,13 +34,8 @@ public final class SharePartitions implements ImageListener, AutoCloseable {
         return partitions;
     }
 
-    public List<ShareShard> shards() {
-        return shards;
-    }
-
-    /// The index of a group's shard in [#shards].
-    public int shardIndexOf(String groupId) {
-        return Math.floorMod(groupId.hashCode(), SHARDS);
+    public ShareShard shardOf(String groupId) {
+        return shards.get(Math.floorMod(groupId.hashCode(), SHARDS));
     }
 
     /// Loads the share partition if needed, and makes it look for delayed records. The future completes on its lane,
@@ -47,7 +43,7 @@ public final class SharePartitions implements ImageListener, AutoCloseable {
     /// UNKNOWN_SERVER_ERROR if the group has no state for the partition.
     public CompletableFuture<PartitionStatus> status(String groupId, PartitionId id) {
         CompletableFuture<PartitionStatus> result = new CompletableFuture<>();
-        ShareShard shard = shards.get(shardIndexOf(groupId));
+        ShareShard shard = shardOf(groupId);
         shard.lane().execute(() -> {
             switch (shard.open(groupId, id)) {
                 case ShareShard.Opened.Leading(SharePartitionLeader leader) -> leader.status(result);
@@ -59,18 +55,11 @@ public final class SharePartitions implements ImageListener, AutoCloseable {
 
     /// The status of each share partition that is loaded. Asking does not keep one from being unloaded.
     public CompletableFuture<List<PartitionStatus>> loaded() {
-        CompletableFuture<List<PartitionStatus>> all = CompletableFuture.completedFuture(new ArrayList<>());
-        for (ShareShard shard : shards) {
-            all = all.thenCompose(found -> {
-                CompletableFuture<List<PartitionStatus>> more = new CompletableFuture<>();
-                shard.lane().execute(() -> {
-                    shard.forEach((_, leader) -> leader.peek().ifPresent(found::add));
-                    more.complete(found);
-                });
-                return more;
-            });
-        }
-        return all;
+        List<CompletableFuture<List<PartitionStatus>>> parts = shards.stream()
+                .map(shard -> CompletableFuture.supplyAsync(shard::statuses, shard.lane()::execute))
+                .toList();
+        return Results.ofAll(parts)
+                .thenApply(all -> all.stream().flatMap(List::stream).toList());
     }
 
     /// A share partition notices changed settings at its next event. This causes one, for the fetches that wait.
@@ -78,16 +67,14 @@ public final class SharePartitions implements ImageListener, AutoCloseable {
     public void onImage(ImageDelta delta) {
         Set<ConfigResource> changed = delta.configs();
         if (changed.stream().noneMatch(resource -> resource.type() == ConfigResource.Type.GROUP)) return;
-        for (ShareShard shard : shards) {
-            shard.lane()
-                    .execute(() -> shard.forEach((groupId, leader) -> {
-                        if (changed.contains(new ConfigResource(ConfigResource.Type.GROUP, groupId))) leader.onChange();
-                    }));
-        }
+        Predicate<String> isChanged =
+                groupId -> changed.contains(new ConfigResource(ConfigResource.Type.GROUP, groupId));
+        for (ShareShard shard : shards)
+            shard.lane().execute(() -> shard.leaders(isChanged).forEach(SharePartitionLeader::onChange));
     }
 
     private void onReset(SharePartitionKey key) {
-        ShareShard shard = shards.get(shardIndexOf(key.groupId()));
+        ShareShard shard = shardOf(key.groupId());
         shard.lane().execute(() -> {
             SharePartitionLeader leader = shard.find(key.groupId(), new PartitionId(key.topicId(), key.partition()));
             if (leader != null) leader.close(RESET);

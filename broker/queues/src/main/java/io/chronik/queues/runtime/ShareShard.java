@@ -5,11 +5,10 @@ import io.chronik.base.MemoryPool;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.replication.PartitionView;
 import io.chronik.replication.ReadOnlyReplica;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
@@ -112,22 +111,28 @@ public final class ShareShard {
         groups.getOrDefault(groupId, Map.of()).values().forEach(leader -> leader.extendLocks(memberId, waitedMs));
     }
 
-    /// `action` may close share partitions and load others.
-    void forEach(BiConsumer<String, SharePartitionLeader> action) {
-        List<Runnable> calls = new ArrayList<>();
-        groups.forEach((groupId, ofGroup) ->
-                ofGroup.values().forEach(leader -> calls.add(() -> action.accept(groupId, leader))));
-        calls.forEach(Runnable::run);
+    /// A copy, so the caller may close share partitions and load others.
+    List<SharePartitionLeader> leaders(Predicate<String> groupIds) {
+        return groups.entrySet().stream()
+                .filter(group -> groupIds.test(group.getKey()))
+                .flatMap(group -> group.getValue().values().stream())
+                .toList();
+    }
+
+    List<PartitionStatus> statuses() {
+        return leaders(_ -> true).stream()
+                .flatMap(leader -> leader.peek().stream())
+                .toList();
     }
 
     private void sweep() {
-        forEach((_, leader) -> leader.sweep());
+        leaders(_ -> true).forEach(SharePartitionLeader::sweep);
         if (!groups.isEmpty()) sweeps.ringWithin(Math.min(SWEEP_MS, context.idleMs()));
     }
 
     void close() {
         closed = true;
         sweeps.cancel();
-        forEach((_, leader) -> leader.close(SharePartitionLeader.NOT_LEADER));
+        leaders(_ -> true).forEach(leader -> leader.close(SharePartitionLeader.NOT_LEADER));
     }
 }

@@ -1,5 +1,6 @@
 package io.chronik.queues.session;
 
+import io.chronik.partitions.fetch.FetchLimits;
 import io.chronik.queues.runtime.PartitionId;
 import java.util.List;
 
@@ -11,9 +12,7 @@ import java.util.List;
 public record ShareFetchTerms(
         List<PartitionId> added,
         List<PartitionId> forgotten,
-        int maxWaitMs,
-        int minBytes,
-        int maxBytes,
+        FetchLimits limits,
         int maxRecords,
         int batchSize,
         boolean recordLimit,

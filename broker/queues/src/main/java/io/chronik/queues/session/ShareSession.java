@@ -13,7 +13,7 @@ import java.util.Map;
 import org.apache.kafka.common.requests.ShareRequestMetadata;
 import org.jspecify.annotations.Nullable;
 
-/// The session of one member of a share group on this node. It belongs to the lane of its [SessionShard].
+/// The session of one member of a share group on this node. It belongs to the lane of its group.
 final class ShareSession {
     private static final int SESSION_BYTES = 1_500;
     private static final int PARTITION_BYTES = 200;

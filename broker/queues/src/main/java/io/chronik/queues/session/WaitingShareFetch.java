@@ -68,7 +68,7 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
             return;
         }
         stage = Stage.FETCHING;
-        boolean wantsRecords = terms.maxRecords() > 0 && terms.maxBytes() > 0;
+        boolean wantsRecords = terms.maxRecords() > 0 && terms.limits().maxBytes() > 0;
         partitions = List.copyOf(session.partitions());
         ClusterImage now = image.get();
         ReadPermissions permissions = call.permissions();
@@ -105,24 +105,25 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
     }
 
     private long longestWaitMs() {
-        long waitMs = terms.maxWaitMs();
+        long waitMs = terms.limits().maxWaitMs();
         long errorWaitMs = Long.MAX_VALUE;
         for (FetchedShare partition : partitions) {
             SharePartitionLeader leader = partition.leader();
             if (leader == null) errorWaitMs = Math.min(errorWaitMs, partition.hasNewError() ? 0 : REPEATED_ERROR_MS);
-            else if (leader.isStarting()) waitMs = terms.maxWaitMs() + STARTING_MS;
+            else if (leader.isStarting()) waitMs = terms.limits().maxWaitMs() + STARTING_MS;
         }
         return Math.min(waitMs, errorWaitMs);
     }
 
     private boolean hasMinBytes() {
-        if (terms.minBytes() <= 1) return true;
+        if (terms.limits().minBytes() <= 1) return true;
         Claim claim = claim(0, 0);
         long bytes = 0;
         for (FetchedShare partition : partitions) {
             SharePartitionLeader leader = partition.leader();
-            if (leader != null) bytes += leader.availableBytes(claim, terms.minBytes());
-            if (bytes >= terms.minBytes()) return true;
+            if (leader != null)
+                bytes += leader.availableBytes(claim, terms.limits().minBytes());
+            if (bytes >= terms.limits().minBytes()) return true;
         }
         return false;
     }
@@ -131,7 +132,7 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
         long records = 0;
         long bytes = 0;
         for (FetchedShare partition : partitions) {
-            if (records >= terms.maxRecords() || bytes >= terms.maxBytes()) break;
+            if (records >= terms.maxRecords() || bytes >= terms.limits().maxBytes()) break;
             SharePartitionLeader leader = partition.leader();
             if (leader == null) continue;
             switch (leader.acquire(claim((int) records, (int) bytes))) {
@@ -154,7 +155,7 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
                 terms.maxRecords() - takenRecords,
                 terms.batchSize(),
                 terms.recordLimit(),
-                terms.maxBytes() - takenBytes,
+                terms.limits().maxBytes() - takenBytes,
                 takenBytes == 0);
     }
 
