@@ -1,31 +1,25 @@
 package io.chronik.queues.partition;
 
+import io.chronik.admin.share.QueueCounts;
+import io.chronik.admin.share.QueueStatus.Hold;
 import java.util.List;
 
 /// What an operator sees of a share partition. Counts are offsets, so they include transaction markers and compacted
 /// records that have not been read yet.
 ///
 /// @param oldestDueOffset the oldest unfinished record that is not known to be delayed, or -1
-/// @param waiting records that can be delivered now, or have not been read yet
+/// @param records its dead ones are those that were ever copied to the dead-letter topic, which survives a failover
 /// @param unread those of the waiting records that have not been read yet
-/// @param blockedByKey records behind an earlier record of their key
-/// @param dead records that were ever copied to the dead-letter topic; it survives a failover
 /// @param restoring whether delayed records or the backlogs of keys are still being read from the log
-/// @param holders by ascending offset
+/// @param holds by ascending offset
 public record QueueStatus(
         long startOffset,
         long oldestDueOffset,
-        long waiting,
+        QueueCounts records,
         long unread,
-        long inFlight,
-        long backingOff,
-        long delayed,
-        long blockedByKey,
-        long archiving,
-        long dead,
         boolean restoring,
         Stall stall,
-        List<Holder> holders,
+        List<Hold> holds,
         Totals totals) {
     /// Why records that have not been read yet are not delivered.
     public enum Stall {
@@ -42,13 +36,5 @@ public record QueueStatus(
         PARKED_LIMIT,
         /// With order per key, too many keys wait for a delayed record.
         DELAYED_KEYS_LIMIT
-    }
-
-    /// Both offsets are inclusive.
-    public record Holder(String memberId, long firstOffset, long lastOffset, int deliveryCount, long lockExpiresMs) {}
-
-    /// All unfinished records.
-    public long lag() {
-        return waiting + inFlight + backingOff + delayed + blockedByKey + archiving;
     }
 }

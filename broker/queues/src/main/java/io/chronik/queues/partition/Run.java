@@ -1,5 +1,6 @@
 package io.chronik.queues.partition;
 
+import io.chronik.admin.share.QueueStatus.Hold;
 import io.chronik.queues.partition.scan.RecordScan;
 
 /// Consecutive unfinished records that are alike. Both offsets are inclusive. A run with a key has one record. The
@@ -69,9 +70,9 @@ record Run(
         return lastOffset + 1 == next.firstOffset && !hasKey() && equals(next.slice(firstOffset, lastOffset));
     }
 
-    QueueStatus.Holder holder() {
+    Hold hold() {
         long base = isRedriven() ? RedrivenJobs.BASE : 0;
-        return new QueueStatus.Holder(memberId, firstOffset - base, lastOffset - base, deliveryCount, deadlineMs);
+        return new Hold(firstOffset - base, lastOffset - base, memberId, deliveryCount, deadlineMs);
     }
 
     Run slice(long first, long last) {

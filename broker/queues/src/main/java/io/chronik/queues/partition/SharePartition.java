@@ -1,5 +1,7 @@
 package io.chronik.queues.partition;
 
+import io.chronik.admin.share.QueueCounts;
+import io.chronik.admin.share.QueueStatus.Hold;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
 import io.chronik.queues.partition.AcknowledgeResult.Rejected;
 import io.chronik.queues.partition.Run.State;
@@ -362,26 +364,22 @@ public final class SharePartition {
     public QueueStatus status(long logEndOffset) {
         long unread = Math.max(0, logEndOffset - window.endOffset());
         long oldestDue = Math.min(keys.firstOffset(), unread > 0 ? window.endOffset() : Long.MAX_VALUE);
-        List<QueueStatus.Holder> holders = new ArrayList<>();
+        List<Hold> holds = new ArrayList<>();
         for (Run run : table.all()) {
             if (run.state() != State.DELAYED && !run.isRedriven()) oldestDue = Math.min(oldestDue, run.firstOffset());
-            if (run.state() == State.ACQUIRED) holders.add(run.holder());
+            if (run.state() == State.ACQUIRED) holds.add(run.hold());
         }
-        return new QueueStatus(
-                startOffset(),
-                orNone(oldestDue),
+        QueueCounts records = new QueueCounts(
                 table.count(State.READY) + unread,
-                unread,
                 table.countWithRedriven(State.ACQUIRED),
                 table.countWithRedriven(State.BACKING_OFF),
                 table.countWithRedriven(State.DELAYED) + dueIndex.count(),
                 table.countWithRedriven(State.BLOCKED) + keys.backlogCount(),
                 table.countWithRedriven(State.ARCHIVING),
-                journal.deadLetterCount(),
-                restoreOffset() >= 0,
-                unread > 0 ? window.stall(lifecycle.settings()) : QueueStatus.Stall.NONE,
-                holders,
-                totals.copy());
+                journal.deadLetterCount());
+        QueueStatus.Stall stall = unread > 0 ? window.stall(settings()) : QueueStatus.Stall.NONE;
+        return new QueueStatus(
+                startOffset(), orNone(oldestDue), records, unread, restoreOffset() >= 0, stall, holds, totals.copy());
     }
 
     private void apply(QueueSettings settings, boolean keyOrderChanged, boolean delayChanged, long nowMs) {

@@ -203,7 +203,8 @@ final class ActivePartition {
     PartitionStatus status() {
         long endOffset = config.endOffset(view);
         QueueStatus queue = partition.status(endOffset);
-        boolean isThrottled = leadership.lane().nowMs() < throttledUntilMs && queue.waiting() + redriven.waiting() > 0;
+        boolean isThrottled =
+                leadership.lane().nowMs() < throttledUntilMs && queue.records().waiting() + redriven.waiting() > 0;
         Optional<Stall> obstacle = writer.failure()
                 .map(reason -> new Stall("state_writes", reason))
                 .or(() -> feed.failure().map(reason -> new Stall("log_reads", reason)))
@@ -225,8 +226,8 @@ final class ActivePartition {
 
     /// Whether unloading would interrupt nothing.
     boolean isAtRest() {
-        var status = partition.status(config.endOffset(view));
-        return partition.isDurable() && status.inFlight() == 0 && status.archiving() == 0;
+        var records = partition.status(config.endOffset(view)).records();
+        return partition.isDurable() && records.inFlight() == 0 && records.deadLettering() == 0;
     }
 
     void dropOldReads() {

@@ -8,7 +8,6 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
@@ -27,14 +26,14 @@ final class DueSince {
     /// has no timestamp, or lies behind too many transaction markers.
     ///
     /// @param dueHeader empty if the group does not delay records
-    static OptionalLong ofFirstRecord(LogView log, long offset, long endOffset, Optional<String> dueHeader)
+    static Optional<Long> ofFirstRecord(LogView log, long offset, long endOffset, Optional<String> dueHeader)
             throws IOException {
         long position = Math.max(offset, log.startOffset());
         for (int reads = 0; reads < MAX_READS; reads++) {
-            if (position >= endOffset) return OptionalLong.of(NEVER);
+            if (position >= endOffset) return Optional.of(NEVER);
             if (!(log.tryRead(position, endOffset, READ_BYTES, true) instanceof LogSlice slice)) break;
             try (slice) {
-                if (slice.sizeBytes() == 0) return OptionalLong.of(NEVER);
+                if (slice.sizeBytes() == 0) return Optional.of(NEVER);
                 for (RecordBatch batch :
                         MemoryRecords.readableRecords(slice.copy()).batches()) {
                     Optional<Record> first = batch.isControlBatch() ? Optional.empty() : firstFrom(batch, position);
@@ -43,7 +42,7 @@ final class DueSince {
                 }
             }
         }
-        return OptionalLong.empty();
+        return Optional.empty();
     }
 
     /// A record that is too large to decompress is passed over.
@@ -53,9 +52,9 @@ final class DueSince {
         return first.stream().findFirst();
     }
 
-    private static OptionalLong dueSinceMs(Record record, Optional<String> dueHeader) {
+    private static Optional<Long> dueSinceMs(Record record, Optional<String> dueHeader) {
         long dueMs = dueHeader.map(name -> DueTime.of(record.headers(), name)).orElse(DueTime.NONE);
         long sinceMs = Math.max(record.timestamp(), dueMs);
-        return sinceMs < 0 ? OptionalLong.empty() : OptionalLong.of(sinceMs);
+        return sinceMs < 0 ? Optional.empty() : Optional.of(sinceMs);
     }
 }

@@ -5,6 +5,7 @@ import io.chronik.admin.share.QueueStatus.Result;
 import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.MetadataVersions;
+import io.chronik.partitions.coordinator.Results;
 import io.chronik.queues.runtime.PartitionId;
 import io.chronik.queues.runtime.PartitionStatus;
 import io.chronik.queues.runtime.SharePartitions;
@@ -67,9 +68,7 @@ record LedQueues(Supplier<ClusterImage> metadata, Supplier<SharePartitions> runt
     }
 
     private static void awaitAll(List<CompletableFuture<PartitionStatus>> statuses) {
-        for (CompletableFuture<PartitionStatus> status : statuses) {
-            var _ = status.handle((_, _) -> true).join();
-        }
+        var _ = Results.ofAll(statuses).handle((_, _) -> true).join();
     }
 
     private static boolean isScanning(CompletableFuture<PartitionStatus> status) {

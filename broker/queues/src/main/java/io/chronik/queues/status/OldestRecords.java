@@ -1,6 +1,7 @@
 package io.chronik.queues.status;
 
 import io.chronik.api.metrics.SeriesLimit;
+import io.chronik.base.BoundedCache;
 import io.chronik.base.Cap;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogView;
@@ -8,10 +9,7 @@ import io.chronik.log.segment.LogDamaged;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.runtime.PartitionStatus;
 import java.io.IOException;
-import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicIdPartition;
@@ -19,13 +17,13 @@ import org.apache.kafka.common.TopicIdPartition;
 /// The age of a share partition's oldest unfinished record. It remembers the records that it has read, so a queue that
 /// is stalled costs no further read. Thread-safe.
 final class OldestRecords {
-    /// At this size, all are forgotten. It has room for all partitions of a scrape.
+    /// It has room for all partitions of a scrape.
     private static final Cap MAX_REMEMBERED = Cap.of("queues.oldest-records", 2 * SeriesLimit.PARTITIONS.count(), 1);
 
     private record Position(TopicIdPartition partition, long offset, Optional<String> dueHeader) {}
 
     private final Function<TopicIdPartition, Optional<LogView>> logs;
-    private final Map<Position, Long> dueSinceMs = new ConcurrentHashMap<>();
+    private final BoundedCache<Position, Long> dueSinceMs = new BoundedCache<>(MAX_REMEMBERED);
 
     OldestRecords(Function<TopicIdPartition, Optional<LogView>> logs) {
         this.logs = logs;
@@ -46,15 +44,12 @@ final class OldestRecords {
     private Optional<Long> read(Position position, long endOffset) {
         LogView log = logs.apply(position.partition).orElse(null);
         if (log == null) return Optional.empty();
-        OptionalLong sinceMs;
         try {
-            sinceMs = DueSince.ofFirstRecord(log, position.offset, endOffset, position.dueHeader);
+            Optional<Long> sinceMs = DueSince.ofFirstRecord(log, position.offset, endOffset, position.dueHeader);
+            sinceMs.filter(since -> since != DueSince.NEVER).ifPresent(since -> dueSinceMs.put(position, since, 1));
+            return sinceMs;
         } catch (IOException | LogDamaged | LogFailure | KafkaException reportedByFetches) {
             return Optional.empty();
         }
-        if (sinceMs.isEmpty()) return Optional.empty();
-        if (MAX_REMEMBERED.isReachedBy(dueSinceMs.size())) dueSinceMs.clear();
-        if (sinceMs.getAsLong() != DueSince.NEVER) dueSinceMs.put(position, sinceMs.getAsLong());
-        return Optional.of(sinceMs.getAsLong());
     }
 }

@@ -1,17 +1,19 @@
 package io.chronik.queues.status;
 
+import static java.util.Objects.requireNonNull;
+
 import io.chronik.admin.share.QueuePartition;
 import io.chronik.admin.share.QueueStatus.Result;
 import io.chronik.admin.share.QueueStatusRequest;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.PartitionImage;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.function.Supplier;
 import org.apache.kafka.common.TopicPartition;
 
@@ -30,10 +32,8 @@ record QueueStatusReader(Supplier<ClusterImage> metadata, Leaders leaders) {
         Map<QueuePartition, Result> results = new HashMap<>();
         Map<Integer, List<QueuePartition>> byLeader = new TreeMap<>();
         for (QueuePartition id : partitions.stream().distinct().toList()) {
-            PartitionImage placed = id.partition() < 0
-                    ? null
-                    : image.partition(new TopicPartition(id.topic(), id.partition()))
-                            .orElse(null);
+            PartitionImage placed = image.partition(new TopicPartition(id.topic(), id.partition()))
+                    .orElse(null);
             if (placed == null) results.put(id, Result.failed("the partition does not exist"));
             else if (!placed.hasLeader()) results.put(id, Result.failed("it has no leader; see `chronik health`"));
             else
@@ -41,22 +41,17 @@ record QueueStatusReader(Supplier<ClusterImage> metadata, Leaders leaders) {
                         .add(id);
         }
         Map<Integer, CompletableFuture<List<Result>>> responses = new HashMap<>();
-        byLeader.forEach((node, led) -> responses.put(node, leaders.ask(node, new QueueStatusRequest(led, maxHolds))));
-        responses.forEach((node, response) -> collect(node, byLeader.getOrDefault(node, List.of()), response, results));
+        byLeader.forEach((node, led) -> responses.put(node, ask(node, led, maxHolds)));
+        byLeader.forEach((node, led) -> {
+            List<Result> received = requireNonNull(responses.get(node)).join();
+            for (int i = 0; i < led.size(); i++) results.put(led.get(i), received.get(i));
+        });
         return partitions.stream().map(results::get).toList();
     }
 
-    private static void collect(
-            int node,
-            List<QueuePartition> led,
-            CompletableFuture<List<Result>> response,
-            Map<QueuePartition, Result> results) {
-        try {
-            List<Result> received = response.join();
-            for (int i = 0; i < led.size(); i++) results.put(led.get(i), received.get(i));
-        } catch (CompletionException noResponse) {
-            Result failed = Result.failed("its leader, node " + node + ", did not respond");
-            led.forEach(id -> results.put(id, failed));
-        }
+    private CompletableFuture<List<Result>> ask(int node, List<QueuePartition> led, int maxHolds) {
+        Result silent = Result.failed("its leader, node " + node + ", did not respond");
+        return leaders.ask(node, new QueueStatusRequest(led, maxHolds))
+                .exceptionally(_ -> Collections.nCopies(led.size(), silent));
     }
 }

@@ -20,23 +20,10 @@ final class StatusView {
 
     static QueueStatus of(PartitionStatus status, Optional<Long> oldestAgeMs, int maxHolds) {
         var queue = status.queue();
-        QueueCounts records = new QueueCounts(
-                queue.waiting() + status.redriven(),
-                queue.inFlight(),
-                queue.backingOff(),
-                queue.delayed(),
-                queue.blockedByKey(),
-                queue.archiving(),
-                queue.dead() + queue.totals().of(Outcome.DISCARDED));
-        var holds = queue.holders().stream()
-                .limit(maxHolds)
-                .map(holder -> new QueueStatus.Hold(
-                        holder.firstOffset(),
-                        holder.lastOffset(),
-                        holder.memberId(),
-                        holder.deliveryCount(),
-                        holder.lockExpiresMs()))
-                .toList();
+        var others =
+                new QueueCounts(status.redriven(), 0, 0, 0, 0, 0, queue.totals().of(Outcome.DISCARDED));
+        QueueCounts records = queue.records().plus(others);
+        var holds = queue.holds().stream().limit(maxHolds).toList();
         return new QueueStatus(
                 queue.startOffset(), status.endOffset(), records, oldestAgeMs, holds, stall(status), notes(status));
     }
@@ -80,7 +67,7 @@ final class StatusView {
         if (status.obstacle().isPresent()) return status.obstacle();
         var queue = status.queue();
         QueueSettings settings = status.config().settings();
-        boolean delivers = queue.waiting() > queue.unread() || queue.unread() == 0;
+        boolean delivers = queue.records().waiting() > queue.unread() || queue.unread() == 0;
         return switch (queue.stall()) {
             case NONE -> Optional.empty();
             case WINDOW_FULL -> delivers ? Optional.empty() : stall(WINDOW_FULL, windowFull(status));
@@ -96,7 +83,8 @@ final class StatusView {
             case PARKED_LIMIT ->
                 stall(
                         "parked_limit",
-                        (queue.delayed() + queue.blockedByKey()) + " records are delayed or blocked by their key, and"
+                        (queue.records().delayed() + queue.records().blockedByKey())
+                                + " records are delayed or blocked by their key, and"
                                 + " the partition or its node's memory can hold no more; add partitions, or raise the"
                                 + " heap");
             case DELAYED_KEYS_LIMIT ->

@@ -9,9 +9,9 @@ import static io.chronik.queues.partition.MemoryLog.START_MS;
 import static io.chronik.queues.partition.Tuning.LOCK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.share.QueueStatus.Hold;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
 import io.chronik.queues.partition.AcknowledgeResult.Rejected;
-import io.chronik.queues.partition.QueueStatus.Holder;
 import io.chronik.queues.partition.Totals.Outcome;
 import java.util.List;
 import org.apache.kafka.common.protocol.Errors;
@@ -36,7 +36,7 @@ class AcknowledgementRulesTest {
         assertThat(errorOf("a", Acknowledgement.of(2, 3, ACCEPT), Acknowledgement.of(0, 1, ACCEPT)))
                 .isEqualTo(Errors.INVALID_REQUEST);
         assertThat(errorOf("b", Acknowledgement.of(5, Long.MAX_VALUE, ACCEPT))).isEqualTo(Errors.INVALID_REQUEST);
-        assertThat(queue.status().inFlight()).isEqualTo(10);
+        assertThat(queue.status().records().inFlight()).isEqualTo(10);
     }
 
     @Test
@@ -44,7 +44,7 @@ class AcknowledgementRulesTest {
         Errors error = errorOf("a", Acknowledgement.of(0, 3, ACCEPT), Acknowledgement.of(4, 5, ACCEPT));
 
         assertThat(error).isEqualTo(Errors.INVALID_RECORD_STATE);
-        assertThat(queue.status().inFlight()).isEqualTo(10);
+        assertThat(queue.status().records().inFlight()).isEqualTo(10);
         assertThat(queue.partition.nextWrite()).isEmpty();
     }
 
@@ -72,7 +72,7 @@ class AcknowledgementRulesTest {
         queue.send("a", new Acknowledgement(0, 4, List.of(ACCEPT, RELEASE, REJECT, GAP, RENEW)));
 
         assertThat(queue.fetch("c", 1)).isEqualTo("1x2");
-        assertThat(queue.status().lag()).isEqualTo(12);
+        assertThat(queue.status().records().unfinished()).isEqualTo(12);
         assertThat(queue.status().totals().of(Outcome.DISCARDED)).isEqualTo(1);
     }
 
@@ -82,7 +82,7 @@ class AcknowledgementRulesTest {
 
         assertThat(queue.send("a", Acknowledgement.of(1, 2, RENEW))).isEqualTo(new Applied(0, false));
         queue.sleep(1);
-        assertThat(queue.status().holders()).containsExactly(new Holder("a", 1, 2, 1, START_MS + 2 * LOCK_MS - 1));
+        assertThat(queue.status().holds()).containsExactly(new Hold(1, 2, "a", 1, START_MS + 2 * LOCK_MS - 1));
         assertThat(queue.partition.nextDeadlineMs()).isEqualTo(START_MS + 2 * LOCK_MS - 1);
     }
 

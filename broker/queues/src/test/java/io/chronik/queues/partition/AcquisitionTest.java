@@ -7,8 +7,8 @@ import static io.chronik.queues.partition.MemoryLog.plain;
 import static io.chronik.queues.partition.Tuning.LOCK_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.share.QueueStatus.Hold;
 import io.chronik.queues.partition.AcknowledgeResult.Applied;
-import io.chronik.queues.partition.QueueStatus.Holder;
 import io.chronik.queues.partition.QueueStatus.Stall;
 import io.chronik.queues.partition.Totals.Outcome;
 import io.chronik.queues.partition.scan.LogRead;
@@ -138,8 +138,8 @@ class AcquisitionTest {
         queue.fetch("stuck", 1);
 
         assertThat(queue.consumeAll()).isEqualTo(36);
-        assertThat(queue.status().holders()).containsExactly(new Holder("stuck", 0, 0, 1, START_MS + LOCK_MS));
-        assertThat(queue.status().lag()).isEqualTo(1);
+        assertThat(queue.status().holds()).containsExactly(new Hold(0, 0, "stuck", 1, START_MS + LOCK_MS));
+        assertThat(queue.status().records().unfinished()).isEqualTo(1);
         assertThat(queue.store.deliveryCompleteCount).isEqualTo(36);
     }
 

@@ -41,7 +41,7 @@ class ArchivingTest {
         queue.flush();
         queue.failOver();
         assertThat(queue.fetch()).isEqualTo("2-3x1");
-        assertThat(queue.status().dead()).isEqualTo(2);
+        assertThat(queue.status().records().dead()).isEqualTo(2);
     }
 
     @Test

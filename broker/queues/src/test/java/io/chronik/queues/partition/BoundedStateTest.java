@@ -58,7 +58,7 @@ class BoundedStateTest {
         queue.restore();
         queue.sleep(1);
         assertThat(queue.consumeAll()).isEqualTo(1_000);
-        assertThat(queue.status().delayed()).isEqualTo(999_000);
+        assertThat(queue.status().records().delayed()).isEqualTo(999_000);
     }
 
     @Test
@@ -104,7 +104,7 @@ class BoundedStateTest {
 
         queue.failOver();
         queue.restore();
-        assertThat(queue.status().blockedByKey()).isEqualTo(90_000);
+        assertThat(queue.status().records().blockedByKey()).isEqualTo(90_000);
         assertThat(queue.partition.heapBytes()).isLessThan(2_000_000);
     }
 }

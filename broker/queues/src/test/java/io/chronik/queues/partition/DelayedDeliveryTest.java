@@ -7,6 +7,7 @@ import static io.chronik.queues.partition.MemoryLog.record;
 import static io.chronik.queues.partition.Tuning.RETENTION_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.admin.share.QueueCounts;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.QueueStatus.Stall;
@@ -25,7 +26,7 @@ class DelayedDeliveryTest {
         assertThat(queue.fetch()).isEmpty();
         queue.sleep(1);
         assertThat(queue.fetch()).isEqualTo("2x1");
-        assertThat(queue.status().delayed()).isEqualTo(1);
+        assertThat(queue.status().records().delayed()).isEqualTo(1);
         assertThat(queue.status().oldestDueOffset()).isEqualTo(1);
     }
 
@@ -41,7 +42,7 @@ class DelayedDeliveryTest {
         queue.failOver();
 
         assertThat(queue.fetch()).isEqualTo("0x1 2x1 5x1");
-        assertThat(queue.status().delayed()).isEqualTo(1);
+        assertThat(queue.status().records().delayed()).isEqualTo(1);
         queue.restore();
         assertThat(queue.fetch()).isEmpty();
         queue.sleep(400);
@@ -63,7 +64,7 @@ class DelayedDeliveryTest {
         }
 
         assertThat(delivered).isEqualTo(100);
-        assertThat(queue.status().delayed()).isEqualTo(100);
+        assertThat(queue.status().records().delayed()).isEqualTo(100);
     }
 
     @Test
@@ -201,6 +202,6 @@ class DelayedDeliveryTest {
 
         queue.partition.scan(queue.log.read(queue.partition.scanOffset(queue.nowMs)), queue.nowMs);
 
-        assertThat(queue.status()).returns(2L, QueueStatus::delayed).returns(1L, QueueStatus::waiting);
+        assertThat(queue.status().records()).returns(2L, QueueCounts::delayed).returns(1L, QueueCounts::waiting);
     }
 }

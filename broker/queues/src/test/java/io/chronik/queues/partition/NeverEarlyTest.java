@@ -71,7 +71,7 @@ class NeverEarlyTest {
         queue.log.append(MemoryLog.record(null, DUE_MS / 1_000));
 
         assertThat(queue.fetch()).isEmpty();
-        assertThat(queue.status().archiving()).isOne();
+        assertThat(queue.status().records().deadLettering()).isOne();
     }
 
     @Test

@@ -22,7 +22,7 @@ class OrderPerKeyTest {
         queue.log.append(keyed("x"), keyed("x"), keyed("y"), plain(), plain(), keyed(""), keyed(""));
 
         assertThat(queue.fetch()).isEqualTo("0x1 2-5x1");
-        assertThat(queue.status().blockedByKey()).isEqualTo(2);
+        assertThat(queue.status().records().blockedByKey()).isEqualTo(2);
     }
 
     @Test

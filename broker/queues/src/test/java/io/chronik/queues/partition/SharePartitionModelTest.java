@@ -83,7 +83,7 @@ class SharePartitionModelTest {
         void run() {
             for (int step = 0; step < STEPS; step++) {
                 step();
-                assertThat(queue.status().inFlight()).isEqualTo(model.count(RecordModel.Phase.ACQUIRED));
+                assertThat(queue.status().records().inFlight()).isEqualTo(model.count(RecordModel.Phase.ACQUIRED));
             }
             drain();
             model.requireAllFinished();
@@ -254,7 +254,9 @@ class SharePartitionModelTest {
         }
 
         private void drain() {
-            for (int round = 0; queue.status().lag() > 0 || queue.status().restoring(); round++) {
+            for (int round = 0;
+                    queue.status().records().unfinished() > 0 || queue.status().restoring();
+                    round++) {
                 assertThat(round).as("rounds until %s is empty", queue.status()).isLessThan(5_000);
                 if (random.nextInt(40) == 0) failOver();
                 queue.restore();

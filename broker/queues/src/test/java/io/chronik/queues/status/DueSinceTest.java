@@ -12,7 +12,6 @@ import io.chronik.log.disk.FileDisk;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.OptionalLong;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.header.internals.RecordHeader;
@@ -42,7 +41,7 @@ class DueSinceTest {
     void aRecordInsideABatchHasItsOwnTimestamp() throws IOException {
         append(Batches.of(1_000, "a", "b", "c"));
 
-        assertThat(since(2, DUE)).hasValue(1_002);
+        assertThat(since(2, DUE)).hasValue(1_002L);
     }
 
     @Test
@@ -51,8 +50,8 @@ class DueSinceTest {
         append(MemoryRecords.withRecords(
                 Compression.gzip().build(), new SimpleRecord(1_000, new byte[1], new byte[1], headers)));
 
-        assertThat(since(0, DUE)).hasValue(9_000);
-        assertThat(since(0, Optional.empty())).hasValue(1_000);
+        assertThat(since(0, DUE)).hasValue(9_000L);
+        assertThat(since(0, Optional.empty())).hasValue(1_000L);
     }
 
     @Test
@@ -62,14 +61,14 @@ class DueSinceTest {
         assertThat(since(1, DUE)).hasValue(DueSince.NEVER);
 
         append(Batches.of(3_000, "a"));
-        assertThat(since(1, DUE)).hasValue(3_000);
+        assertThat(since(1, DUE)).hasValue(3_000L);
     }
 
     private void append(MemoryRecords records) {
         var _ = log.appendAsLeader(records, 0, PartitionLog.Origin.CLIENT, 1_000);
     }
 
-    private OptionalLong since(long offset, Optional<String> header) throws IOException {
+    private Optional<Long> since(long offset, Optional<String> header) throws IOException {
         return DueSince.ofFirstRecord(log.view(), offset, log.view().endOffset(), header);
     }
 }

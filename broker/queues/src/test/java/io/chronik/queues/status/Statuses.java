@@ -1,5 +1,6 @@
 package io.chronik.queues.status;
 
+import io.chronik.admin.share.QueueCounts;
 import io.chronik.log.TestLogs;
 import io.chronik.queues.partition.QueueSettings;
 import io.chronik.queues.partition.QueueStatus;
@@ -26,7 +27,8 @@ final class Statuses {
     private static QueueStatus queue(QueueStatus.Stall stall, long waiting, long unread, long accepted) {
         var totals = new Totals();
         totals.add(Totals.Outcome.ACCEPTED, accepted);
-        return new QueueStatus(0, 0, waiting, unread, 0, 0, 0, 0, 0, 0, false, stall, List.of(), totals);
+        return new QueueStatus(
+                0, 0, new QueueCounts(waiting, 0, 0, 0, 0, 0, 0), unread, false, stall, List.of(), totals);
     }
 
     private static PartitionStatus of(String group, TopicIdPartition id, QueueStatus queue) {

@@ -12,17 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads the key hash and the due time of each record in a batch. It decompresses through a small window, so its
 /// memory does not depend on the size of the batch or its records.
-public final class RecordScan {
+///
+/// @param headerNames that of the due time, or none
+public record RecordScan(boolean readsKeys, List<ByteBuffer> headerNames, long maxDelayMs, DueForms forms) {
     /// The hash of a record without a key, or of any record if keys are not read.
     public static final long NO_KEY = 0;
 
     /// Keys that agree in so many bytes count as one key.
     public static final int HASHED_KEY_BYTES = 16 * 1024;
-
-    private final boolean readsKeys;
-    private final List<ByteBuffer> headerNames;
-    private final long maxDelayMs;
-    private final DueForms forms;
 
     public interface Visitor {
         /// Returns whether to go on.
@@ -32,13 +29,6 @@ public final class RecordScan {
 
         /// Follows a visit that has gone on, if the record's due time looks like seconds and was accepted.
         default void onSeconds(long offset) {}
-    }
-
-    private RecordScan(boolean readsKeys, List<ByteBuffer> headerNames, long maxDelayMs, DueForms forms) {
-        this.forms = forms;
-        this.readsKeys = readsKeys;
-        this.headerNames = headerNames;
-        this.maxDelayMs = maxDelayMs;
     }
 
     public static RecordScan ofKeys() {
