@@ -28,11 +28,8 @@ record GroupStore(
     }
 
     private CompletableFuture<Summary> summary(SharePartitionKey key, long patienceMs) {
-        return client.call(
-                        StateApi.SUMMARY,
-                        key,
-                        patienceMs,
-                        _ -> new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition()))
+        var request = new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition());
+        return client.call(StateApi.SUMMARY, key, patienceMs, _ -> request)
                 .thenApply(read -> new Summary(
                         read.stateEpoch(), read.leaderEpoch(), read.startOffset(), read.deliveryCompleteCount()));
     }
@@ -55,17 +52,12 @@ record GroupStore(
     /// Takes effect only while the stored state epoch is `replacedEpoch`, so repeating it changes nothing.
     private CompletableFuture<Void> initialize(
             SharePartitionKey key, int replacedEpoch, int stateEpoch, long startOffset) {
-        return client.call(
-                        StateApi.INITIALIZE,
-                        key,
-                        PATIENCE_MS,
-                        _ -> StateTags.withReplacedEpoch(
-                                new InitializeShareGroupStateRequestData.PartitionData()
-                                        .setPartition(key.partition())
-                                        .setStateEpoch(stateEpoch)
-                                        .setStartOffset(startOffset),
-                                replacedEpoch))
-                .thenAccept(_ -> {});
+        var request = new InitializeShareGroupStateRequestData.PartitionData()
+                .setPartition(key.partition())
+                .setStateEpoch(stateEpoch)
+                .setStartOffset(startOffset);
+        StateTags.withReplacedEpoch(request, replacedEpoch);
+        return client.call(StateApi.INITIALIZE, key, PATIENCE_MS, _ -> request).thenAccept(_ -> {});
     }
 
     /// The coordinator drops the state of a deleted topic by itself.

@@ -24,29 +24,20 @@ record LeaderStore(StateClient client, ResetNotices notices, AtomicLong sequence
     @Override
     public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
         long number = sequence.incrementAndGet();
-        return client.call(
-                        StateApi.READ,
-                        key,
-                        PATIENCE_MS,
-                        epoch -> StateTags.withFacts(
-                                StateTags.withStamp(
-                                        new ReadShareGroupStateRequestData.PartitionData()
-                                                .setPartition(key.partition())
-                                                .setLeaderEpoch(leaderEpoch),
-                                        new CallOrder.Stamp(epoch, number)),
-                                log))
+        return client.call(StateApi.READ, key, PATIENCE_MS, epoch -> {
+                    var request = new ReadShareGroupStateRequestData.PartitionData()
+                            .setPartition(key.partition())
+                            .setLeaderEpoch(leaderEpoch);
+                    return StateTags.withFacts(StateTags.withStamp(request, new CallOrder.Stamp(epoch, number)), log);
+                })
                 .thenApply(LeaderStore::readOf);
     }
 
     @Override
     public CompletableFuture<Peek> peek(SharePartitionKey key, long endOffset) {
-        return client.call(
-                        StateApi.SUMMARY,
-                        key,
-                        PEEK_PATIENCE_MS,
-                        _ -> StateTags.withPeekEnd(
-                                new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition()),
-                                endOffset))
+        var request = new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition());
+        StateTags.withPeekEnd(request, endOffset);
+        return client.call(StateApi.SUMMARY, key, PEEK_PATIENCE_MS, _ -> request)
                 .thenApply(summary -> {
                     var whole = StateTags.stateOf(summary);
                     if (whole.isPresent())
@@ -100,6 +91,6 @@ record LeaderStore(StateClient client, ResetNotices notices, AtomicLong sequence
 
     @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
-        notices.addListener(listener);
+        notices.listeners().add(listener);
     }
 }

@@ -7,19 +7,15 @@ import io.chronik.metadata.PartitionImage;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.protocol.extension.Extension;
-import io.chronik.quorum.controller.MetadataService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Tells the leader of a partition that an operator has reset or deleted a share group's state for it. Otherwise it
 /// would deliver from the old position until its next write is fenced. Any thread.
-record ResetNotices(
-        int nodeId, MetadataService metadata, PeerNetwork peers, List<Consumer<SharePartitionKey>> listeners)
-        implements ApiHandler {
+record ResetNotices(StateService.Context node, List<Consumer<SharePartitionKey>> listeners) implements ApiHandler {
     private static final PeerCall<Reset, Noted> CALL = new PeerCall<>(
             new Extension<>(Tags.PEER_SHARE_RESET, "share groups", Reset.class, Noted.class),
             PeerNetwork.Purpose.SHARE_ADMIN,
@@ -29,23 +25,17 @@ record ResetNotices(
 
     private record Noted() {}
 
-    ResetNotices(int nodeId, MetadataService metadata, PeerNetwork peers) {
-        this(nodeId, metadata, peers, new CopyOnWriteArrayList<>());
-    }
-
-    void addListener(Consumer<SharePartitionKey> listener) {
-        listeners.add(listener);
-    }
-
     /// Completes when the leader has been told, or could not be reached.
     CompletableFuture<Void> send(SharePartitionKey key) {
-        int leader = metadata.image()
+        int leader = node.metadata()
+                .image()
                 .partition(key.topicIdPartition())
                 .map(PartitionImage::leader)
                 .orElse(PartitionImage.NO_LEADER);
-        if (leader == nodeId) tell(key);
-        if (leader == nodeId || leader == PartitionImage.NO_LEADER) return CompletableFuture.completedFuture(null);
-        return CALL.trySend(peers, leader, new Reset(key.groupId(), key.topicId(), key.partition()))
+        if (leader == node.nodeId()) tell(key);
+        if (leader == node.nodeId() || leader == PartitionImage.NO_LEADER)
+            return CompletableFuture.completedFuture(null);
+        return CALL.trySend(node.peers(), leader, new Reset(key.groupId(), key.topicId(), key.partition()))
                 .thenAccept(_ -> {});
     }
 

@@ -6,7 +6,6 @@ import io.chronik.coordinators.Coordinator;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.partitions.coordinator.CoordinatorTopic;
-import io.chronik.quorum.controller.MetadataService;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.IntFunction;
@@ -19,12 +18,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// Takes a call to the share coordinator of its key, on this node or another, and repeats it while the coordinator
 /// moves or loads. Any thread.
 record StateClient(
-        int nodeId,
-        MetadataService metadata,
-        CoordinatorTopic topic,
-        Coordinator<StateShards> local,
-        PeerCalls remote,
-        Lane timers) {
+        StateService.Context node, CoordinatorTopic topic, Coordinator<StateShards> local, PeerCalls remote) {
     /// While the coordinator moves or loads. A failover waits this long at most after the new one is ready.
     private static final Backoff BACKOFF = new Backoff(5, 40);
     /// While the coordinator cannot commit, as with too few in-sync replicas.
@@ -45,16 +39,16 @@ record StateClient(
                     Errors.GROUP_ID_NOT_FOUND.exception("The group id is empty or too long."));
         return topic.ready().thenCompose(_ -> {
             Call<P, R> call = new Call<>(api, key, request, new CompletableFuture<>());
-            Lane.Timer patience = timers.after(
-                    patienceMs,
-                    () -> call.result()
-                            .completeExceptionally(
-                                    Errors.COORDINATOR_NOT_AVAILABLE.exception("No share coordinator responded within "
-                                            + patienceMs + " ms. Check the leaders and the ISR of "
-                                            + Topic.SHARE_GROUP_STATE_TOPIC_NAME + ".")));
+            Lane.Timer patience =
+                    node.lane().after(patienceMs, () -> call.result().completeExceptionally(noResponse(patienceMs)));
             attempt(call, BACKOFF.firstMs());
             return call.result().whenComplete((_, _) -> patience.cancel());
         });
+    }
+
+    private static ApiException noResponse(long patienceMs) {
+        return Errors.COORDINATOR_NOT_AVAILABLE.exception("No share coordinator responded within " + patienceMs
+                + " ms. Check the leaders and the ISR of " + Topic.SHARE_GROUP_STATE_TOPIC_NAME + ".");
     }
 
     private <P, R> void attempt(Call<P, R> call, long pauseMs) {
@@ -68,7 +62,7 @@ record StateClient(
                 long waitMs = error.is(Errors.COORDINATOR_NOT_AVAILABLE) && pauseMs == BACKOFF.maxMs()
                         ? UNAVAILABLE_PAUSE_MS
                         : pauseMs;
-                timers.after(waitMs, () -> attempt(call, BACKOFF.after(pauseMs)));
+                node.lane().after(waitMs, () -> attempt(call, BACKOFF.after(pauseMs)));
             }
         });
     }
@@ -82,7 +76,8 @@ record StateClient(
         PartitionImage coordinator = partitions.get(index);
         if (!coordinator.hasLeader()) return unreachable();
         P request = call.request().apply(coordinator.leaderEpoch());
-        if (coordinator.leader() != nodeId) return remote.send(call.api(), call.key(), request, index, coordinator);
+        if (coordinator.leader() != node.nodeId())
+            return remote.send(call.api(), call.key(), request, index, coordinator);
         try {
             return local.shards().call(call.api(), call.key(), request);
         } catch (ApiException notStarted) {
@@ -100,7 +95,10 @@ record StateClient(
             // The coordinator has not heard of a new partition yet.
             case UNKNOWN_TOPIC_OR_PARTITION ->
                 key.partition() >= 0
-                        && metadata.image().partition(key.topicIdPartition()).isPresent();
+                        && node.metadata()
+                                .image()
+                                .partition(key.topicIdPartition())
+                                .isPresent();
             default -> false;
         };
     }

@@ -14,6 +14,7 @@ import io.chronik.partitions.coordinator.ShareStateAdmin;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -55,17 +56,15 @@ record StateService(
     static StateService of(
             Context node, CoordinatorThreads threads, BiFunction<CoordinatorSettings, Time, RuntimeThreads> runtime) {
         CoordinatorSettings settings = new CoordinatorSettings(node.settings());
-        KnownTopics topics = new KnownTopics(node.metadata()::image);
         Coordinator<StateShards> coordinator = new Coordinator<>(
                 InternalTopics.define(Topic.SHARE_GROUP_STATE_TOPIC_NAME, node.settings()),
                 node.coordinators().log(),
                 threads,
-                ports -> new StateShards(
-                        node.nodeId(), ports, settings, topics, node.memory(), runtime.apply(settings, ports.time())));
+                ports -> new StateShards(node, ports, settings, runtime.apply(settings, ports.time())));
         CoordinatorTopic topic = node.coordinators().topic(CoordinatorType.SHARE);
         PeerCalls remote = new PeerCalls(node.peers(), node.lane());
-        StateClient client = new StateClient(node.nodeId(), node.metadata(), topic, coordinator, remote, node.lane());
-        ResetNotices notices = new ResetNotices(node.nodeId(), node.metadata(), node.peers());
+        StateClient client = new StateClient(node, topic, coordinator, remote);
+        ResetNotices notices = new ResetNotices(node, new CopyOnWriteArrayList<>());
         return new StateService(
                 coordinator,
                 new StateHandler(topic, coordinator),

@@ -55,19 +55,18 @@ final class StateShard implements CoordinatorShard<CoordinatorRecord> {
     private long countedBytes;
 
     StateShard(
+            StateService.Context node,
             StateRecords states,
             CallOrder order,
-            KnownTopics topics,
             Pruning pruning,
             Time time,
-            MemoryPool memory,
             Runnable onLoaded) {
         this.states = states;
         this.order = order;
-        this.topics = topics;
+        this.topics = new KnownTopics(node.metadata()::image);
         this.pruning = pruning;
         this.time = time;
-        this.memory = memory;
+        this.memory = node.memory();
         this.onLoaded = onLoaded;
     }
 

@@ -2,7 +2,6 @@ package io.chronik.queues.state;
 
 import static java.util.Objects.requireNonNull;
 
-import io.chronik.base.MemoryPool;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorShards;
 import io.chronik.coordinators.RuntimeThreads;
@@ -50,29 +49,19 @@ final class StateShards implements CoordinatorShards {
 
     private static final Logger LOG = LoggerFactory.getLogger(StateShards.class);
 
-    private final int nodeId;
+    private final StateService.Context node;
     private final ShardPorts ports;
     private final CoordinatorSettings settings;
-    private final KnownTopics topics;
-    private final MemoryPool memory;
     private final CoordinatorRuntime<StateShard, CoordinatorRecord> runtime;
     /// By partition. It outlives a shard that the runtime loads again within a leader epoch.
     private final Map<Integer, CallOrder> orders = new ConcurrentHashMap<>();
     private volatile int cachedBufferBytes;
     private volatile Losses losses = Losses.NONE;
 
-    StateShards(
-            int nodeId,
-            ShardPorts ports,
-            CoordinatorSettings settings,
-            KnownTopics topics,
-            MemoryPool memory,
-            RuntimeThreads threads) {
-        this.nodeId = nodeId;
+    StateShards(StateService.Context node, ShardPorts ports, CoordinatorSettings settings, RuntimeThreads threads) {
+        this.node = node;
         this.ports = ports;
         this.settings = settings;
-        this.topics = topics;
-        this.memory = memory;
         this.runtime = runtime(threads);
         every(settings.library().shareCoordinatorTopicPruneIntervalMs(), this::sweep);
         every(Pruning.DISK_CHECK_MS, this::pruneForSpace);
@@ -105,7 +94,7 @@ final class StateShards implements CoordinatorShards {
         Pruning pruning = new Pruning(
                 states, ports.time(), settings.library().shareCoordinatorColdPartitionSnapshotIntervalMs(), onGrown);
         CallOrder order = requireNonNull(orders.get(partition.partition()));
-        return new StateShard(states, order, topics, pruning, ports.time(), memory, () -> rewind(partition));
+        return new StateShard(node, states, order, pruning, ports.time(), () -> rewind(partition));
     }
 
     /// The partition of the state topic that holds `key`.
@@ -218,7 +207,7 @@ final class StateShards implements CoordinatorShards {
     @Override
     @SuppressWarnings("ReferenceEquality") // An image shares what has not changed.
     public void onImage(ClusterImage image) {
-        cachedBufferBytes = settings.cachedBufferBytes(image, nodeId);
+        cachedBufferBytes = settings.cachedBufferBytes(image, node.nodeId());
         if (image.recovery().losses() == losses) return;
         losses = image.recovery().losses();
         runtime.activeCoordinators().forEach(this::rewind);
