@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
@@ -30,15 +31,19 @@ public final class DeadLetterReport {
 
     private record Line(String groupId, String message) {}
 
-    /// The dead letters of one group that have no copy, because their records were gone.
-    private record Loss(Letters latest, long count, long atMs) {}
-
-    /// Dead letters whose schema ids are looked up in another context than that of their source.
-    private record Misreading(String finding, long atMs) {}
+    /// A finding that is shown for a day.
+    ///
+    /// @param count of the records that it is about, if it adds them up
+    private record Incident(String finding, long count, long atMs) {}
 
     private final LongSupplier nowMs;
-    private final Map<String, Misreading> misreadings = new TreeMap<>();
-    private final Map<String, Loss> losses = new TreeMap<>();
+
+    /// By route: dead letters whose schema ids are looked up in another context than that of their source.
+    private final Map<String, Incident> misreadings = new TreeMap<>();
+
+    /// By group: dead letters that have no copy, because their records were gone.
+    private final Map<String, Incident> losses = new TreeMap<>();
+
     private final Map<Outbox, Backlog> backlogs = new LinkedHashMap<>();
     private final Map<Line, Long> loggedAtMs = new HashMap<>();
     private long writtenCount;
@@ -64,27 +69,22 @@ public final class DeadLetterReport {
     synchronized void onDestination(Letters letters, Destination.Ready to) {
         String topic = to.partition().topic();
         String route = letters.source().topic() + " in " + topic;
-        to.otherContext()
-                .ifPresentOrElse(
-                        context -> misreadings.put(
-                                route,
-                                new Misreading(
-                                        "the dead letters of " + route
-                                                + " are decoded in another schema context than their"
-                                                + " source, so they can show wrong fields. Use a dead-letter topic for each context. "
-                                                + Destination.alter(topic, SchemaBinding.CONTEXT + "=" + context),
-                                        nowMs.getAsLong())),
-                        () -> misreadings.remove(route));
+        misreadings.remove(route);
+        if (to.otherContext().isEmpty()) return;
+        String finding = "the dead letters of " + route + " are decoded in another schema context than their"
+                + " source, so they can show wrong fields. Use a dead-letter topic for each context. "
+                + Destination.alter(
+                        topic, SchemaBinding.CONTEXT + "=" + to.otherContext().get());
+        misreadings.put(route, new Incident(finding, 0, nowMs.getAsLong()));
     }
 
     synchronized void onWritten(Letters letters, int count, int withoutOriginal) {
         writtenCount += count;
         if (withoutOriginal == 0) return;
-        forgetOldLosses();
-        losses.merge(
-                letters.groupId(),
-                new Loss(letters, withoutOriginal, nowMs.getAsLong()),
-                (earlier, added) -> new Loss(letters, earlier.count + added.count, added.atMs));
+        forgetOld(losses);
+        Incident earlier = losses.get(letters.groupId());
+        long total = withoutOriginal + (earlier == null ? 0 : earlier.count);
+        losses.put(letters.groupId(), new Incident(lossFinding(letters, total), total, nowMs.getAsLong()));
         warn(
                 letters.groupId(),
                 letters.source(),
@@ -107,9 +107,8 @@ public final class DeadLetterReport {
         warn(groupId, source, "error", error, message);
     }
 
-    private void forgetOldLosses() {
-        losses.values().removeIf(loss -> nowMs.getAsLong() - loss.atMs > LOSS_FINDING_MS);
-        misreadings.values().removeIf(misreading -> nowMs.getAsLong() - misreading.atMs > LOSS_FINDING_MS);
+    private void forgetOld(Map<String, Incident> incidents) {
+        incidents.values().removeIf(incident -> nowMs.getAsLong() - incident.atMs > LOSS_FINDING_MS);
     }
 
     /// Logs each message once a minute for each group.
@@ -149,25 +148,15 @@ public final class DeadLetterReport {
     /// One sentence for each group whose dead letters are stalled, and for a day for each loss or misreading.
     /// Lost redriven records are reported for an hour.
     public synchronized List<String> findings() {
-        Map<String, List<Backlog>> byGroup = new TreeMap<>();
-        for (Backlog one : backlogs.values()) {
-            if (one.stall() != null)
-                byGroup.computeIfAbsent(one.letters().groupId(), _ -> new ArrayList<>())
-                        .add(one);
-        }
+        Map<String, List<Backlog>> byGroup = backlogs.values().stream()
+                .filter(one -> one.stall != null)
+                .collect(Collectors.groupingBy(one -> one.letters.groupId(), TreeMap::new, Collectors.toList()));
         List<String> findings = new ArrayList<>(HealthChecks.firstOf(
                 byGroup.values().stream().map(DeadLetterReport::finding).toList(),
                 MAX_FINDINGS,
                 "share groups cannot write their dead letters"));
-        forgetOldLosses();
-        findings.addAll(HealthChecks.firstOf(
-                losses.values().stream().map(DeadLetterReport::finding).toList(),
-                MAX_FINDINGS,
-                "share groups have lost failed records"));
-        findings.addAll(HealthChecks.firstOf(
-                misreadings.values().stream().map(Misreading::finding).toList(),
-                MAX_FINDINGS,
-                "topics have dead letters in another schema context"));
+        findings.addAll(recent(losses, "share groups have lost failed records"));
+        findings.addAll(recent(misreadings, "topics have dead letters in another schema context"));
         if (lostCount > 0 && nowMs.getAsLong() - lostAtMs <= REDRIVE_FINDING_MS)
             findings.add("redriven records were deleted before their share group received them (" + lostCount
                     + " since this node started): raise the dead-letter topic's retention, and keep the group's"
@@ -175,9 +164,15 @@ public final class DeadLetterReport {
         return findings;
     }
 
-    private static String finding(Loss loss) {
-        return "failed records of share group " + groupOf(loss.latest) + " were deleted before they were copied ("
-                + loss.count + ", the latest in " + loss.latest.source().topicPartition()
+    private List<String> recent(Map<String, Incident> incidents, String others) {
+        forgetOld(incidents);
+        return HealthChecks.firstOf(
+                incidents.values().stream().map(Incident::finding).toList(), MAX_FINDINGS, others);
+    }
+
+    private static String lossFinding(Letters latest, long count) {
+        return "failed records of share group " + groupOf(latest) + " were deleted before they were copied ("
+                + count + ", the latest in " + latest.source().topicPartition()
                 + "), so their dead letters are without content: those with the header __chronik.dlq.copy=false name"
                 + " the offsets to produce again";
     }

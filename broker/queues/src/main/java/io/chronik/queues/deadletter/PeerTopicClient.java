@@ -23,6 +23,7 @@ import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopic;
 import org.apache.kafka.common.message.CreateTopicsRequestData.CreatableTopicConfig;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.utils.Utils;
 
 /// The [TopicClient] that sends ordinary Fetch and Produce requests to a partition's leader, also when that is this
 /// node. A dead letter therefore passes every check that a producer's record does.
@@ -51,8 +52,7 @@ public record PeerTopicClient(
 
     private static MemoryRecords copyOnHeap(LeaderRequest.Fetched fetched) {
         ByteBuffer received = fetched.chunk().batches().buffer();
-        return MemoryRecords.readableRecords(
-                ByteBuffer.allocate(received.remaining()).put(received).flip());
+        return MemoryRecords.readableRecords(ByteBuffer.wrap(Utils.toArray(received)));
     }
 
     /// The offset was committed once. If it is not below the log start offset, an unclean election has lost it.

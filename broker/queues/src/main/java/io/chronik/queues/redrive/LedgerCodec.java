@@ -7,6 +7,7 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.record.internal.SimpleRecord;
+import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /// The records of the ledger's topic, one for each [LedgerPage]. A tombstone deletes the page.
@@ -48,12 +49,12 @@ final class LedgerCodec {
             Uuid topicId = new Uuid(key.getLong(), key.getLong());
             int partition = key.getInt();
             LetterId start = new LetterId(new Uuid(key.getLong(), key.getLong()), key.getInt(), key.getLong());
-            QueueId queue = new QueueId(new String(rest(key), UTF_8), topicId, partition);
+            QueueId queue = new QueueId(new String(Utils.toArray(key), UTF_8), topicId, partition);
             if (value == null) return new Ledger.Change(queue, start, null);
             short version = version(value, WITH_LETTER_EPOCH);
             int leaderEpoch = value.getInt();
             int letterEpoch = version == VERSION ? LedgerPage.NO_EPOCH : value.getInt();
-            return new Ledger.Change(queue, start, new LedgerPage(rest(value), leaderEpoch, letterEpoch));
+            return new Ledger.Change(queue, start, new LedgerPage(Utils.toArray(value), leaderEpoch, letterEpoch));
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a record is truncated", e);
         }
@@ -68,11 +69,5 @@ final class LedgerCodec {
         if (version < 0 || version > newest)
             throw new IllegalArgumentException("a record has the unknown version " + version);
         return version;
-    }
-
-    private static byte[] rest(ByteBuffer in) {
-        byte[] bytes = new byte[in.remaining()];
-        in.get(bytes);
-        return bytes;
     }
 }

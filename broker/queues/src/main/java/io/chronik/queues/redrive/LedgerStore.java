@@ -11,12 +11,10 @@ import io.chronik.replication.WallClock;
 import io.chronik.replication.append.AppendOutcome;
 import java.io.IOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.common.Uuid;
@@ -64,33 +62,16 @@ final class LedgerStore {
         this.clock = clock;
     }
 
-    LedgerResponse handle(LedgerRequest.Return request) {
-        return run((ledger, letters) -> {
-            if (ledger.isInDoubt(request.logStart(), letters)) throw noLeaderOfLetters();
-            Ledger.Decision decision = ledger.decide(request, letters);
-            long growthBytes = ledger.growthBytes(decision.changes());
-            if (growthBytes > 0 && !memory.fits(growthBytes)) throw memory.reject("this redrive", growthBytes);
-            return decision;
-        });
-    }
-
-    LedgerResponse handle(LedgerRequest.Exchange request) {
-        return run((ledger, letters) -> {
-            if (ledger.isInDoubt(request.queue(), letters)) throw noLeaderOfLetters();
-            return ledger.decide(request);
-        });
-    }
-
-    LedgerResponse handle(LedgerRequest.Withdraw request) {
-        return run((ledger, _) -> {
-            commitAll(Objects.requireNonNull(loaded), () -> ledger.withoutUnfinished(request.queue()));
-            return new Ledger.Decision(List.of(), new LedgerResponse.Exchanged(List.of(), 0));
-        });
-    }
-
-    LedgerResponse unfinished() {
-        return run(
-                (ledger, _) -> new Ledger.Decision(List.of(), new LedgerResponse.Unfinished(ledger.firstUnfinished())));
+    LedgerResponse handle(LedgerRequest request) {
+        lock();
+        try {
+            Loaded now = current();
+            LetterLogs letters = logs.get();
+            follow(now, letters);
+            return decide(request, now, letters);
+        } finally {
+            lock.unlock();
+        }
     }
 
     /// Frees the ledger if this node no longer leads it, and otherwise forgets deleted topics.
@@ -105,18 +86,30 @@ final class LedgerStore {
         }
     }
 
-    private LedgerResponse run(BiFunction<Ledger, LetterLogs, Ledger.Decision> decider) {
-        lock();
-        try {
-            Loaded now = current();
-            LetterLogs letters = logs.get();
-            follow(now, letters);
-            Ledger.Decision decision = decider.apply(now.ledger(), letters);
-            commit(now, decision.changes());
-            return decision.response();
-        } finally {
-            lock.unlock();
-        }
+    private LedgerResponse decide(LedgerRequest request, Loaded now, LetterLogs letters) {
+        Ledger ledger = now.ledger();
+        return switch (request) {
+            case LedgerRequest.Return returned -> {
+                if (ledger.isInDoubt(returned.logStart(), letters)) throw noLeaderOfLetters();
+                Ledger.Decision decision = ledger.decide(returned, letters);
+                long growthBytes = ledger.growthBytes(decision.changes());
+                if (growthBytes > 0 && !memory.fits(growthBytes)) throw memory.reject("this redrive", growthBytes);
+                commit(now, decision.changes());
+                yield decision.response();
+            }
+            case LedgerRequest.Exchange exchange -> {
+                if (ledger.isInDoubt(exchange.queue(), letters)) throw noLeaderOfLetters();
+                Ledger.Decision decision = ledger.decide(exchange);
+                commit(now, decision.changes());
+                yield decision.response();
+            }
+            case LedgerRequest.Withdraw(QueueId queue) -> {
+                commitAll(now, () -> ledger.withoutUnfinished(queue));
+                yield new LedgerResponse.Exchanged(List.of(), 0);
+            }
+            case LedgerRequest.FindUnfinished _ -> new LedgerResponse.Unfinished(ledger.firstUnfinished());
+            case LedgerRequest.Wake _ -> throw new IllegalArgumentException("a wake-up is not for the ledger");
+        };
     }
 
     private void follow(Loaded now, LetterLogs letters) {

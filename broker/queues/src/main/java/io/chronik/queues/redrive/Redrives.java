@@ -121,19 +121,12 @@ public final class Redrives implements RedriveQueue.Factory {
     }
 
     private LedgerResponse handle(LedgerRequest request) {
-        return switch (request) {
-            case LedgerRequest.Return returned -> store.handle(returned);
-            case LedgerRequest.Exchange exchange -> store.handle(exchange);
-            case LedgerRequest.Withdraw withdraw -> store.handle(withdraw);
-            case LedgerRequest.FindUnfinished _ -> store.unfinished();
-            case LedgerRequest.Wake wake -> {
-                for (QueueId id : wake.queues()) {
-                    RedriveQueue queue = queues.get(id);
-                    if (queue != null) queue.wake(wake.from().orElse(LetterId.FIRST));
-                }
-                yield new LedgerResponse.Woken();
-            }
-        };
+        if (!(request instanceof LedgerRequest.Wake wake)) return store.handle(request);
+        for (QueueId id : wake.queues()) {
+            RedriveQueue queue = queues.get(id);
+            if (queue != null) queue.wake(wake.from().orElse(LetterId.FIRST));
+        }
+        return new LedgerResponse.Woken();
     }
 
     private static boolean isGone(Uuid id, ClusterImage image) {
