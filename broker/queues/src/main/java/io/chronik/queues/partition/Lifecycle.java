@@ -234,8 +234,11 @@ final class Lifecycle {
 
     private void archive(Run run, Cause cause, long ticket) {
         table.add(run.in(State.ARCHIVING, 0));
-        DeadLetterRange range = new DeadLetterRange(run.firstOffset(), run.lastOffset(), run.deliveryCount(), cause);
-        pendingLetters.add(new PendingLetters(ticket, range));
+        // A redriven job can be dropped without its neighbours.
+        long count = run.isRedriven() ? 1 : run.count();
+        for (long first = run.firstOffset(); first <= run.lastOffset(); first += count)
+            pendingLetters.add(new PendingLetters(
+                    ticket, new DeadLetterRange(first, first + count - 1, run.deliveryCount(), cause)));
     }
 
     /// Kafka's ranges have no time, so a run that waits is listed in the extension.
