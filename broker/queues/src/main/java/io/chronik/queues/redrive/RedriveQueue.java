@@ -185,7 +185,9 @@ public final class RedriveQueue {
         isTaking = true;
         int askedIn = generation;
         boolean isPaged = node.pagesLetters();
-        int wanted = isPaged ? PAGE.value() : Math.clamp(jobs.count() + PAGE.value(), 0, MAX_UNPAGED);
+        // Without pages, a response repeats the letters that were found, and nothing counts the omitted ones.
+        long foundCount = jobs.omitsAny() ? MAX_UNPAGED : jobs.count();
+        int wanted = isPaged ? PAGE.value() : Math.clamp(foundCount + PAGE.value(), 0, MAX_UNPAGED);
         var _ = exchange(List.of(), wanted, Optional.of(from).filter(_ -> isPaged))
                 .whenComplete((response, thrown) -> lane.execute(() -> {
                     isTaking = false;

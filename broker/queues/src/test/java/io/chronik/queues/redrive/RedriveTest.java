@@ -250,11 +250,13 @@ class RedriveTest {
                 .orElseThrow();
     }
 
-    @Test
-    void moreLettersThanTheLeaderCanSortAtOnceKeepTheirOrder() {
+    @ParameterizedTest
+    @CsvSource({"true, 1201", "false, 1601"})
+    void moreLettersThanTheLeaderCanSortAtOnceKeepTheirOrder(boolean isUpgraded, int count) {
         // Given letters whose last is that of the first job, and room for one page of them
-        fixture.produce(1_201);
-        fixture.fail(GROUP, 1, 1_200);
+        if (!isUpgraded) fixture.image = ClusterImage.EMPTY;
+        fixture.produce(count);
+        fixture.fail(GROUP, 1, count - 1);
         fixture.fail(GROUP, 0, 0);
         redrive();
         var limits = new QueueSettings.Limits(1, 1, true);
@@ -265,7 +267,7 @@ class RedriveTest {
         List<Long> delivered = acceptAll(fixture.lead(GROUP, 0, settings));
 
         // Then
-        assertThat(delivered).hasSize(1_201);
+        assertThat(delivered).hasSize(count);
         assertThat(delivered.stream().filter(offset -> offset % 2 == 0)).isSorted();
     }
 
