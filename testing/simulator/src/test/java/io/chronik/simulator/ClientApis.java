@@ -8,12 +8,17 @@ import io.chronik.coordinators.LaneThreads;
 import io.chronik.groups.GroupsFeature;
 import io.chronik.groups.api.GroupApis;
 import io.chronik.groups.coordinator.GroupSettings;
+import io.chronik.groups.coordinator.Groups;
 import io.chronik.groups.coordinator.LaneGroups;
 import io.chronik.groups.monitoring.GroupTimelines;
+import io.chronik.groups.sharestate.EndOffsets;
+import io.chronik.groups.sharestate.SharePersister;
+import io.chronik.groups.sharestate.SharePorts;
 import io.chronik.net.ClientRequest;
 import io.chronik.net.peer.PeerNetwork;
 import io.chronik.partitions.PartitionRegistry;
 import io.chronik.partitions.api.AdvertisedAddress;
+import io.chronik.partitions.api.ProtocolExtensions;
 import io.chronik.partitions.api.records.LeaderHints;
 import io.chronik.partitions.api.records.PartitionLookup;
 import io.chronik.partitions.api.records.ProduceHandler;
@@ -44,35 +49,47 @@ import org.apache.kafka.common.record.internal.MemoryRecords;
 
 /// The group and transaction request handlers of one simulated process, wired as in a real node.
 public final class ClientApis {
-    private static final Settings USUAL = Settings.of(Map.of(
-            "offsets.commit.timeout.ms",
-            "400",
-            "group.consumer.session.timeout.ms",
-            Integer.toString(GroupMembers.SESSION_MS),
-            "group.consumer.min.session.timeout.ms",
-            "100",
-            "group.consumer.heartbeat.interval.ms",
-            "50",
-            "group.consumer.min.heartbeat.interval.ms",
-            "50",
-            "group.consumer.assignment.interval.ms",
-            "0"));
+    private static final Settings USUAL = Settings.of(
+            Map.of(
+                    "offsets.commit.timeout.ms",
+                    "400",
+                    "group.consumer.session.timeout.ms",
+                    Integer.toString(GroupMembers.SESSION_MS),
+                    "group.consumer.min.session.timeout.ms",
+                    "100",
+                    "group.consumer.heartbeat.interval.ms",
+                    "50",
+                    "group.consumer.min.heartbeat.interval.ms",
+                    "50",
+                    "group.consumer.assignment.interval.ms",
+                    "0"),
+            Map.of(
+                    "group.share.session.timeout.ms", "300",
+                    "group.share.min.session.timeout.ms", "100",
+                    "group.share.heartbeat.interval.ms", "50",
+                    "group.share.min.heartbeat.interval.ms", "50",
+                    "group.share.assignment.interval.ms", "0"));
     /// State lasts as long as by default, but the timers that look for it do not follow the `Calendar`.
-    private static final Settings AGING = Settings.of(Map.of(
-            "offsets.commit.timeout.ms",
-            "400",
-            "offsets.retention.check.interval.ms",
-            "70",
-            "transaction.remove.expired.transaction.cleanup.interval.ms",
-            "70"));
+    private static final Settings AGING = Settings.of(
+            Map.of(
+                    "offsets.commit.timeout.ms",
+                    "400",
+                    "offsets.retention.check.interval.ms",
+                    "70",
+                    "transaction.remove.expired.transaction.cleanup.interval.ms",
+                    "70"),
+            Map.of());
 
     private final Map<ApiKeys, ApiHandler> ofClients;
     private final Map<ApiKeys, ApiHandler> ofNodes;
+    private final ProtocolExtensions nodeExtensions;
     private final Runnable close;
     private boolean open = true;
 
     private record Settings(GroupSettings groups, TransactionSettings transactions) {
-        static Settings of(Map<String, String> properties) {
+        static Settings of(Map<String, String> general, Map<String, String> ofShareGroups) {
+            Map<String, String> properties = new TreeMap<>(general);
+            properties.putAll(ofShareGroups);
             return new Settings(GroupSettings.of(properties), TransactionSettings.of(properties));
         }
     }
@@ -95,9 +112,15 @@ public final class ClientApis {
             PeerNetwork peers,
             ApiRegistry apis,
             Coordinators coordinators,
+            Supplier<Groups> groups,
             LeaderHints leaders) {}
 
-    private ClientApis(Map<ApiKeys, ApiHandler> ofClients, Map<ApiKeys, ApiHandler> ofNodes, Runnable close) {
+    private ClientApis(
+            Map<ApiKeys, ApiHandler> ofClients,
+            Map<ApiKeys, ApiHandler> ofNodes,
+            ProtocolExtensions nodeExtensions,
+            Runnable close) {
+        this.nodeExtensions = nodeExtensions;
         this.ofClients = ofClients;
         this.ofNodes = ofNodes;
         this.close = close;
@@ -105,7 +128,7 @@ public final class ClientApis {
 
     /// Where the cluster has no such clients.
     static ClientApis none() {
-        return new ClientApis(Map.of(), Map.of(), () -> {});
+        return new ClientApis(Map.of(), Map.of(), new ProtocolExtensions(Map.of()), () -> {});
     }
 
     static ClientApis of(
@@ -130,14 +153,15 @@ public final class ClientApis {
         Supplier<CoordinatorThreads> threads =
                 () -> LaneThreads.of(process::quietLane, process.slowLane(), cluster::wallMs);
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
+        SharePorts shares = new SharePorts(
+                new SharePersister(coordinators::shareStates),
+                new EndOffsets(nodeId, metadata::image, registry::readOnly, peers));
+        Lazy<Groups> groups = new Lazy<>(
+                () -> LaneGroups.on(nodeId, settings.groups, log, process::quietLane, threads.get(), shares));
         GroupsFeature.register(
                 apis,
                 coordinators,
-                new Lazy<>(() -> new GroupApis(
-                        LaneGroups.on(nodeId, settings.groups, log, process::quietLane, threads.get()),
-                        new GroupTimelines(),
-                        coordinators,
-                        metadata)));
+                new Lazy<>(() -> new GroupApis(groups.get(), new GroupTimelines(), coordinators, metadata)));
         TransactionsFeature.register(
                 apis,
                 coordinators,
@@ -160,7 +184,8 @@ public final class ClientApis {
                                 threads.get()))));
         LeaderHints leaders = new LeaderHints(metadata::image, addresses);
         Map<ApiKeys, ApiHandler> ofExtra = cluster.extraApis()
-                .install(new Context(nodeId, node, process, metadata, registry, peers, apis, coordinators, leaders));
+                .install(new Context(
+                        nodeId, node, process, metadata, registry, peers, apis, coordinators, groups, leaders));
         ApiRegistry.Handlers handlers = apis.freeze();
         Map<ApiKeys, ApiHandler> ofClients = new TreeMap<>(handlers.forClients());
         ofClients.put(ApiKeys.FIND_COORDINATOR, coordinators.findCoordinatorHandler(addresses));
@@ -175,7 +200,7 @@ public final class ClientApis {
         Map<ApiKeys, ApiHandler> ofNodes = new TreeMap<>(handlers.forNodes());
         ofNodes.put(ApiKeys.PRODUCE, ofClients.get(ApiKeys.PRODUCE));
         ofNodes.putAll(ofExtra);
-        return new ClientApis(ofClients, ofNodes, coordinators::close);
+        return new ClientApis(ofClients, ofNodes, handlers.nodeExtensions(), coordinators::close);
     }
 
     public void serve(ClientRequest request) {
@@ -185,6 +210,11 @@ public final class ClientApis {
     /// What other nodes ask for them.
     Map<ApiKeys, ApiHandler> ofNodes() {
         return ofNodes;
+    }
+
+    /// Such as the notice of a share group's reset.
+    ProtocolExtensions nodeExtensions() {
+        return nodeExtensions;
     }
 
     /// False when the node has hung up on its clients.

@@ -22,6 +22,7 @@ import io.chronik.simulator.links.SimulatedLink;
 import io.chronik.simulator.machine.BadMachine;
 import io.chronik.simulator.oracle.BalancingOracle;
 import io.chronik.simulator.oracle.Oracle;
+import io.chronik.simulator.queues.GroupPlan;
 import io.chronik.simulator.queues.QueueOperator;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -91,6 +92,7 @@ public final class Cluster {
         boolean mirror = has(Feature.LINK);
         boolean grows = has(Feature.GROWTH);
         boolean queue = has(Feature.QUEUE);
+        GroupPlan plan = GroupPlan.of(scenario);
         SeededRandom chance = chance("cluster");
         this.badMachine = new BadMachine(this, seed);
         this.oracle = new Oracle(this, chance("oracle"));
@@ -106,7 +108,7 @@ public final class Cluster {
                 && !queue
                 && (!has(Feature.TIERS) || has(Feature.BACKUPS))
                 && ofTransactions.percent(60)) offsetsCount = 1;
-        if (has(Feature.STANDBY)) offsetsCount = Math.max(1, offsetsCount);
+        if (has(Feature.STANDBY) || plan.hasMembers()) offsetsCount = Math.max(1, offsetsCount);
         int extraTopics = (int) (grows ? chance.between(6, 10) : 0);
         boolean hasFewTopics = scenario.hasAny(Feature.QUEUE, Feature.TIERS, Feature.CALENDAR, Feature.COMPACTION)
                 && (queue || !scenario.hasAny(Feature.BACKUPS, Feature.STANDBY));
@@ -116,6 +118,7 @@ public final class Cluster {
                 chance,
                 grows ? nodeCount - 1 : nodeCount,
                 source == null ? dataCount : source.topics::dataCount,
+                plan.addsPartition(),
                 OfCoordinator.offsets(offsetsCount, ofGroups),
                 OfCoordinator.transactions(stateCount, ofTransactions),
                 queue ? OfCoordinator.queue(new SeededRandom(seed, "queue topics")) : List.of());
@@ -129,9 +132,10 @@ public final class Cluster {
         this.quorum = new SimulatedQuorum(this, new SeededRandom(seed, "quorum"), topics.bootstrap());
         for (int id = 1; id <= nodeCount; id++)
             nodes.add(new SimulatedNode(id, this, new SeededRandom(seed, "node " + id)));
-        int clientCount = (int) chance.between(1, 3);
+        int clientCount = (int) chance.between(plan.addsPartition() ? 2 : 1, 3);
         for (int id = 1; id <= clientCount; id++) {
             int partition = mirror ? SimulatedLink.PARTITION : chance.below(topics.dataCount());
+            if (plan.addsPartition()) partition = id == 1 ? SimulatedTopics.ADDED : 0;
             clients.add(new SimulatedClient(id, partition, this, new SeededRandom(seed, "client " + id)));
         }
         this.groups = new SimulatedGroups(this, seed);

@@ -389,6 +389,9 @@ public final class SimulatedNode {
                     ApiKeys.DESCRIBE_CLUSTER,
                     request -> TrashChange.DECISION.onForwarded(controller, request),
                     (other, trash) -> new ProtocolExtensions(Map.of(Tags.DECIDE_TRASH, trash)).orElse(other));
+            handlers.computeIfPresent(
+                    ApiKeys.DESCRIBE_CLUSTER,
+                    (_, other) -> clientApis.nodeExtensions().orElse(other));
             this.repairs = Repairs.start(new Repairs.Context(
                     id,
                     registry,

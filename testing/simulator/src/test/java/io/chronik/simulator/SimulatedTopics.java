@@ -33,9 +33,15 @@ import org.apache.kafka.common.utils.Utils;
 /// then the partitions of `__consumer_offsets` if the seed has groups, then those of `__transaction_state` if it
 /// has transactions, and last those of `__share_group_state` and of the dead-letter topic if it has a queue. Sizes
 /// are a thousandth of the configured ones, so that segments roll.
+///
+/// In a seed that adds a partition, clients write to only one topic, which gets its second partition during the run.
 public final class SimulatedTopics implements TopicSettingsSource {
     public static final String SEGMENT_BYTES = "segment.bytes";
     public static final String DEAD_LETTERS = "dlq.simulated";
+
+    /// The index of the partition that a seed may add.
+    public static final int ADDED = 1;
+
     static final String MIN_IN_SYNC = "min.insync.replicas";
     private static final KafkaConfigCatalog CATALOG = new KafkaConfigCatalog();
     private static final PartitionImage PURGED =
@@ -52,6 +58,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
 
     private final int segmentBytes;
     private final int dataCount;
+    private final boolean addsPartition;
     private final OfCoordinator offsets;
     private final OfCoordinator state;
 
@@ -99,22 +106,28 @@ public final class SimulatedTopics implements TopicSettingsSource {
             SeededRandom chance,
             int nodeCount,
             IntSupplier dataCounts,
+            boolean addsPartition,
             OfCoordinator offsets,
             OfCoordinator state,
             List<OfCoordinator> ofQueue) {
         this.segmentBytes = (int) chance.between(1_600, 8_000);
-        this.dataCount = dataCounts.getAsInt();
+        this.addsPartition = addsPartition;
+        this.dataCount = addsPartition ? ADDED + 1 : dataCounts.getAsInt();
         this.offsets = offsets;
         this.state = state;
         others.addAll(List.of(offsets, state));
         others.addAll(ofQueue);
         List<TopicIdPartition> all = new ArrayList<>();
-        for (int i = 0; i < dataCount; i++) all.add(new TopicIdPartition(new Uuid(7, i), 0, "topic-" + i));
+        int topicCount = addsPartition ? 1 : dataCount;
+        for (int i = 0; i < topicCount; i++) all.add(new TopicIdPartition(new Uuid(7, i), 0, "topic-" + i));
+        if (addsPartition)
+            all.add(new TopicIdPartition(
+                    all.getFirst().topicId(), 1, all.getFirst().topic()));
         for (OfCoordinator topic : others) {
             for (int i = 0; i < topic.count; i++) all.add(new TopicIdPartition(topic.id, i, topic.name));
         }
         this.ids = all.toArray(TopicIdPartition[]::new);
-        for (int i = 0; i < dataCount; i++) {
+        for (int i = 0; i < topicCount; i++) {
             int replicaCount = chance.percent(80) ? 3 : (int) chance.between(1, nodeCount);
             List<Integer> replicas = replicas(chance, nodeCount, replicaCount);
             int minInSync = chance.percent(80) ? Math.min(2, replicas.size()) : 1;
@@ -261,7 +274,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
             if (id.topicId().equals(topic.id)) return firstIndex + id.partition();
             firstIndex += topic.count;
         }
-        return (int) id.topicId().getLeastSignificantBits();
+        return (int) id.topicId().getLeastSignificantBits() + id.partition();
     }
 
     public PartitionImage partition(ClusterImage image, int index) {
@@ -269,6 +282,7 @@ public final class SimulatedTopics implements TopicSettingsSource {
         return image.topic(id)
                 .map(TopicImage::partitions)
                 .or(() -> image.trash().topic(id).map(TrashedTopic::partitions))
+                .filter(partitions -> number(index) < partitions.size())
                 .map(partitions -> partitions.get(number(index)))
                 .orElse(PURGED);
     }
@@ -283,9 +297,21 @@ public final class SimulatedTopics implements TopicSettingsSource {
         return new TopicIdPartition(id, number(index), name);
     }
 
-    /// False while its topic is in the trash, and once it is purged.
+    /// False until it is added, while its topic is in the trash, and once it is purged.
     public boolean exists(ClusterImage image, int index) {
-        return image.topic(id(image, index).topicId()).isPresent();
+        return image.topic(id(image, index).topicId())
+                .filter(topic -> number(index) < topic.partitions().size())
+                .isPresent();
+    }
+
+    /// Whether the partition is added during the run.
+    public boolean isAdded(int index) {
+        return addsPartition && index == ADDED;
+    }
+
+    /// Whether it has yet to be added.
+    public boolean isAwaited(ClusterImage image, int index) {
+        return isAdded(index) && !exists(image, index);
     }
 
     public int minInSync(ClusterImage image, int index) {

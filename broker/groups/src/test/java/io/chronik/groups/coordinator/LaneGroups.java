@@ -8,6 +8,7 @@ import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.LaneEvents;
 import io.chronik.coordinators.LaneExecutor;
 import io.chronik.coordinators.ShardPorts;
+import io.chronik.groups.sharestate.SharePorts;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ExecutorService;
@@ -33,11 +34,17 @@ public final class LaneGroups {
     /// `lanes` makes a lane; all of them, and `threads`, have one clock. An append to `log` may not wait for one of
     /// these.
     public static Groups on(
-            int nodeId, GroupSettings settings, CoordinatorLog log, Supplier<Lane> lanes, CoordinatorThreads threads) {
-        return new Groups(settings, log, threads, ports -> shards(ports, nodeId, settings, lanes));
+            int nodeId,
+            GroupSettings settings,
+            CoordinatorLog log,
+            Supplier<Lane> lanes,
+            CoordinatorThreads threads,
+            SharePorts shares) {
+        return new Groups(settings, log, threads, ports -> shards(ports, nodeId, settings, lanes, shares));
     }
 
-    private static GroupShards shards(ShardPorts ports, int nodeId, GroupSettings settings, Supplier<Lane> lanes) {
+    private static GroupShards shards(
+            ShardPorts ports, int nodeId, GroupSettings settings, Supplier<Lane> lanes, SharePorts shares) {
         ClassicMembers members = new ClassicMembers(ports.timer());
         GroupLedgers ledgers = new GroupLedgers(MemoryPool.unlimited(MemoryKind.GROUPS));
         Metrics registry = new Metrics(ports.time());
@@ -70,10 +77,16 @@ public final class LaneGroups {
                 runtime,
                 metrics,
                 configs,
-                new InMemoryShareStates().ports().endOffsets(),
+                shares.persister(),
+                shares.endOffsets(),
                 ports.timer(),
                 ports.time());
         return new GroupShards(
-                library, members, new GroupConfigs(nodeId, settings), ledgers, InMemoryShareStates::new, ports);
+                library,
+                members,
+                new GroupConfigs(nodeId, settings),
+                ledgers,
+                shares.persister().states(),
+                ports);
     }
 }

@@ -59,6 +59,12 @@ public final class MemoryLedger {
         List.copyOf(queues).forEach(queue -> queue.wake(letter));
     }
 
+    /// Takes back the unfinished letters of a share partition, as before its reset.
+    public void withdraw(SharePartitionKey key) {
+        for (List<Ledger.Change> changes; !(changes = ledger.withoutUnfinished(queueOf(key))).isEmpty(); )
+            commit(new Ledger.Decision(changes, new LedgerResponse.Exchanged(List.of(), 0)));
+    }
+
     /// The letters of a share partition that are returned and not finished.
     public List<StoredLetter> unfinished(SharePartitionKey key) {
         var all = new LedgerRequest.Exchange(

@@ -14,7 +14,9 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.feature.ApiRegistry;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import org.apache.kafka.server.share.SharePartitionKey;
 
 /// The share coordinator and its client without a thread: everything that has one in production runs on lanes, and
 /// time is the lanes'.
@@ -27,6 +29,7 @@ public final class LaneShareStates {
     /// @param settings Kafka's `share.coordinator.*`
     /// @param lanes makes a lane; all of them, and `loads`, have one clock. An append to the coordinators' log
     ///     may not wait for one of these.
+    /// @param beforeReset must succeed before a state is reset or deleted
     public static Supplier<StateStore> on(
             int nodeId,
             Map<String, String> settings,
@@ -35,7 +38,8 @@ public final class LaneShareStates {
             MetadataService metadata,
             PeerNetwork peers,
             Supplier<Lane> lanes,
-            Lane loads) {
+            Lane loads,
+            Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
         MemoryPool memory = MemoryPool.unlimited(MemoryKind.QUEUES);
         return ShareStates.register(
                 apis,
@@ -43,14 +47,7 @@ public final class LaneShareStates {
                 metadata,
                 new Lazy<>(() -> service(
                         new StateService.Context(
-                                nodeId,
-                                settings,
-                                metadata,
-                                coordinators,
-                                peers,
-                                memory,
-                                lanes.get(),
-                                CompletableFuture::completedFuture),
+                                nodeId, settings, metadata, coordinators, peers, memory, lanes.get(), beforeReset),
                         lanes,
                         loads)));
     }

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Routes a client's requests to the coordinator of a key. It retries until the response is something other than
 /// a wrong or unavailable coordinator.
-final class CoordinatorLink {
+public final class CoordinatorLink {
     private static final Set<Errors> NOT_HERE = Set.of(Errors.NOT_COORDINATOR, Errors.COORDINATOR_NOT_AVAILABLE);
     private static final Set<Errors> NOT_NOW = Set.of(
             Errors.COORDINATOR_LOAD_IN_PROGRESS,
@@ -34,7 +34,7 @@ final class CoordinatorLink {
     private @Nullable ClientWire wire;
     private boolean over;
 
-    CoordinatorLink(Cluster cluster, SeededRandom chance, int address, CoordinatorType type, String key) {
+    public CoordinatorLink(Cluster cluster, SeededRandom chance, int address, CoordinatorType type, String key) {
         this.cluster = cluster;
         this.chance = chance;
         this.address = address;
@@ -42,8 +42,8 @@ final class CoordinatorLink {
         this.key = key;
     }
 
-    /// The producer is gone: nothing is asked again.
-    void end() {
+    /// The client is gone: nothing is asked again.
+    public void end() {
         over = true;
     }
 
@@ -51,7 +51,7 @@ final class CoordinatorLink {
         return wire != null && wire.node() == node;
     }
 
-    void ask(ApiKeys api, int version, ApiMessage data, BiConsumer<Errors, AbstractResponse> answer) {
+    public void ask(ApiKeys api, int version, ApiMessage data, BiConsumer<Errors, AbstractResponse> answer) {
         if (over) return;
         ClientWire to = wire;
         if (to == null || to.isClosed()) {

@@ -22,6 +22,9 @@ import org.apache.kafka.common.errors.UnknownServerException;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignablePartition;
 import org.apache.kafka.common.message.AlterPartitionReassignmentsRequestData.ReassignableTopic;
+import org.apache.kafka.common.message.CreatePartitionsRequestData;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsAssignment;
+import org.apache.kafka.common.message.CreatePartitionsRequestData.CreatePartitionsTopic;
 import org.apache.kafka.common.message.DeleteTopicsRequestData;
 import org.apache.kafka.common.message.DescribeClusterRequestData;
 import org.apache.kafka.common.message.DescribeClusterResponseData;
@@ -89,6 +92,17 @@ public final class Operator {
                                 .setReplicas(replicas))));
         request.setAllowReplicationFactorChange(true);
         ask(controller -> controller.submit(ControllerRequests.ALTER_PARTITION_REASSIGNMENTS, request));
+    }
+
+    /// Grows the topic of `partition` until it has that partition.
+    public void add(int partition, List<Integer> replicas) {
+        CreatePartitionsRequestData request = new CreatePartitionsRequestData();
+        request.topics()
+                .add(new CreatePartitionsTopic()
+                        .setName(cluster.topics().name(partition))
+                        .setCount(cluster.topics().number(partition) + 1)
+                        .setAssignments(List.of(new CreatePartitionsAssignment().setBrokerIds(replicas))));
+        ask(controller -> controller.submit(ControllerRequests.CREATE_PARTITIONS, request));
     }
 
     public void electPreferred(int partition) {

@@ -133,7 +133,7 @@ final class PartitionWrites {
         TopicProduceData topic = new TopicProduceData().setName(cluster.topics().name(partition));
         topic.partitionData()
                 .add(new PartitionProduceData()
-                        .setIndex(0)
+                        .setIndex(cluster.topics().number(partition))
                         .setRecords(MemoryRecords.readableRecords(ByteBuffer.wrap(bytesOf(batch)))));
         request.setTopicData(new TopicProduceDataCollection(List.of(topic).iterator()));
         to.ask(ApiKeys.PRODUCE, version, request, timeoutMs + 60, response -> onAnswer(to, batch, response));

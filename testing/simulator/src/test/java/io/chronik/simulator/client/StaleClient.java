@@ -93,6 +93,7 @@ public final class StaleClient {
                 .setTopics(List.of(new ListOffsetsRequestData.ListOffsetsTopic()
                         .setName(cluster.topics().name(partition))
                         .setPartitions(List.of(new ListOffsetsRequestData.ListOffsetsPartition()
+                                .setPartitionIndex(cluster.topics().number(partition))
                                 .setTimestamp(ListOffsetsRequest.LATEST_TIMESTAMP)))));
         Lane lane = node.process().exactLane();
         send(node, new ListOffsetsHandler(node.lookup(), lane::execute, lane), request, OTHER_VERSION, response -> {
@@ -114,6 +115,7 @@ public final class StaleClient {
                 .setTopics(List.of(new FetchRequestData.FetchTopic()
                         .setTopic(cluster.topics().name(at.partition))
                         .setPartitions(List.of(new FetchRequestData.FetchPartition()
+                                .setPartition(cluster.topics().number(at.partition))
                                 .setFetchOffset(offset)
                                 .setPartitionMaxBytes(1)))));
         Lane lane = node.process().exactLane();
@@ -161,8 +163,9 @@ public final class StaleClient {
         request.topicData()
                 .add(new ProduceRequestData.TopicProduceData()
                         .setName(cluster.topics().name(producer.partition()))
-                        .setPartitionData(List.of(
-                                new ProduceRequestData.PartitionProduceData().setRecords(producer.lastAcked()))));
+                        .setPartitionData(List.of(new ProduceRequestData.PartitionProduceData()
+                                .setIndex(cluster.topics().number(producer.partition()))
+                                .setRecords(producer.lastAcked()))));
         var handler = new ProduceHandler(
                 running.lookup(),
                 hints(running),

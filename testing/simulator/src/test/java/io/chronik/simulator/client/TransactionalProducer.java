@@ -156,7 +156,9 @@ final class TransactionalProducer {
         failed = false;
         steps.clear();
         List<Integer> partitions = new ArrayList<>();
-        for (int i = 0; i < cluster.topics().dataCount(); i++) partitions.add(i);
+        for (int i = 0; i < cluster.topics().dataCount(); i++) {
+            if (!cluster.topics().isAwaited(cluster.image(), i)) partitions.add(i);
+        }
         Collections.shuffle(partitions, chance.random());
         for (int partition : partitions.subList(0, 1 + chance.below(partitions.size()))) {
             if (!raising) steps.add(() -> addPartition(partition));

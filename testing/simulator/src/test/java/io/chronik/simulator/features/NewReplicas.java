@@ -29,6 +29,7 @@ public record NewReplicas(Cluster cluster) implements Activity {
     }
 
     private void change(int index, SeededRandom chance) {
+        if (cluster.topics().isAwaited(cluster.image(), index)) return;
         Operator operator = new Operator(cluster);
         PartitionImage state = cluster.state(index);
         List<Integer> replicas = new ArrayList<>(Reassignments.target(state));

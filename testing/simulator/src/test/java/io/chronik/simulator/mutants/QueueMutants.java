@@ -54,7 +54,7 @@ final class QueueMutants {
                     "if (range.firstOffset() > next) runs.add(",
                     "if (range.firstOffset() < 0) runs.add(",
                     1L),
-            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 7L),
+            mutant("a failed state write is not repeated", "Journal", "changed.addAll(failed.changed());", "", 64L),
             mutant(
                     "an acknowledgement is confirmed before it is stored",
                     "ActivePartition",
@@ -71,7 +71,7 @@ final class QueueMutants {
                     "ShareSession",
                     "connection.closedByPeer() && ",
                     "",
-                    4L),
+                    19L),
             mutant(
                     "a share partition outlasts its leader epoch",
                     "Leadership",
@@ -83,13 +83,13 @@ final class QueueMutants {
                     "StateShard",
                     "whole ? states.extensionOf(key).merge(change) : change",
                     "change",
-                    6L),
+                    22L),
             mutant(
                     "a repeated initialization erases the state",
                     "StateShard",
                     "StateTags.replacedEpochOf(request).orElse(storedEpoch) != storedEpoch",
                     "storedEpoch < 0",
-                    6L),
+                    7L),
             mutant(
                     "the state topic is never pruned",
                     "StateRecords",

@@ -43,7 +43,7 @@ final class ReleasedMutants {
                     "KeyQueues",
                     "insert(offset, isHeadInFlight ? 1 : 0)",
                     "add(offset)",
-                    92L),
+                    1825L),
             mutant(
                     "released: jobs behind their key are not stored, so compaction removes them",
                     "Intake",

@@ -48,6 +48,7 @@ public record HealthOracle(Cluster cluster) implements Activity {
     private Optional<?> anyFinding() {
         List<Object> findings = new ArrayList<>();
         for (int index = 0; index < cluster.topics().count(); index++) {
+            if (cluster.topics().isAwaited(cluster.image(), index)) continue;
             PartitionImage state = cluster.state(index);
             if (!state.hasLeader()
                     || !new IsrState(state.replicas(), state.adding(), state.isr())

@@ -382,7 +382,7 @@ public final class Oracle {
 
     public void onCommitted(ClusterImage before, ClusterImage after) {
         for (int index = 0; index < cluster.topics().count(); index++) {
-            if (!cluster.topics().exists(after, index)) continue;
+            if (!cluster.topics().exists(after, index) || cluster.topics().isAwaited(before, index)) continue;
             PartitionImage old = cluster.topics().partition(before, index);
             PartitionImage state = cluster.topics().partition(after, index);
             if (!cluster.topics().exists(before, index)) onRestored(index, old, state);

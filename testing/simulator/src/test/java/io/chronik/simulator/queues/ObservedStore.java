@@ -35,7 +35,7 @@ record ObservedStore(
                 return;
             }
             cluster().trace("%s reads in epoch %d of partition %d: %s", observed, leaderEpoch, index(key), read);
-            cluster().time().failOn(() -> oracle().onStateRead(observed, index(key), leaderEpoch, read.state()));
+            cluster().time().failOn(() -> oracle().onStateRead(observed, index(key), leaderEpoch, read));
         });
     }
 

@@ -5,7 +5,11 @@ import io.chronik.base.Backoff;
 import io.chronik.base.Lazy;
 import io.chronik.base.MemoryKind;
 import io.chronik.base.MemoryPool;
+import io.chronik.groups.coordinator.ShareGroups;
+import io.chronik.groups.share.ShareAuthorization;
+import io.chronik.groups.share.ShareGroupApis;
 import io.chronik.metadata.ClusterImage;
+import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.config.EffectiveConfig;
 import io.chronik.metadata.config.KafkaConfigCatalog;
 import io.chronik.net.ClientRequest;
@@ -68,6 +72,7 @@ final class QueueProcess {
     private final ObservedProcess observed;
     private final StateStore store;
     private final Lazy<ShareApis> apis = new Lazy<>(this::build);
+    private final Lazy<ShareGroupApis> groupApis = new Lazy<>(this::buildGroupApis);
     private final List<ShareConnection> connections = new ArrayList<>();
 
     QueueProcess(SimulatedQueue queue, ClientApis.Context node, SeededRandom chance) {
@@ -83,8 +88,10 @@ final class QueueProcess {
                         node.metadata(),
                         node.peers(),
                         node.process()::quietLane,
-                        node.process().slowLane())
+                        node.process().slowLane(),
+                        key -> queue.redrives().withdraw(node.process(), key))
                 .get();
+        ShareAuthorization.all().forEach(authorization -> node.apis().add(authorization, this::coordinate));
         node.node().onClientDrop(this::closeConnections);
         node.registry()
                 .holds()
@@ -96,6 +103,18 @@ final class QueueProcess {
                         () -> queue.cluster().time().nowMs(),
                         node.process().quietLane(),
                         task -> node.process().afterUs(50, task))));
+    }
+
+    /// A real node accepts no client before it has metadata, as on a new disk.
+    private void coordinate(ClientRequest request) {
+        if (MetadataVersions.finalized(node.metadata().image()) < MetadataVersions.QUEUES)
+            request.close("the node has no metadata yet");
+        else groupApis.get().handle(request);
+    }
+
+    private ShareGroupApis buildGroupApis() {
+        return new ShareGroupApis(
+                new ShareGroups(node.groups().get(), node.metadata()::image), node.coordinators(), node.metadata());
     }
 
     private QueueUses uses() {

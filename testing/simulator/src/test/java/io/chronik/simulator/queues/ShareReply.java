@@ -39,7 +39,8 @@ record ShareReply(Errors error, List<Part> parts) {
         List<Part> parts = new ArrayList<>();
         if (response instanceof ShareFetchResponse fetch) {
             for (var topic : fetch.data().responses()) {
-                for (var partition : topic.partitions()) parts.add(fetched(index(topics, topic.topicId()), partition));
+                for (var partition : topic.partitions())
+                    parts.add(fetched(index(topics, topic.topicId(), partition.partitionIndex()), partition));
             }
             return new ShareReply(fetch.error(), parts);
         }
@@ -47,15 +48,15 @@ record ShareReply(Errors error, List<Part> parts) {
         for (var topic : acknowledge.data().responses()) {
             for (var partition : topic.partitions()) {
                 Errors error = Errors.forCode(partition.errorCode());
-                int index = index(topics, topic.topicId());
+                int index = index(topics, topic.topicId(), partition.partitionIndex());
                 parts.add(new Part(index, Errors.NONE, error, new TreeMap<>(), Map.of(), false));
             }
         }
         return new ShareReply(acknowledge.error(), parts);
     }
 
-    private static int index(SimulatedTopics topics, Uuid topicId) {
-        return topics.index(new TopicIdPartition(topicId, 0, ""));
+    private static int index(SimulatedTopics topics, Uuid topicId, int partition) {
+        return topics.index(new TopicIdPartition(topicId, partition, ""));
     }
 
     /// The Java client skips a record that is not in the next of the acquired ranges, so both must ascend.

@@ -4,6 +4,7 @@ import io.chronik.simulator.SimulatedTopics;
 import io.chronik.simulator.queues.model.Exchange.Ack;
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.message.ShareAcknowledgeRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 
@@ -20,7 +21,7 @@ record ShareRequestBuilder(SimulatedTopics topics, String member) {
                 .setShareSessionEpoch(sessionEpoch)
                 .setIsRenewAck(renews(acks));
         for (int index = 0; index < topics.dataCount(); index++) {
-            var partition = new ShareFetchRequestData.FetchPartition();
+            var partition = new ShareFetchRequestData.FetchPartition().setPartitionIndex(topics.number(index));
             for (AckBatch batch : batches(index, acks)) {
                 partition
                         .acknowledgementBatches()
@@ -31,10 +32,10 @@ record ShareRequestBuilder(SimulatedTopics topics, String member) {
             }
             if (!partitions.contains(index)
                     && partition.acknowledgementBatches().isEmpty()) continue;
-            var topic = new ShareFetchRequestData.FetchTopic()
-                    .setTopicId(topics.id(index).topicId());
-            topic.partitions().add(partition);
-            request.topics().add(topic);
+            Uuid topicId = topics.id(index).topicId();
+            if (request.topics().find(topicId) == null)
+                request.topics().add(new ShareFetchRequestData.FetchTopic().setTopicId(topicId));
+            request.topics().find(topicId).partitions().add(partition);
         }
         return request;
     }
@@ -46,7 +47,8 @@ record ShareRequestBuilder(SimulatedTopics topics, String member) {
                 .setShareSessionEpoch(sessionEpoch)
                 .setIsRenewAck(renews(acks));
         for (int index = 0; index < topics.dataCount(); index++) {
-            var partition = new ShareAcknowledgeRequestData.AcknowledgePartition();
+            var partition =
+                    new ShareAcknowledgeRequestData.AcknowledgePartition().setPartitionIndex(topics.number(index));
             for (AckBatch batch : batches(index, acks)) {
                 partition
                         .acknowledgementBatches()
@@ -56,10 +58,10 @@ record ShareRequestBuilder(SimulatedTopics topics, String member) {
                                 .setAcknowledgeTypes(batch.types));
             }
             if (partition.acknowledgementBatches().isEmpty()) continue;
-            var topic = new ShareAcknowledgeRequestData.AcknowledgeTopic()
-                    .setTopicId(topics.id(index).topicId());
-            topic.partitions().add(partition);
-            request.topics().add(topic);
+            Uuid topicId = topics.id(index).topicId();
+            if (request.topics().find(topicId) == null)
+                request.topics().add(new ShareAcknowledgeRequestData.AcknowledgeTopic().setTopicId(topicId));
+            request.topics().find(topicId).partitions().add(partition);
         }
         return request;
     }

@@ -15,11 +15,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.server.share.SharePartitionKey;
 
-/// One share group that consumes all data partitions of a cluster. It has no group coordinator: the partitions' state
-/// is created directly, and each consumer chooses its partitions.
+/// One share group that consumes all data partitions of a cluster. If its [GroupPlan] has no members, the partitions'
+/// state is created directly, and every consumer may fetch all of them.
 public final class SimulatedQueue implements Activity {
     /// The longest timeout is that of a dead letter's write.
     public static final int MAX_STALL_MS = 25_000;
@@ -47,10 +48,13 @@ public final class SimulatedQueue implements Activity {
     private final Cluster cluster;
 
     private final SeededRandom chance;
+    private final GroupPlan plan;
     private final Conditions conditions;
     private final RuleHistory rules;
     private final QueueOracle oracle;
     private final QueueOperator operator;
+    private final ShareMembers members;
+    private final GroupOperator groupOperator;
     private final SharedQuota quota;
     private final SimulatedRedrives redrives;
     private final Map<Integer, QueueProcess> processes = new HashMap<>();
@@ -64,9 +68,13 @@ public final class SimulatedQueue implements Activity {
         int maxDelayMs = cluster.has(Feature.TIERS) ? 3_500 : 1_200;
         this.chance = cluster.chance("queue");
         this.conditions = Conditions.any(chance);
-        this.rules = new RuleHistory(cluster.chance("group settings"));
+        this.plan = GroupPlan.of(cluster.scenario());
+        // Only a group that starts at the end can tell an added partition from the others.
+        this.rules = new RuleHistory(cluster.chance("group settings"), plan.addsPartition() ? 50 : 15);
         this.oracle = new QueueOracle(cluster, rules, conditions.clockSkewMs);
         this.operator = new QueueOperator(cluster, cluster.chance("queue operator"), rules);
+        this.members = new ShareMembers(cluster, oracle);
+        this.groupOperator = new GroupOperator(cluster, plan, members, oracle);
         this.quota = new SharedQuota(cluster);
         this.redrives = new SimulatedRedrives(cluster, oracle.redrives());
         this.lastReceivedOffsets = new long[cluster.topics().dataCount()];
@@ -86,21 +94,28 @@ public final class SimulatedQueue implements Activity {
 
     @Override
     public void start() {
-        cluster.trace("%s, from the latest offset: %s, %s", conditions, rules.startsAtLatest(), rules.versions());
+        cluster.trace(
+                "%s, %s, from the latest offset: %s, %s", plan, conditions, rules.startsAtLatest(), rules.versions());
         operator.start();
-        redrives.start();
+        redrives.start(plan);
         if (conditions.closeConnectionsMs > 0)
             cluster.every(
                     conditions.closeConnectionsMs,
                     chance,
                     () -> anyProcess().ifPresent(process -> process.process().run(process::closeConnections)));
-        initialize();
+        if (plan.hasMembers()) {
+            startConsumers();
+            groupOperator.start();
+        } else {
+            initialize();
+        }
     }
 
     /// One partition after the other, through any node, as often as it takes. Then the consumers start.
     private void initialize() {
         int partition = initializedCount;
         if (partition == cluster.topics().dataCount()) {
+            oracle.onGroupCreated();
             startConsumers();
             return;
         }
@@ -122,7 +137,6 @@ public final class SimulatedQueue implements Activity {
     }
 
     private void startConsumers() {
-        oracle.onGroupCreated();
         int partitionCount = cluster.topics().dataCount();
         long count = chance.between(partitionCount, 4);
         for (int id = 0; id < count; id++) {
@@ -135,11 +149,29 @@ public final class SimulatedQueue implements Activity {
     public void settle() {
         new Producers(cluster).settle();
         cluster.transactions().settle();
+        if (plan.hasMembers()) awaitWorkers();
         cluster.await("Q11: the queue stalls", oracle::anyUnfinished, MAX_STALL_MS, oracle::finishedCount);
         redrives.settle();
         consumers.forEach(SimulatedShareConsumer::stop);
+        members.pause();
         cluster.awaitThat("Q10: the state topic is not pruned", oracle::isStateTopicPruned);
         cluster.reached().addAll(oracle.atEnd());
+    }
+
+    private void awaitWorkers() {
+        cluster.await(
+                "Q11: the group's operator waits",
+                () -> Optional.of(plan).filter(_ -> groupOperator.isBusy()),
+                MAX_STALL_MS,
+                () -> 0);
+        cluster.await("Q19: a member lacks partitions", members::anyLackingPartition, MAX_STALL_MS, () -> 0);
+    }
+
+    Membership join(String memberId) {
+        return plan.hasMembers()
+                ? members.join(memberId)
+                : new Membership.Fixed(
+                        IntStream.range(0, cluster.topics().dataCount()).boxed().toList());
     }
 
     private Optional<QueueProcess> anyProcess() {
@@ -166,6 +198,10 @@ public final class SimulatedQueue implements Activity {
 
     Cluster cluster() {
         return cluster;
+    }
+
+    GroupPlan plan() {
+        return plan;
     }
 
     SharedQuota quota() {

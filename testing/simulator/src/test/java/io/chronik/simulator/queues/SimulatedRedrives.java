@@ -22,14 +22,16 @@ import java.util.stream.IntStream;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.server.share.SharePartitionKey;
 
-/// In half of the seeds, the operator returns some dead letters again and again. Their ledger is production code, but
-/// its store blocks, so it is in memory, behind a network that delays and loses messages.
+/// In all seeds with resets and half of the others, the operator returns some dead letters again and again. Their
+/// ledger is production code, but its store blocks, so it is in memory, behind a network that delays and loses
+/// messages.
 final class SimulatedRedrives {
     private final Cluster cluster;
     private final RedriveOracle oracle;
     private final SeededRandom chance;
     private final MemoryLedger ledger;
     private final int lossPercent;
+    private boolean hasLedger;
 
     SimulatedRedrives(Cluster cluster, RedriveOracle oracle) {
         this.cluster = cluster;
@@ -42,7 +44,27 @@ final class SimulatedRedrives {
 
     RedriveQueue.Factory factory(
             SimulatedProcess process, DeadLetters deadLetters, KeptReads reads, Supplier<ClusterImage> images) {
-        return ledger.factory(deadLetters, reads, images, new MemoryLedger.Route() {
+        return ledger.factory(deadLetters, reads, images, routeFrom(process));
+    }
+
+    /// What a node does before it resets a share partition.
+    CompletableFuture<?> withdraw(SimulatedProcess process, SharePartitionKey key) {
+        if (!hasLedger) return CompletableFuture.completedFuture(key);
+        return routeFrom(process)
+                .carry(() -> {
+                    cluster.trace("the ledger takes back the jobs of %s", key);
+                    oracle.beforeWithdrawal(cluster.topics().index(key.topicIdPartition()));
+                    ledger.withdraw(key);
+                    return key;
+                })
+                .toCompletableFuture()
+                .exceptionally(_ -> {
+                    throw Errors.COORDINATOR_NOT_AVAILABLE.exception();
+                });
+    }
+
+    private MemoryLedger.Route routeFrom(SimulatedProcess process) {
+        return new MemoryLedger.Route() {
             @Override
             public <T> CompletionStage<T> carry(Supplier<T> request) {
                 CompletableFuture<T> result = new CompletableFuture<>();
@@ -57,7 +79,7 @@ final class SimulatedRedrives {
                     });
                 return result;
             }
-        });
+        };
     }
 
     private boolean isLost() {
@@ -69,12 +91,13 @@ final class SimulatedRedrives {
     }
 
     /// A letter names its source topic, which the trash can rename.
-    void start() {
-        if (chance.percent(50) || cluster.has(Feature.TRASH)) return;
+    void start(GroupPlan plan) {
+        if ((chance.percent(50) && !plan.resets()) || cluster.has(Feature.TRASH)) return;
         int percent = chance.pick(List.of(30, 100));
         cluster.every(chance.between(50, 800), chance, () -> {
             for (Letter letter : oracle.redrive(_ -> chance.percent(percent))) {
                 cluster.trace("the operator redrives %s", letter);
+                hasLedger = true;
                 ledger.redrive(keyOf(letter.partition()), letter.offset());
             }
         });

@@ -7,14 +7,13 @@ import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.queues.model.Exchange;
 import io.chronik.simulator.queues.model.Exchange.Ack;
 import java.util.List;
-import java.util.stream.IntStream;
 import org.apache.kafka.common.message.ShareFetchRequestData;
 import org.apache.kafka.common.protocol.ApiMessage;
 import org.jspecify.annotations.Nullable;
 
-/// A share consumer with a session on one node: the leader of its home partition, from which it fetches all that
-/// this node leads. Its [Worker] decides what to acknowledge. The consumer adds the faults of a client: it stalls,
-/// crashes, closes its session, and gets its session epoch wrong.
+/// A share consumer with a session on one node: the leader of its home partition, from which it fetches all assigned
+/// partitions that this node leads. Its [Worker] decides what to acknowledge. The consumer adds the faults of a client:
+/// it stalls, crashes, closes its session, and gets its session epoch wrong.
 final class SimulatedShareConsumer {
     private static final int ADDRESS = 10_000;
     private static final int CLOSING_EPOCH = -1;
@@ -33,7 +32,9 @@ final class SimulatedShareConsumer {
     private final int piggybackPercent;
     private final double faultPercent;
     private ShareRequestBuilder requests;
+    private Membership membership;
     private ShareWire wire;
+    private List<Integer> assigned = List.of();
     private List<Integer> partitions = List.of();
     private int lifeCount;
     private int sessionEpoch;
@@ -54,6 +55,7 @@ final class SimulatedShareConsumer {
         this.piggybackPercent = chance.pick(List.of(0, 50, 100));
         this.faultPercent = chance.percent(30) ? 0 : chance.between(1, 40) / 10.0;
         this.requests = nextMember();
+        this.membership = queue.join(requests.member());
         this.wire = new ShareWire(queue, chance, requests.member(), ADDRESS + id, 1);
     }
 
@@ -71,15 +73,21 @@ final class SimulatedShareConsumer {
 
     /// Learns the leaders from any node, which may know less than the others.
     private void connect() {
+        if (membership.state() != Membership.State.ACTIVE) replaceMember();
+        assigned = membership.assigned();
+        if (assigned.isEmpty()) {
+            if (!stopped) start();
+            return;
+        }
+        int home = assigned.contains(homePartition) ? homePartition : assigned.getFirst();
         SimulatedNode.RunningNode asked = chance.pick(cluster.nodes()).running().orElse(null);
-        int leader = asked == null ? PartitionImage.NO_LEADER : leaderOf(asked, homePartition);
+        int leader = asked == null ? PartitionImage.NO_LEADER : leaderOf(asked, home);
         if (asked == null || leader == PartitionImage.NO_LEADER) {
             start();
             return;
         }
-        partitions = IntStream.range(0, cluster.topics().dataCount())
+        partitions = assigned.stream()
                 .filter(partition -> leaderOf(asked, partition) == leader)
-                .boxed()
                 .toList();
         wire = new ShareWire(queue, chance, requests.member(), ADDRESS + id, leader);
         sessionEpoch = 0;
@@ -126,13 +134,15 @@ final class SimulatedShareConsumer {
     }
 
     private void proceed() {
-        if (goesWrong()) {
+        if (goesWrong() || membership.state() == Membership.State.CRASHED) {
             crash();
             return;
         }
         List<Ack> acks = worker.acknowledgements(partitions);
         if (goesWrong())
             sessionEpoch = ShareRequestBuilder.renews(acks) || chance.percent(30) ? sessionEpoch + 1 : CLOSING_EPOCH;
+        boolean isOutdated = membership.state() == Membership.State.LEFT || !assigned.equals(membership.assigned());
+        if (isOutdated && !ShareRequestBuilder.renews(acks)) sessionEpoch = CLOSING_EPOCH;
         if (sessionEpoch != CLOSING_EPOCH && (acks.isEmpty() || chance.percent(piggybackPercent))) fetch(acks);
         else send(requests.acknowledge(sessionEpoch, acks), acks, 0, 0);
     }
@@ -152,8 +162,14 @@ final class SimulatedShareConsumer {
         cluster.trace("%s crashes", requests.member());
         if (chance.percent(50)) wire.close();
         else wire.abandon();
+        membership.crash();
+        replaceMember();
+        start();
+    }
+
+    private void replaceMember() {
         worker.forget();
         requests = nextMember();
-        start();
+        membership = queue.join(requests.member());
     }
 }

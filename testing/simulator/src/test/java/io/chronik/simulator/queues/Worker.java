@@ -15,6 +15,9 @@ final class Worker {
     /// One offset in so many always fails.
     private static final int POISON_PERIOD = 23;
 
+    /// In some seeds, one in so many is always rejected. It becomes a dead letter soon, and again after each redrive.
+    private static final int REJECTION_PERIOD = 5;
+
     private record Job(int partition, long offset) {}
 
     private final SimulatedQueue queue;
@@ -22,6 +25,7 @@ final class Worker {
     private final int failurePercent;
     private final int renewPercent;
     private final int nonsensePercent;
+    private final boolean rejectsSome;
     private final SortedSet<Job> jobs =
             new TreeSet<>(Comparator.comparingInt(Job::partition).thenComparingLong(Job::offset));
     private List<Ack> lastSent = List.of();
@@ -32,6 +36,8 @@ final class Worker {
         this.failurePercent = chance.below(30);
         this.renewPercent = canRenew && chance.percent(50) ? chance.below(30) : 0;
         this.nonsensePercent = chance.percent(40) ? 0 : chance.below(20);
+        this.rejectsSome =
+                queue.cluster().chance("rejected jobs").percent(queue.plan().resets() ? 60 : 20);
     }
 
     void onReply(ShareReply reply) {
@@ -62,7 +68,10 @@ final class Worker {
             }
             jobs.remove(job);
             boolean poisoned = job.offset % POISON_PERIOD == POISON_PERIOD - 1;
-            if (!poisoned && !chance.percent(failurePercent)) acks.add(new Ack(job.partition, job.offset, Ack.ACCEPT));
+            if (rejectsSome && job.offset % REJECTION_PERIOD == 0)
+                acks.add(new Ack(job.partition, job.offset, Ack.REJECT));
+            else if (!poisoned && !chance.percent(failurePercent))
+                acks.add(new Ack(job.partition, job.offset, Ack.ACCEPT));
             else if (!poisoned && chance.percent(20)) acks.add(new Ack(job.partition, job.offset, Ack.REJECT));
             else if (chance.percent(80)) acks.add(new Ack(job.partition, job.offset, Ack.RELEASE));
         }

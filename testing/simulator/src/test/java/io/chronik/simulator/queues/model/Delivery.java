@@ -46,6 +46,11 @@ final class Delivery {
         heldUntilMs = Math.min(heldUntilMs, nowMs);
     }
 
+    /// A renewal takes effect before its response, and shortens the lock if the group's duration has been lowered.
+    void onRenewalArrived(long nowMs) {
+        heldUntilMs = Math.min(heldUntilMs, nowMs + record.rules.least(GroupRules::lockMs));
+    }
+
     void renew(long askedMs) {
         if (!ended) heldUntilMs = askedMs + record.rules.least(GroupRules::lockMs);
     }

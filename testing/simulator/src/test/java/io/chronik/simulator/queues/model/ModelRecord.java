@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One committed record of the queue, and all that has happened to it.
+/// One committed record of the queue, and all that has happened to it in one generation.
 final class ModelRecord {
     enum Transaction {
         /// Also a record outside of transactions.
@@ -32,6 +32,7 @@ final class ModelRecord {
     /// A confirmed release of the delivery `count`.
     record Release(Promise promise, int count, long askedMs) {}
 
+    final ModelPartition generation;
     final int partition;
     final long offset;
     final Content content;
@@ -67,13 +68,14 @@ final class ModelRecord {
     private boolean takenForAborted;
 
     ModelRecord(
-            int partition,
+            ModelPartition generation,
             long offset,
             Content content,
             Transaction transaction,
             RuleHistory.Span rules,
             int earlierDeadFetchCount) {
-        this.partition = partition;
+        this.generation = generation;
+        this.partition = generation.index;
         this.offset = offset;
         this.content = content;
         this.transaction = transaction;

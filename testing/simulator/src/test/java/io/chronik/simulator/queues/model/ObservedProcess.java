@@ -45,10 +45,10 @@ public final class ObservedProcess {
                 tenure(partition));
     }
 
-    Tenure onLoaded(int partition, int leaderEpoch) {
-        Tenure before = tenure(partition);
-        Tenure next = new Tenure(leaderEpoch, before == null ? 0 : before.number + 1);
-        tenures.put(partition, next);
+    Tenure onLoaded(ModelPartition generation, int leaderEpoch) {
+        Tenure before = tenure(generation.index);
+        Tenure next = new Tenure(generation, leaderEpoch, before == null ? 0 : before.number + 1);
+        tenures.put(generation.index, next);
         return next;
     }
 

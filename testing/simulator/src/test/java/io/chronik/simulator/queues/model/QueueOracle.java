@@ -4,6 +4,7 @@ import static io.chronik.simulator.oracle.Oracle.check;
 
 import io.chronik.queues.partition.stored.StateWrite;
 import io.chronik.queues.partition.stored.StoredState;
+import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Feature;
@@ -42,7 +43,8 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// - Q12: retention deletes no job that is not due, and a leader stores that a job waits behind its key, or
 ///   retention and compaction would not spare it.
 ///
-/// `SharedQuota` and [RedriveOracle] have the rest.
+/// They apply to each of a partition's [Generations] by itself. That class, [RedriveOracle], `SharedQuota`,
+/// `ShareMembers` and `GroupReset` have the rest.
 ///
 /// A promise binds the leader that has made it and all later ones. A replaced leader that has not heard of its
 /// successor yet may still deliver what it has in memory.
@@ -52,7 +54,7 @@ public final class QueueOracle {
 
     private final Cluster cluster;
     private final RuleHistory rules;
-    private final List<ModelPartition> partitions = new ArrayList<>();
+    private final List<Generations> partitions = new ArrayList<>();
     private final Set<Situation> seen = EnumSet.noneOf(Situation.class);
     private final Verdicts verdicts;
     private final DeliveryChecks deliveries;
@@ -71,10 +73,13 @@ public final class QueueOracle {
         this.clockSkewMs = clockSkewMs;
         this.cluster = cluster;
         this.rules = rules;
-        for (int i = 0; i < cluster.topics().dataCount(); i++) partitions.add(new ModelPartition(i, rules));
-        this.verdicts = new Verdicts(this::mayBeGone, rules.startsAtLatest(), seen);
+        for (int i = 0; i < cluster.topics().dataCount(); i++) {
+            boolean startsAtLatest = rules.startsAtLatest() && !cluster.topics().isAdded(i);
+            partitions.add(new Generations(new ModelPartition(i, rules, startsAtLatest)));
+        }
+        this.verdicts = new Verdicts(this::mayBeGone, seen);
         this.deliveries = new DeliveryChecks(seen, clockSkewMs);
-        this.redrives = new RedriveOracle(cluster, rules.fromStart(), this::now, seen, clockSkewMs);
+        this.redrives = new RedriveOracle(cluster, partitions, rules.fromStart(), this::now, seen, clockSkewMs);
         this.written = new WrittenTopics(cluster, partitions, rules.fromStart(), verdicts, redrives, seen);
     }
 
@@ -84,8 +89,25 @@ public final class QueueOracle {
 
     /// A leader has declared `batch` committed, in any partition of the cluster.
     public void onCommitted(int partition, RecordBatch batch) {
-        if (cluster.topics().isData(partition)) partitions.get(partition).onCommitted(batch, verdicts.deadFetchCount());
-        else written.onCommitted(partition, batch);
+        if (!cluster.topics().isData(partition)) written.onCommitted(partition, batch);
+        else partitions.get(partition).all().forEach(each -> each.onCommitted(batch, verdicts.deadFetchCount()));
+    }
+
+    public boolean hasState(int partition) {
+        return partitions.get(partition).hasState();
+    }
+
+    /// Before the request is sent, with the new start offset of each partition. Returns what to call when it is
+    /// acknowledged.
+    public Runnable onResetRequested(Map<Integer, Long> offsets) {
+        List<Runnable> checks = new ArrayList<>();
+        offsets.forEach((partition, offset) -> {
+            checks.add(partitions.get(partition).onResetRequested(offset));
+            checks.add(redrives.onResetRequested(partition));
+            if (partitions.get(partition).latest().unfinished().stream().anyMatch(record -> record.offset < offset))
+                checks.add(() -> seen.add(Situation.SKIPPED_BY_RESET));
+        });
+        return () -> checks.forEach(Runnable::run);
     }
 
     // ---- Requests and responses ----
@@ -97,7 +119,10 @@ public final class QueueOracle {
         Exchange exchange = new Exchange(node, request, now(), states);
         boolean mayHoldAnything = overtakeFetches(node, request.member());
         redrives.onArrived(exchange);
-        for (Ack ack : request.acks()) onArrived(ack, exchange, mayHoldAnything);
+        for (Ack ack : request.acks()) {
+            for (ModelRecord record : partitions.get(ack.partition()).at(ack.offset()))
+                onArrived(ack, record, exchange, mayHoldAnything);
+        }
         if (request.endsSession()) {
             node.endHolds(request.member(), exchange.arrived.timeMs());
             node.sessions.put(request.member(), connectionId);
@@ -123,15 +148,15 @@ public final class QueueOracle {
         return any;
     }
 
-    private void onArrived(Ack ack, Exchange exchange, boolean mayHoldAnything) {
-        ModelRecord record = partitions.get(ack.partition()).at(ack.offset());
-        if (record == null || ack.type() == Ack.RENEW) return;
+    private void onArrived(Ack ack, ModelRecord record, Exchange exchange, boolean mayHoldAnything) {
         if (record.heldBySenderOf(exchange) == null && !mayHoldAnything) return;
         record.accepted |= ack.type() == Ack.ACCEPT;
         record.rejected |= ack.type() == Ack.REJECT;
         for (Delivery delivery : record.deliveries) {
-            if (delivery.exchange.node.equals(exchange.node)
-                    && delivery.exchange.member().equals(exchange.member())) delivery.end(exchange.arrived.timeMs());
+            if (!delivery.exchange.node.equals(exchange.node)
+                    || !delivery.exchange.member().equals(exchange.member())) continue;
+            if (ack.type() == Ack.RENEW) delivery.onRenewalArrived(exchange.arrived.timeMs());
+            else delivery.end(exchange.arrived.timeMs());
         }
     }
 
@@ -146,9 +171,12 @@ public final class QueueOracle {
 
     /// The response has the outcome of the request's acknowledgements for `partition`.
     public void onAcknowledged(Exchange exchange, int partition, boolean confirmed) {
+        ModelPartition generation = partitions.get(partition).loadedBy(exchange.node);
+        Tenure atArrival = exchange.partitions.get(partition).tenure();
+        // Across a reset, either generation can have taken them.
+        if (atArrival != null && !atArrival.generation.equals(generation)) return;
         for (Ack ack : exchange.request.acks()) {
-            ModelRecord record =
-                    ack.partition() == partition ? partitions.get(partition).at(ack.offset()) : null;
+            ModelRecord record = ack.partition() == partition ? generation.at(ack.offset()) : null;
             if (record != null && confirmed) onConfirmed(ack.type(), record, exchange);
             else if (record != null) seen.add(Situation.ACKNOWLEDGEMENT_REJECTED);
         }
@@ -156,8 +184,9 @@ public final class QueueOracle {
 
     private void onConfirmed(byte type, ModelRecord record, Exchange exchange) {
         Delivery held = record.heldBySenderOf(exchange);
+        if (type == Ack.ACCEPT) redrives.onAcceptConfirmed(record, exchange);
+        if (redrives.mayBeMeant(record, exchange)) return;
         if (type == Ack.ACCEPT) {
-            redrives.onAcceptConfirmed(record, exchange);
             finish(record, promise(exchange.node, record.partition, "the confirmed accept"));
         } else if (type == Ack.REJECT) {
             record.rejections.add(promise(exchange.node, record.partition, "the confirmed reject"));
@@ -180,8 +209,9 @@ public final class QueueOracle {
                 then.leading() || now.leading() || then.leaderEpoch() != now.leaderEpoch() || now.leaderEpoch() < 0,
                 "Q9: %s acquires records although the node is not the leader",
                 exchange);
+        ModelPartition generation = partitions.get(partition).loadedBy(exchange.node);
         counts.forEach((offset, count) -> {
-            ModelRecord record = partitions.get(partition).at(offset);
+            ModelRecord record = generation.at(offset);
             if (record == null)
                 throw new SimulationFailure(
                         "Q6: " + exchange + " acquires " + offset + ", which is no committed record");
@@ -200,7 +230,7 @@ public final class QueueOracle {
         ModelRecord record = delivery.record;
         cluster.digest().add("delivery", delivery.sent.timeMs(), record.offset, delivery.count);
         if (!verdicts.isDeleted(record)) deliveries.onDelivered(delivery);
-        verdicts.onStartedBy(record.partition, record.offset);
+        checkGeneration(record);
         int currentEpoch = cluster.state(record.partition).leaderEpoch();
         if (delivery.tenure != null && delivery.tenure.leaderEpoch < currentEpoch)
             seen.add(Situation.REPLACED_LEADER_DELIVERED);
@@ -211,6 +241,24 @@ public final class QueueOracle {
         redrives.checkOrder(record, Long.MAX_VALUE, delivery.exchange);
     }
 
+    private void checkGeneration(ModelRecord record) {
+        ModelPartition generation = record.generation;
+        check(
+                record.offset >= generation.resetOffset,
+                "Q17: a reset to %d delivers %s",
+                generation.resetOffset,
+                record);
+        generation.onStartedBy(record.offset);
+        if (partitions.get(record.partition).at(record.offset).stream()
+                .limit(generation.number)
+                .anyMatch(earlier -> earlier.storedAsFinished)) seen.add(Situation.REPEATED_AFTER_RESET);
+        if (cluster.topics().isAdded(record.partition) && record.offset == 0)
+            seen.add(
+                    generation.number == 0
+                            ? Situation.ADDED_PARTITION_DELIVERED
+                            : Situation.ADDED_PARTITION_DELIVERED_AFTER_RESET);
+    }
+
     /// The leader has read all records before the delivered one, and has had nothing to write.
     private void checkBacklogsAreStored(Delivery delivery) {
         Tenure tenure = delivery.tenure;
@@ -218,7 +266,7 @@ public final class QueueOracle {
             return;
         if (!rules.fromStart().always(GroupRules::keyOrder)) return;
         Set<String> heldKeys = new HashSet<>();
-        for (ModelRecord earlier : partitions.get(delivery.record.partition).unfinished()) {
+        for (ModelRecord earlier : delivery.record.generation.unfinished()) {
             String key = earlier.content.key();
             if (earlier.offset >= delivery.record.offset) return;
             if (key == null || earlier.transaction != Transaction.COMMITTED || verdicts.isDeleted(earlier)) continue;
@@ -230,7 +278,7 @@ public final class QueueOracle {
 
     private void checkKeyOrder(Delivery delivery) {
         ModelRecord record = delivery.record;
-        for (ModelRecord earlier : partitions.get(record.partition).unfinished()) {
+        for (ModelRecord earlier : record.generation.unfinished()) {
             if (earlier.offset >= record.offset) return;
             if (!Objects.equals(earlier.content.key(), record.content.key())) continue;
             if (!earlier.rules.always(GroupRules::keyOrder)) continue;
@@ -261,10 +309,11 @@ public final class QueueOracle {
 
     // ---- The state store ----
 
-    public void onStateRead(ObservedProcess node, int partition, int leaderEpoch, StoredState state) {
-        Tenure tenure = node.onLoaded(partition, leaderEpoch);
+    public void onStateRead(ObservedProcess node, int partition, int leaderEpoch, StateStore.Read read) {
+        StoredState state = read.state();
+        Tenure tenure = node.onLoaded(partitions.get(partition).of(read.stateEpoch()), leaderEpoch);
         tenure.add(state.startOffset(), state.ranges(), state.extension());
-        whenDurable(tenure, node, partition, state.startOffset()).run();
+        whenDurable(tenure, node, state.startOffset()).run();
         if (!state.ranges().isEmpty()) seen.add(Situation.LOADED_UNFINISHED_RECORDS);
     }
 
@@ -273,7 +322,7 @@ public final class QueueOracle {
         Tenure tenure = Objects.requireNonNull(node.tenure(partition));
         tenure.add(write.startOffset(), write.ranges(), write.extension());
         tenure.atRestSince = null;
-        Runnable onDurable = whenDurable(tenure, node, partition, write.startOffset());
+        Runnable onDurable = whenDurable(tenure, node, write.startOffset());
         return isConfirmed -> {
             onDurable.run();
             if (isConfirmed) tenure.atRestSince = now();
@@ -288,8 +337,8 @@ public final class QueueOracle {
     ///
     /// A new leader finds waiting records by reading the log at the group's present isolation level. After a change
     /// to `read_uncommitted`, it also finds the aborted records between them, which were skipped before.
-    private Runnable whenDurable(Tenure tenure, ObservedProcess node, int partition, long startOffset) {
-        List<ModelRecord> outside = partitions.get(partition).unfinished().stream()
+    private Runnable whenDurable(Tenure tenure, ObservedProcess node, long startOffset) {
+        List<ModelRecord> outside = tenure.generation.unfinished().stream()
                 .filter(tenure::hasLeftWindow)
                 .toList();
         List<ModelRecord> finished =
@@ -303,7 +352,7 @@ public final class QueueOracle {
                 .filter(record -> record.isOnlySkipped() && tenure.hasWaitingRecordBefore(record))
                 .toList();
         return () -> {
-            if (startOffset != StoredState.NO_START_OFFSET) verdicts.onStartedBy(partition, startOffset);
+            if (startOffset != StoredState.NO_START_OFFSET) tenure.generation.onStartedBy(startOffset);
             outside.forEach(record -> record.storedOutsideWindow = true);
             Promise promise = new Promise(tenure.leaderEpoch, now(), "the stored state that has it as finished");
             for (ModelRecord record : finished) {
@@ -337,8 +386,9 @@ public final class QueueOracle {
         startOffsets[partition] = Math.max(startOffsets[partition], toOffset);
         if (fromOffset < toOffset) cluster.reached().add(Milestone.JOBS_EXPIRED);
         for (long offset = fromOffset; offset < toOffset && !rules.startsAtLatest(); offset++) {
-            ModelRecord job = partitions.get(partition).at(offset);
+            ModelRecord job = partitions.get(partition).all().getFirst().at(offset);
             if (job == null
+                    || partitions.get(partition).hasSkipped(offset)
                     || job.transaction != Transaction.COMMITTED
                     || job.content.timestampMs() <= createdMs
                     || !job.rules.always(GroupRules::delay)) continue;
@@ -350,7 +400,9 @@ public final class QueueOracle {
 
     /// The records that are committed and not stored as finished.
     public int backlog() {
-        return partitions.stream().mapToInt(each -> each.unfinished().size()).sum();
+        return partitions.stream()
+                .mapToInt(each -> each.latest().unfinished().size())
+                .sum();
     }
 
     /// Rises with each record that is stored as finished.
@@ -361,7 +413,7 @@ public final class QueueOracle {
     /// A record that a consumer has yet to see, or whose outcome is not stored.
     public Optional<?> anyUnfinished() {
         return partitions.stream()
-                .flatMap(partition -> partition.unfinished().stream())
+                .flatMap(partition -> partition.latest().unfinished().stream())
                 .filter(record -> !verdicts.isDeleted(record))
                 .filter(record ->
                         record.transaction == Transaction.COMMITTED || !record.rules.ever(GroupRules::readCommitted))
@@ -373,10 +425,10 @@ public final class QueueOracle {
     }
 
     public Set<Situation> atEnd() {
-        for (ModelPartition partition : partitions) {
-            for (ModelRecord record : partition.records())
-                DeliveryChecks.checkAttempts(record, verdicts.unseenAttempts(record));
-        }
+        partitions.stream()
+                .flatMap(partition -> partition.all().stream())
+                .flatMap(generation -> generation.records().stream())
+                .forEach(record -> DeliveryChecks.checkAttempts(record, verdicts.unseenAttempts(record)));
         return seen;
     }
 

@@ -14,8 +14,8 @@ public final class RuleHistory {
     private int newest;
     private int settled;
 
-    public RuleHistory(SeededRandom chance) {
-        startsAtLatest = chance.percent(15);
+    public RuleHistory(SeededRandom chance, int latestPercent) {
+        startsAtLatest = chance.percent(latestPercent);
         versions.add(GroupRules.any(chance));
         long changes = chance.percent(70) ? 0 : chance.between(1, 8);
         for (int i = 0; i < changes; i++) versions.add(versions.getLast().changed(chance));

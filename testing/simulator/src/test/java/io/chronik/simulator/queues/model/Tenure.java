@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One load of a share partition by a leader, and the state that this leader has read and asked to store since.
 final class Tenure {
+    final ModelPartition generation;
     final int leaderEpoch;
 
     /// Counts the loads of this partition by this process.
@@ -23,7 +24,8 @@ final class Tenure {
     private final BitSet finishedInRanges = new BitSet();
     private StateExtension extension = StateExtension.NONE;
 
-    Tenure(int leaderEpoch, int number) {
+    Tenure(ModelPartition generation, int leaderEpoch, int number) {
+        this.generation = generation;
         this.leaderEpoch = leaderEpoch;
         this.number = number;
     }

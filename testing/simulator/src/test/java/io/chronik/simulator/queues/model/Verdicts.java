@@ -2,34 +2,23 @@ package io.chronik.simulator.queues.model;
 
 import io.chronik.simulator.queues.model.ModelRecord.Transaction;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 
 /// Decides whether a leader has a reason to be done with a record.
 final class Verdicts {
     private final Predicate<ModelRecord> mayBeGone;
-    private final boolean startsAtLatest;
     private final Set<Situation> seen;
-
-    /// By partition: the group has started at this offset or below.
-    private final Map<Integer, Long> startedBy = new HashMap<>();
 
     /// Fetches without a response that have waited for so long that a lock of theirs can have ended. If their
     /// process dies, each may have used an attempt that no response shows.
     private final List<Exchange> overdue = new ArrayList<>();
 
     /// `mayBeGone` tells whether any replica may have deleted a record, or compacted it away.
-    Verdicts(Predicate<ModelRecord> mayBeGone, boolean startsAtLatest, Set<Situation> seen) {
-        this.startsAtLatest = startsAtLatest;
+    Verdicts(Predicate<ModelRecord> mayBeGone, Set<Situation> seen) {
         this.mayBeGone = mayBeGone;
         this.seen = seen;
-    }
-
-    void onStartedBy(int partition, long offset) {
-        startedBy.merge(partition, offset, Math::min);
     }
 
     void onOverdue(Exchange fetch) {
@@ -63,7 +52,7 @@ final class Verdicts {
     /// Where the only possible reason is an aborted transaction, this holds the leader to that outcome.
     boolean mayBeFinished(ModelRecord record) {
         if (record.accepted || record.deadLettered) return true;
-        if (startsAtLatest && record.offset < startedBy.getOrDefault(record.partition, Long.MAX_VALUE)) return true;
+        if (record.generation.mayStartAfter(record.offset)) return true;
         if (isGivenUp(record) && !record.rules.always(GroupRules::deadLetters)) return true;
         if (isDeleted(record)) {
             seen.add(Situation.DELETED_WHILE_UNFINISHED);
