@@ -38,6 +38,7 @@ class MutantsTest {
                         in("cluster", BadMachine.FIRST_SEED, "", ElectionMutants.ALL),
                         in("cluster", BadMachine.FIRST_SEED, "", RepairMutants.ALL),
                         in("queue", 0, "", QueueMutants.ALL),
+                        in("queue", 0, "", ResetMutants.ALL),
                         in("queue", 0, "", ReleasedMutants.OF_QUEUES),
                         in("tiers", 0, "", TierMutants.ALL),
                         in("combined", 0, "Q12:", HoldMutants.ALL),

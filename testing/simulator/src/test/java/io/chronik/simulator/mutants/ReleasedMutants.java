@@ -49,7 +49,19 @@ final class ReleasedMutants {
                     "Intake",
                     "journal.requestWrite();",
                     "",
-                    1L));
+                    1L),
+            mutant(
+                    "released: a group without workers leaves out an added partition, and so does its reset",
+                    "CoveredPartitions",
+                    "if (group == null) return List.of();",
+                    "if (group == null || group.isEmpty()) return List.of();",
+                    11L),
+            mutant(
+                    "released: an added partition starts at its end, so its jobs are never delivered",
+                    "CoveredPartitions",
+                    "isOriginal ? BY_SETTING : 0",
+                    "BY_SETTING",
+                    16L));
 
     static final List<Mutant> ALL = List.of(
             mutant(
