@@ -1,15 +1,5 @@
 package io.chronik.queues.partition;
 
-import org.apache.kafka.common.record.internal.SimpleRecord;
-import org.apache.kafka.common.record.internal.MemoryRecords;
-import org.apache.kafka.common.compress.Compression;
-import org.apache.kafka.common.Uuid;
-import java.util.List;
-import java.nio.ByteBuffer;
-import io.chronik.queues.partition.stored.StoredLetter;
-import io.chronik.queues.partition.stored.LetterState;
-import io.chronik.queues.partition.stored.LetterId;
-import io.chronik.queues.partition.scan.LogRead;
 import static io.chronik.queues.partition.Acknowledgement.REJECT;
 import static io.chronik.queues.partition.DrivenPartition.MEMBER;
 import static io.chronik.queues.partition.Tuning.LOCK_MS;
@@ -17,6 +7,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.scan.LogRead;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.LetterState;
+import io.chronik.queues.partition.stored.StoredLetter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.junit.jupiter.api.Test;
 
 class ArchivingTest {
@@ -49,7 +49,8 @@ class ArchivingTest {
         jobs.add(new StoredLetter(forgotten, LetterState.RETURNED), 7, queue.nowMs);
         jobs.add(new StoredLetter(new LetterId(Uuid.ONE_UUID, 1, 0), LetterState.RETURNED), 8, queue.nowMs);
         Acquisition acquisition = Acquisition.ofRedriven(MEMBER, 2);
-        ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1])).buffer();
+        ByteBuffer batch = MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(new byte[1]))
+                .buffer();
         for (long at; (at = queue.partition.nextReadOffset(acquisition, queue.nowMs)) != -1; ) {
             var read = new LogRead.Batch(at, at, 0, batch.remaining(), true, batch, 0);
             queue.partition.acquire(acquisition, new LogRead(at, at + 1, List.of(read)), queue.nowMs);
