@@ -9,6 +9,7 @@ import io.chronik.partitions.coordinator.TransactionParticipant;
 import io.chronik.replication.ReplicaWriter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntPredicate;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.Uuid;
@@ -61,7 +62,10 @@ record MarkerAppends(PartitionLookup lookup, Coordinators coordinators) {
 
     /// The sender expects the errors of a partition leader, not those of a coordinator.
     private static Errors asPartitionError(Throwable failure) {
-        Errors error = Errors.forException(ErrorResponses.causeOf(failure));
+        Throwable cause = ErrorResponses.causeOf(failure);
+        // A coordinator that shuts down rejects the events that wait.
+        Errors error =
+                cause instanceof RejectedExecutionException ? Errors.NOT_COORDINATOR : Errors.forException(cause);
         return switch (error) {
             case COORDINATOR_NOT_AVAILABLE, COORDINATOR_LOAD_IN_PROGRESS, NOT_COORDINATOR ->
                 Errors.NOT_LEADER_OR_FOLLOWER;
