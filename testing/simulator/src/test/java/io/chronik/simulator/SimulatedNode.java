@@ -342,6 +342,7 @@ public final class SimulatedNode {
             if (id % 2 == 1) logs.useNewestFormats();
             logs.whenSyncFails(() -> cluster.time().afterMs(0, () -> exit(this)));
             VirtualSyncer syncer = new VirtualSyncer(process, chance, logs, cluster.faults());
+            syncer.mayLoseFilesIf(() -> cluster.badMachine().mayLoseData(id));
             this.store = new SimulatedStore(logs, syncer, directoryId, cluster.oracle()::onOpened);
             this.image = new AppliedImage(process.quietLane()::execute);
             image.addListener(delta -> {

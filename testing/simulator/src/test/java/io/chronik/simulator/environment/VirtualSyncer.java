@@ -6,6 +6,7 @@ import io.chronik.log.sync.SyncTask;
 import io.chronik.partitions.handover.WatchedDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -22,6 +23,7 @@ public final class VirtualSyncer implements DiskSyncer {
     private final Faults faults;
     private final Set<Client> waiting = new LinkedHashSet<>();
     private DiskSpeed speed = new DiskSpeed();
+    private BooleanSupplier mayLoseFiles = () -> false;
     private boolean busy;
     private long begunMs;
     private long lastMs = -1;
@@ -53,6 +55,11 @@ public final class VirtualSyncer implements DiskSyncer {
         };
     }
 
+    /// On such a disk, a missing file stops the node. On any other, it fails the seed.
+    public void mayLoseFilesIf(BooleanSupplier condition) {
+        mayLoseFiles = condition;
+    }
+
     private long nowMs() {
         return process.exactLane().nowMs();
     }
@@ -76,8 +83,7 @@ public final class VirtualSyncer implements DiskSyncer {
             process.afterUs(
                     durableUs,
                     () -> speed.pass(process, () -> {
-                        sync(tasks);
-                        process.afterUs(durationUs - durableUs, () -> end(clients, tasks));
+                        if (sync(tasks)) process.afterUs(durationUs - durableUs, () -> end(clients, tasks));
                     }));
         });
     }
@@ -87,14 +93,17 @@ public final class VirtualSyncer implements DiskSyncer {
         return chance.between(100, 4_000);
     }
 
-    private void sync(List<SyncTask> tasks) {
+    private boolean sync(List<SyncTask> tasks) {
         SimulatedLogs.Round round = faults.journal() && chance.percent(70)
                 ? SimulatedLogs.Round.JOURNAL
                 : chance.percent(50) ? SimulatedLogs.Round.EACH_FILE : SimulatedLogs.Round.FILE_SYSTEM;
         try {
             logs.sync(tasks, round);
+            return true;
         } catch (IOException e) {
-            throw new UncheckedIOException(e);
+            if (!(e instanceof NoSuchFileException && mayLoseFiles.getAsBoolean())) throw new UncheckedIOException(e);
+            logs.onSyncFailed(e);
+            return false;
         }
     }
 

@@ -2,6 +2,7 @@ package io.chronik.simulator.links;
 
 import static io.chronik.simulator.oracle.Oracle.check;
 
+import io.chronik.links.progress.PartitionProgress;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Activity;
@@ -17,6 +18,7 @@ import io.chronik.simulator.environment.SeededRandom;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
 /// A cluster with faults of its own, which mirrors all topics of its source. Its clients start at its promotion.
@@ -101,7 +103,13 @@ final class Standby {
     }
 
     void awaitPromotion() {
-        cluster.awaitThat("F7: the standby is not promoted", () -> isPromoted);
+        cluster.await(
+                "F7: the standby is not promoted",
+                () -> Optional.of("it copies nothing more").filter(_ -> !isPromoted),
+                () -> mirrors.stream()
+                        .flatMap(mirror -> mirror.progress().stream())
+                        .mapToLong(PartitionProgress::logEndOffset)
+                        .sum());
     }
 
     void comeToRest() {
