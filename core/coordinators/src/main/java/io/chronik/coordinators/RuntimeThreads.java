@@ -31,6 +31,10 @@ import org.jspecify.annotations.Nullable;
 /// @param executor required by the runtime for background work, of which our coordinators have none
 public record RuntimeThreads(
         Function<CoordinatorRuntimeMetrics, CoordinatorEventProcessor> events, ExecutorService executor) {
+    public RuntimeThreads {
+        events = events.andThen(ResigningEvents::new);
+    }
+
     public static RuntimeThreads of(String name, int count, Time time) {
         return new RuntimeThreads(
                 metrics -> new MultiThreadedEventProcessor(new LogContext(), name + "-", count, time, metrics),
