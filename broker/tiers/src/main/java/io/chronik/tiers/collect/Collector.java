@@ -22,6 +22,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.common.errors.ApiException;
 import org.slf4j.Logger;
@@ -37,6 +39,11 @@ import org.slf4j.LoggerFactory;
 /// The state belongs to the lane. The public methods are thread-safe and never block.
 public final class Collector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
+
+    /// Not every store lists in order, so garbage is sorted across pages. This many keys take about 15 MB.
+    private static final int MAX_SORTED = 100_000;
+
+    private static final int DELETES_PER_CONFIRMATION = 1_000;
 
     private final Lane lane;
     private final Steps steps;
@@ -181,9 +188,9 @@ public final class Collector implements AutoCloseable {
             Sweep sweep = new Sweep(store, claims, marks, generation);
             CompletableFuture<Void> marked = steps.then(
                     markAndPin(marks), _ -> CompletableFuture.allOf(marks.addPins(store), marks.addTakeovers(store)));
-            return steps.accept(
-                    steps.then(marked, _ -> steps.forEachPage(store, ObjectKey.PREFIX, sweep::onPage)),
-                    _ -> sweep.end());
+            CompletableFuture<Void> listed =
+                    steps.then(marked, _ -> steps.forEachPage(store, ObjectKey.PREFIX, sweep::onPage));
+            return steps.accept(steps.then(listed, _ -> sweep.deleteGarbage()), _ -> sweep.end());
         });
     }
 
@@ -230,6 +237,7 @@ public final class Collector implements AutoCloseable {
         private final long generation;
         private final long deletedBefore = deletedObjects;
         private final IdSet unused = new IdSet();
+        private final List<ObjectStore.Entry> garbage = new ArrayList<>();
         private final long nowMs = context.clock.retentionNowMs();
         private long expectedObjects;
         private long objects;
@@ -244,23 +252,38 @@ public final class Collector implements AutoCloseable {
         }
 
         CompletableFuture<Void> onPage(List<ObjectStore.Entry> entries) {
-            Map<String, List<ObjectStore.Entry>> garbage = new TreeMap<>();
             for (ObjectStore.Entry entry : entries) {
                 Optional<ObjectKey> key = ObjectKey.parse(entry.key());
                 if (key.isPresent() && marks.expected().contains(key.get().id())) expectedObjects++;
                 if (key.filter(this::isGarbage).isPresent()) {
-                    garbage.computeIfAbsent(key.get().directory(), _ -> new ArrayList<>())
-                            .add(entry);
+                    garbage.add(entry);
                 } else {
                     objects++;
                     sizeBytes += entry.sizeBytes();
                 }
             }
-            if (garbage.isEmpty()) return Steps.done();
+            return garbage.size() < MAX_SORTED ? Steps.done() : deleteGarbage();
+        }
+
+        CompletableFuture<Void> deleteGarbage() {
+            List<List<ObjectStore.Entry>> parts = garbage.stream()
+                    .sorted(Comparator.comparing(ObjectStore.Entry::key))
+                    .gather(Gatherers.windowFixed(DELETES_PER_CONFIRMATION))
+                    .toList();
+            garbage.clear();
+            return steps.forEach(parts, 1, this::delete);
+        }
+
+        private CompletableFuture<Void> delete(List<ObjectStore.Entry> entries) {
+            Map<String, List<ObjectStore.Entry>> byPartition = entries.stream()
+                    .collect(Collectors.groupingBy(
+                            entry -> ObjectKey.parse(entry.key()).orElseThrow().directory(),
+                            TreeMap::new,
+                            Collectors.toList()));
             return steps.then(claims.confirm(), claim -> {
                 if (claim.generation() != generation || !isController())
                     throw new ClaimProtocol.NotOwner("The claim or the controller changed during the cleanup.");
-                return steps.forEach(List.copyOf(garbage.values()), this::deleteInOrder);
+                return steps.forEach(List.copyOf(byPartition.values()), this::deleteInOrder);
             });
         }
 
@@ -268,9 +291,7 @@ public final class Collector implements AutoCloseable {
         /// finds.
         private CompletableFuture<Void> deleteInOrder(List<ObjectStore.Entry> ofPartition) {
             return steps.forEach(
-                    ofPartition.stream()
-                            .sorted(Comparator.comparing(ObjectStore.Entry::key))
-                            .toList(),
+                    ofPartition,
                     1,
                     entry -> steps.accept(store.delete(entry.key()), _ -> {
                         deletedObjects++;
