@@ -149,7 +149,7 @@ public final class FullDisks implements Activity {
     @Override
     public void finish() {
         SimulatedNode node = chance.pick(cluster.nodes());
-        if (!node.isUp() || !chance.percent(30)) return;
+        if (!node.isUp() || !chance.percent(30) || lacksCompaction(node)) return;
         List<StandIn> lesser = watched(node, node.running().orElseThrow()).users.stream()
                 .filter(user -> user.use != SpaceUse.HELD)
                 .toList();
@@ -157,10 +157,21 @@ public final class FullDisks implements Activity {
         node.takePercent(85);
         cluster.await(
                 "D3: nothing yields to a short disk",
-                () -> lesser.stream().filter(user -> user.sizeBytes() > 0).findFirst(),
+                () -> lesser.stream()
+                        .filter(user -> user.sizeBytes() > 0)
+                        .findFirst()
+                        .map(user -> user.space.report()),
                 YIELD_MS,
                 () -> 0);
         node.fillDisk(false);
+    }
+
+    /// The later kinds wait for a compaction that a full disk has asked for, and only some seeds run compactions.
+    private boolean lacksCompaction(SimulatedNode node) {
+        return !cluster.has(Feature.COMPACTION)
+                && cluster.replicas()
+                        .anyMatch(replica -> replica.node().equals(node)
+                                && replica.partition().compaction().isPressed());
     }
 
     /// One file, which goes as a whole.

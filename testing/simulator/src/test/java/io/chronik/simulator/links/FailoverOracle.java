@@ -41,6 +41,9 @@ final class FailoverOracle {
     /// The standby's after that copy.
     private Map<String, Long> copied = Map.of();
 
+    /// The groups that the link knew of when it began to complete the promotion.
+    private Optional<Set<String>> promotedGroups = Optional.empty();
+
     FailoverOracle(Site source, Site standby, Set<Enum<?>> reached) {
         this.source = source;
         this.standby = standby;
@@ -88,6 +91,10 @@ final class FailoverOracle {
         });
     }
 
+    void onCompleting() {
+        if (promotedGroups.isEmpty()) promotedGroups = Optional.of(read.keySet());
+    }
+
     /// Before the standby's clients start. `states` are those of its topics.
     void onPromoted(List<MirrorState.Promoted> states) {
         List<Long> ends = states.stream()
@@ -98,7 +105,9 @@ final class FailoverOracle {
         source.cluster().digest().add(standby.cluster().digest().hex(), 0);
         for (int index = 0; index < ends.size(); index++) checkRecords(index, ends.get(index));
         checkNotAhead(offsets);
-        check(offsets.keySet().containsAll(read.keySet()), "F3: of %s, only %s have offsets", read, offsets);
+        Set<String> known = new HashSet<>(read.keySet());
+        promotedGroups.ifPresent(known::retainAll);
+        check(offsets.keySet().containsAll(known), "F3: of %s, only %s have offsets", known, offsets);
         offsets.forEach((group, offset) -> {
             check(offset <= ends.getFirst(), "F3: %s is at %d, beyond %s", group, offset, ends);
             if (offset < Math.min(read.getOrDefault(group, 0L), ends.getFirst()))

@@ -58,6 +58,10 @@ final class StandbyOffsets {
         isSourceLost = true;
     }
 
+    void onCompleting() {
+        oracle.onCompleting();
+    }
+
     void onNewController() {
         cuts = new OffsetCuts();
         newest = SourceOffsets.UNKNOWN;

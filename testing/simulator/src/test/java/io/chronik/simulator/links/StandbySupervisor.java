@@ -92,6 +92,7 @@ final class StandbySupervisor {
     }
 
     private void complete(Rows rows) {
+        offsets.onCompleting();
         decide((image, topicId) -> {
             List<Cutover> cutovers = rows.byTopicId().getOrDefault(topicId, List.of()).stream()
                     .map(row -> PromotionCheck.cutover(row, row.sourceEndOffset()))
