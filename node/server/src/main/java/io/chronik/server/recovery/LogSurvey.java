@@ -8,6 +8,7 @@ import io.chronik.metadata.controller.recovery.Survivor;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.apache.kafka.common.TopicIdPartition;
 
@@ -45,7 +46,9 @@ public final class LogSurvey {
                 ? log.epochAt(log.endOffset() - 1).orElse(-1)
                 : log.lastEpoch();
         boolean damaged = log.damaged() || committed > log.endOffset();
-        return new Survivor.Log(log.startOffset(), log.endOffset(), lastEpoch, damaged, open);
+        NavigableMap<Long, Integer> epochs = new TreeMap<>();
+        log.epochs().starts().forEach(start -> epochs.put(start.startOffset(), start.epoch()));
+        return new Survivor.Log(log.startOffset(), log.endOffset(), lastEpoch, damaged, open, epochs);
     }
 
     /// How many partitions have files here that no topic of `image` accounts for.

@@ -27,7 +27,11 @@ record StoredCopies(ClusterImage before, boolean usesBackup) {
         if (copy.mode() == RemoteLog.Mode.LOADING) return Optional.of(copy);
         boolean isShorter = best.endOffset() < copy.endOffset();
         boolean hasDiverged = best.startOffset() < copy.endOffset() && best.lastEpoch() < copy.lastEpoch();
-        if (!isShorter && !hasDiverged) return Optional.empty();
+        // A leader that was replaced without knowing it can have a longer log of its own.
+        boolean isReplaced = copy.mode().isServed()
+                && copy.lastEpoch() >= 0
+                && best.differsAt(copy.endOffset() - 1, copy.lastEpoch());
+        if (!isShorter && !hasDiverged && !isReplaced) return Optional.empty();
         if (copy.mode().isServed()) return Optional.of(cut(copy, copy.mode()));
         // An unclean election has replaced the end of such a copy.
         boolean isOutdated = copy.lastEpoch() >= 0 && best.lastEpoch() > copy.lastEpoch();
