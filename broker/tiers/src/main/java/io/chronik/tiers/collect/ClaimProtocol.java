@@ -69,7 +69,7 @@ record ClaimProtocol(Steps steps, MetadataService metadata, ObjectStore store, L
         return steps.then(ClaimChanges.DECISION.submit(metadata, change), committed -> {
             if (!committed)
                 throw new NotOwner("The claim of the store " + store.url() + " has just changed. Try again.");
-            return steps.then(steps.then(mark(change.claim()), _ -> markerKeys()), keys -> {
+            return steps.then(steps.then(mark(change.claim()), _ -> currentMarkerKeys()), keys -> {
                 // A controller that has seen the marker may have begun the next generation already.
                 if (claim().orElseThrow().generation() == next
                         || !ownership(keys, metadata.image()).allowsWriting()) confirmed(keys);
@@ -90,6 +90,16 @@ record ClaimProtocol(Steps steps, MetadataService metadata, ObjectStore store, L
 
     CompletableFuture<List<String>> markerKeys() {
         return steps.keys(store, OwnerMarker.PREFIX);
+    }
+
+    /// Lists again if the claim has changed meanwhile, and is too far ahead of the markers that were found.
+    private CompletableFuture<List<String>> currentMarkerKeys() {
+        long generation = claim().orElseThrow().generation();
+        return steps.then(markerKeys(), keys -> {
+            long now = claim().orElseThrow().generation();
+            boolean isStale = now != generation && now > Ownership.newestGeneration(keys) + 1;
+            return isStale ? currentMarkerKeys() : CompletableFuture.completedFuture(keys);
+        });
     }
 
     Ownership ownership(List<String> keys, ClusterImage image) {
