@@ -6,6 +6,7 @@ import io.chronik.replication.PartitionView;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.Milestone;
 import io.chronik.simulator.Replica;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -113,7 +114,7 @@ final class CompactedRecords {
 
     /// Checks a replica when it begins to serve, and after each compaction. Some replica has been compacted below
     /// `compactedOffset`, so the log cannot be judged without all of that part.
-    void afterEvent(Replica replica, long compactedOffset) {
+    void afterEvent(Replica replica, long compactedOffset, boolean mayLoseFiles) {
         PartitionView view = replica.partition().view();
         boolean serves = view.assignment().isr().contains(replica.node().id());
         if (!serves || compactedOffset == 0 || view.log().damaged() || stableEndOffset(view) < compactedOffset) return;
@@ -121,7 +122,8 @@ final class CompactedRecords {
         if (now.equals(checked.put(replica.toString(), now))) return;
         try {
             check(replica);
-        } catch (LogDamaged consumersWait) {
+        } catch (LogDamaged | UncheckedIOException consumersWait) {
+            if (consumersWait instanceof UncheckedIOException && !mayLoseFiles) throw consumersWait;
             checked.remove(replica.toString());
         }
     }

@@ -208,6 +208,8 @@ public final class Oracle {
         partition.compactedOffset = Math.min(former.compactedOffset(partition.index), log.endOffset());
         partition.startOffset = log.startOffset();
         hasLosses = true;
+        // An empty log can start inside a batch, which the committed ones cannot express.
+        if (kept.isEmpty() && partition.committed.endOffset() < log.endOffset()) inheritCopy(id);
     }
 
     /// The same for a partition that goes on from its copy in the object store, as after an unclean election.
@@ -277,7 +279,11 @@ public final class Oracle {
             onHighWatermark(replica, partition, view, before);
         }
         if (hasTransactions()) transactions.afterEvent(replica, view);
-        if (partition.compacted != null) partition.compacted.afterEvent(replica, partition.compactedOffset);
+        if (partition.compacted != null)
+            partition.compacted.afterEvent(
+                    replica,
+                    partition.compactedOffset,
+                    cluster.badMachine().mayLoseData(replica.node().id()));
     }
 
     private boolean leadsLastHistory(OfPartition partition, PartitionView view) {

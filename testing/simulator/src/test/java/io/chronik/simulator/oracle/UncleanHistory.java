@@ -16,20 +16,24 @@ import java.util.TreeSet;
 ///
 /// - W4: at rest, every replica has the leader's epochs, and gives a `read_committed` consumer the same records.
 /// - W5: a batch that was acknowledged after the last such election is in the log, unless it was deleted afterwards.
+///   A retry can also be acknowledged for an older batch, which other replicas may have deleted before the election.
 final class UncleanHistory {
     /// By offset, the leader epoch in which its batch was written.
     private final Map<Long, Integer> acked = new TreeMap<>();
 
     private long deletedOffset;
+    private int firstEpoch = Integer.MAX_VALUE;
 
     void onElection() {
         acked.clear();
         deletedOffset = 0;
+        firstEpoch = Integer.MAX_VALUE;
     }
 
     /// `leader` knows of the last election.
     void onLeading(PartitionView leader) {
         deletedOffset = Math.max(deletedOffset, leader.log().startOffset());
+        firstEpoch = Math.min(firstEpoch, leader.leaderEpoch());
     }
 
     void onAck(PartitionView leader, long baseOffset) {
@@ -42,6 +46,7 @@ final class UncleanHistory {
             PartitionView view = replica.partition().view();
             acked.forEach((offset, epoch) -> Oracle.check(
                     offset < deletedOffset
+                            || (epoch < firstEpoch && offset < view.log().startOffset())
                             || (offset >= view.log().startOffset() && offset < firstKnownOffset(view))
                             || view.log().epochAt(offset).orElse(-1) == epoch,
                     "W5: %s lacks the acknowledged batch of epoch %d at %d",
