@@ -69,17 +69,22 @@ record ClaimProtocol(Steps steps, MetadataService metadata, ObjectStore store, L
         return steps.then(ClaimChanges.DECISION.submit(metadata, change), committed -> {
             if (!committed)
                 throw new NotOwner("The claim of the store " + store.url() + " has just changed. Try again.");
-            return steps.then(steps.then(mark(change.claim()), _ -> currentMarkerKeys()), keys -> {
-                // A controller that has seen the marker may have begun the next generation already.
-                if (claim().orElseThrow().generation() == next
-                        || !ownership(keys, metadata.image()).allowsWriting()) confirmed(keys);
-                // The previous marker stays, so that a listing that runs meanwhile cannot miss both.
-                List<OwnerMarker> old = Ownership.markers(keys)
-                        .filter(marker -> marker.generation() < next - 1)
-                        .toList();
-                return steps.forEach(old, marker -> store.delete(marker.key())).handle((_, _) -> next);
-            });
+            return steps.then(steps.then(mark(change.claim()), _ -> markerKeys()), keys -> complete(next, next, keys));
         });
+    }
+
+    /// `keys` were listed after this node had seen the generation `seen`.
+    private CompletableFuture<Long> complete(long next, long seen, List<String> keys) {
+        // A controller that has seen the marker may have begun later generations already.
+        long now = claim().orElseThrow().generation();
+        if (now != seen && now > Ownership.newestGeneration(keys) + 1)
+            return steps.then(markerKeys(), newer -> complete(next, now, newer));
+        if (now == next || !ownership(keys, metadata.image()).allowsWriting()) confirmed(keys);
+        // The previous marker stays, so that a listing that runs meanwhile cannot miss both.
+        List<OwnerMarker> old = Ownership.markers(keys)
+                .filter(marker -> marker.generation() < next - 1)
+                .toList();
+        return steps.forEach(old, marker -> store.delete(marker.key())).handle((_, _) -> next);
     }
 
     CompletableFuture<Void> mark(StoreClaim claim) {
@@ -90,16 +95,6 @@ record ClaimProtocol(Steps steps, MetadataService metadata, ObjectStore store, L
 
     CompletableFuture<List<String>> markerKeys() {
         return steps.keys(store, OwnerMarker.PREFIX);
-    }
-
-    /// Lists again if the claim has changed meanwhile, and is too far ahead of the markers that were found.
-    private CompletableFuture<List<String>> currentMarkerKeys() {
-        long generation = claim().orElseThrow().generation();
-        return steps.then(markerKeys(), keys -> {
-            long now = claim().orElseThrow().generation();
-            boolean isStale = now != generation && now > Ownership.newestGeneration(keys) + 1;
-            return isStale ? currentMarkerKeys() : CompletableFuture.completedFuture(keys);
-        });
     }
 
     Ownership ownership(List<String> keys, ClusterImage image) {
