@@ -89,6 +89,7 @@ public final class Oracle {
 
         /// Consumed by somebody: may have been deleted.
         long startOffset;
+        long formerStartOffset;
 
         long givenUpOffset;
         /// An unclean election has lost committed data, so only `unclean` judges the partition.
@@ -208,8 +209,7 @@ public final class Oracle {
         partition.compactedOffset = Math.min(former.compactedOffset(partition.index), log.endOffset());
         partition.startOffset = log.startOffset();
         hasLosses = true;
-        // An empty log can start inside a batch, which the committed ones cannot express.
-        if (kept.isEmpty() && partition.committed.endOffset() < log.endOffset()) inheritCopy(id);
+        partition.formerStartOffset = former.startOffset(partition.index);
     }
 
     /// The same for a partition that goes on from its copy in the object store, as after an unclean election.
@@ -222,9 +222,13 @@ public final class Oracle {
     // ---- After events ----
 
     public void onOpened(TopicIdPartition id, long highWatermark) {
-        if (of(cluster.topics().index(id)).isUnclean) return;
+        OfPartition partition = of(cluster.topics().index(id));
+        // A survivor whose records were all deleted can start beyond the recovered batches, or inside one.
+        if (highWatermark > partition.committed.endOffset() && highWatermark <= partition.formerStartOffset)
+            inheritCopy(id);
+        if (partition.isUnclean) return;
         check(
-                highWatermark <= of(cluster.topics().index(id)).committed.endOffset(),
+                highWatermark <= partition.committed.endOffset(),
                 "%s opens with high watermark %d, and nobody has committed that",
                 id,
                 highWatermark);

@@ -12,6 +12,7 @@ import io.chronik.metadata.controller.recovery.RecoveryPlan;
 import io.chronik.server.recovery.LogRepair;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.client.SimulatedTransaction;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,8 @@ import org.apache.kafka.common.TopicIdPartition;
 
 /// Compares a recovery from a lost majority with all that the old cluster had really done.
 ///
-/// - R1: every committed batch that any survivor holds durably is in the recovered log, unchanged.
+/// - R1: every committed batch that any survivor holds durably is in the recovered log, unchanged. If two survivors'
+///   logs diverge and neither is in the ISR, nothing says which a lost leader has committed, and the later epoch wins.
 /// - R2: if the surviving metadata has a partition's latest ISR, a partition reported as in sync loses nothing.
 /// - R3: leader epochs, node epochs and producer ids are beyond any that the old cluster used.
 /// - R4: no transaction stays open, none is committed that was aborted, and with nothing lost none is torn.
@@ -32,6 +34,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// R8: the replicas grow back.
 public final class RecoveryOracle {
     private final Cluster old;
+    private final List<Integer> survivors;
     private final ClusterImage metadata;
     /// By partition, the committed batches that the survivors hold before the recovery.
     private final Map<Integer, Set<Batch>> surviving = new TreeMap<>();
@@ -39,6 +42,7 @@ public final class RecoveryOracle {
     /// `metadata` is the newest that a survivor has.
     public RecoveryOracle(Cluster old, List<Integer> survivors, ClusterImage metadata) {
         this.old = old;
+        this.survivors = survivors;
         this.metadata = metadata;
         for (int index = 0; index < old.topics().count(); index++) {
             Set<Batch> held = new HashSet<>();
@@ -97,6 +101,8 @@ public final class RecoveryOracle {
                     && (keptEnds.contains(batch.endOffset())
                             || LongStream.range(batch.baseOffset(), batch.endOffset())
                                     .allMatch(offset -> old.oracle().mayBeCompacted(index, offset)))) continue;
+            boolean isReplaced = log.epochAt(batch.baseOffset()).orElse(-1) > batch.epoch();
+            if (isReplaced && Collections.disjoint(survivors, old.state(index).isr())) break;
             check(
                     !requireNonNull(surviving.get(index)).contains(batch),
                     "R1: %s lacks %s, which a survivor has",

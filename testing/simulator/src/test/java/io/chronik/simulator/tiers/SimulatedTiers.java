@@ -16,6 +16,7 @@ import io.chronik.simulator.Replica;
 import io.chronik.simulator.SimulatedNode;
 import io.chronik.simulator.environment.SeededRandom;
 import io.chronik.simulator.features.UncleanElections;
+import io.chronik.simulator.queues.SimulatedQueue;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -143,7 +144,7 @@ public final class SimulatedTiers implements Activity {
         cluster.await(
                 "P3: retention does not catch up",
                 () -> cluster.replicas()
-                        .filter(SimulatedTiers::hasExpiredSegments)
+                        .filter(replica -> hasExpiredSegments(replica) && !isHeldByQueue(replica))
                         .findFirst());
         cluster.reached().addAll(situations);
     }
@@ -154,6 +155,12 @@ public final class SimulatedTiers implements Activity {
         return view.leading()
                 && replica.partition().retention().reach().endOffset()
                         > view.log().startOffset();
+    }
+
+    private boolean isHeldByQueue(Replica replica) {
+        long startOffset = replica.partition().view().log().startOffset();
+        return cluster.has(Feature.QUEUE)
+                && cluster.activity(SimulatedQueue.class).oracle().hasFailedRecordFrom(startOffset);
     }
 
     private long copiedCount() {

@@ -420,6 +420,13 @@ public final class QueueOracle {
                 .findFirst();
     }
 
+    /// The workers do not wait for a record that may be compacted, so one that has failed can stay in its back-off.
+    public boolean hasFailedRecordFrom(long offset) {
+        return partitions.stream()
+                .flatMap(partition -> partition.latest().unfinished().stream())
+                .anyMatch(record -> record.offset >= offset && !record.deliveries.isEmpty());
+    }
+
     public boolean isStateTopicPruned() {
         return written.isPruned();
     }
