@@ -3,6 +3,7 @@ package io.chronik.simulator.links;
 import static io.chronik.simulator.oracle.Oracle.check;
 
 import io.chronik.links.mirror.MirrorFailure;
+import io.chronik.metadata.link.Cutover;
 import io.chronik.metadata.link.MirrorState;
 import io.chronik.simulator.Cluster;
 import io.chronik.simulator.client.SimulatedTransaction;
@@ -103,7 +104,8 @@ final class FailoverOracle {
         Map<String, Long> offsets = standby.history().groupOffsets();
         standby.cluster().trace("promoted at %s with %s", ends, offsets);
         source.cluster().digest().add(standby.cluster().digest().hex(), 0);
-        for (int index = 0; index < ends.size(); index++) checkRecords(index, ends.get(index));
+        for (int index = 0; index < ends.size(); index++)
+            checkRecords(index, states.get(index).partitions().getFirst());
         checkNotAhead(offsets);
         Set<String> known = new HashSet<>(read.keySet());
         promotedGroups.ifPresent(known::retainAll);
@@ -119,11 +121,15 @@ final class FailoverOracle {
         standby.inherited().putAll(offsets);
     }
 
-    private void checkRecords(int index, long endOffset) {
+    /// An election during the promotion can bring back copies that an earlier leader had not committed.
+    private void checkRecords(int index, Cutover cutover) {
+        long endOffset = cutover.endOffset();
+        long copiedOffset = standby.cluster().oracle().committedEndOffset(index) - cutover.abortedTransactions();
         var expected = source.history().visibleBelow(index, endOffset);
+        var allowed = source.history().visibleBelow(index, Math.max(endOffset, copiedOffset));
         var found = standby.visible(index);
         found.forEach((offset, record) -> check(
-                record.equals(expected.get(offset)),
+                record.equals(allowed.get(offset)),
                 "F1: partition %d shows %d, and ends at %d",
                 index,
                 offset,
