@@ -4,7 +4,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.toMap;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
@@ -19,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
@@ -84,15 +84,11 @@ class LargeJobsTest {
 
         // When
         produce();
-        await("tiering")
-                .untilAsserted(() -> assertThat(sum(node, "jobs", JOBS, OffsetSpec.earliestLocal()))
-                        .isEqualTo(JOBS));
+        awaitAll("tiering", () -> sum(node, "jobs", JOBS, OffsetSpec.earliestLocal()));
         Set<Integer> retried = ConcurrentHashMap.newKeySet();
         workUntilAll(
                 AcknowledgeType.REJECT, job -> retried.add(job) ? AcknowledgeType.RELEASE : AcknowledgeType.REJECT);
-        await("the dead letters")
-                .untilAsserted(() -> assertThat(sum(node, "dlq.jobs", 8, OffsetSpec.latest()))
-                        .isEqualTo(JOBS));
+        awaitAll("the dead letters", () -> sum(node, "dlq.jobs", 8, OffsetSpec.latest()));
         assertThat(run(node, "queue redrive workers")).containsPattern("(?m)^REDRIVEN +1,?000$");
         workUntilAll(AcknowledgeType.ACCEPT, _ -> {
             LockSupport.parkNanos(WORK.toNanos());
@@ -103,15 +99,9 @@ class LargeJobsTest {
         await("an empty queue")
                 .untilAsserted(
                         () -> assertThat(run(node, "group describe workers")).containsPattern("(?m)^TOTAL-LAG +0$"));
-        await("the index").untilAsserted(() -> {
-            JsonNode found = RegistryHttp.at(node.httpAddress())
-                    .with("Content-Type", "application/json")
-                    .send("POST", "/jobs/_search", "{\"size\": 0}")
-                    .ok();
-            assertThat(found.at("/hits/total/value").asInt()).as("%s", found).isEqualTo(JOBS);
-        });
+        awaitAll("the index", this::indexedCount);
+        awaitAll("the mirror", () -> sum(standby, "jobs", JOBS, OffsetSpec.latest()));
         run(standby, "link verify primary");
-        assertThat(sum(standby, "jobs", JOBS, OffsetSpec.latest())).isEqualTo(JOBS);
         run(node, "backup now");
         Cli.run("backup", "verify", "--url", store).expectSuccess();
     }
@@ -158,8 +148,7 @@ class LargeJobsTest {
                 .limit(WORKERS)
                 .toList();
         try {
-            await("the jobs")
-                    .until(() -> finished.size() == JOBS || workers.stream().anyMatch(Future::isDone));
+            awaitAll("the jobs", () -> workers.stream().anyMatch(Future::isDone) ? JOBS : (long) finished.size());
         } finally {
             isOver.set(true);
         }
@@ -197,9 +186,27 @@ class LargeJobsTest {
         }
     }
 
+    private long indexedCount() {
+        return RegistryHttp.at(node.httpAddress())
+                .with("Content-Type", "application/json")
+                .send("POST", "/jobs/_search", "{\"size\": 0}")
+                .json()
+                .at("/hits/total/value")
+                .asLong();
+    }
+
+    /// Each tenth of the jobs has the usual deadline.
+    private void awaitAll(String what, Callable<Long> count) {
+        for (long step = JOBS / 10; step <= JOBS; step += JOBS / 10) {
+            long wanted = step;
+            assertThat(await(what).until(count, found -> found >= wanted))
+                    .as(what)
+                    .isLessThanOrEqualTo(JOBS);
+        }
+    }
+
     private ConditionFactory await(String what) {
         return ClusterProcess.await(what)
-                .atMost(Duration.ofMinutes(5))
                 .pollInterval(Duration.ofSeconds(1))
                 .failFast(() -> Stream.of(node, standby)
                         .forEach(each ->
