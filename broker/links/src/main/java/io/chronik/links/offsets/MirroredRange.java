@@ -7,9 +7,9 @@ package io.chronik.links.offsets;
 /// @param endOffset -1 if it is unknown
 public record MirroredRange(Kind kind, long startOffset, long stableOffset, long endOffset) {
     public enum Kind {
-        /// Groups wait for it: it is being copied or still empty, or its link has transactions.
+        /// Groups wait for it: it is being copied, has transactions, or is still empty.
         AWAITED,
-        /// It has records, and is paused or has failed. No mirror of its link has transactions.
+        /// It has records without transactions, and is paused or has failed.
         STOPPED,
         PROMOTED,
         /// Promoted with whatever it had, so the source's groups may have written records that it will never get.

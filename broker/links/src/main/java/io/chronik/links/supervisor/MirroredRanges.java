@@ -23,18 +23,12 @@ public final class MirroredRanges {
     /// `rows` are those of the mirrors that are not promoted.
     public static Map<TopicPartition, MirroredRange> of(Link link, List<Mirror> mirrors, Rows rows) {
         Predicate<String> isSelected = LinkSpecs.selection(link);
-        // A stopped mirror does not show the transactions that its source has had since.
-        boolean hasTransactions = mirrors.stream()
-                .filter(Mirror::isReadOnly)
-                .flatMap(mirror -> rows.of(mirror).stream())
-                .flatMap(row -> row.log().stream())
-                .anyMatch(PartitionProgress.Log::hasTransactions);
         Map<TopicPartition, MirroredRange> ranges = new HashMap<>();
         for (Mirror mirror : mirrors) {
             List<MirroredRange> partitions = mirror.state() instanceof MirrorState.Promoted promoted
                     ? of(promoted)
                     : rows.of(mirror).stream()
-                            .map(row -> of(mirror, row, isSelected.test(mirror.topic()), hasTransactions))
+                            .map(row -> of(mirror, row, isSelected.test(mirror.topic())))
                             .toList();
             for (int i = 0; i < partitions.size(); i++)
                 ranges.put(new TopicPartition(mirror.topic(), i), partitions.get(i));
@@ -50,14 +44,13 @@ public final class MirroredRanges {
     }
 
     /// A leader of an earlier release does not describe its log.
-    private static MirroredRange of(
-            Mirror mirror, PartitionProgress row, boolean isSelected, boolean linkHasTransactions) {
+    private static MirroredRange of(Mirror mirror, PartitionProgress row, boolean isSelected) {
         long endOffset = row.mirroredEndOffset();
         var log = row.log()
                 .orElse(new PartitionProgress.Log(UNKNOWN, row.openTransactions() == 0 ? endOffset : UNKNOWN, true));
         boolean isStopped =
                 mirror.state() instanceof MirrorState.Paused || mirror.state() instanceof MirrorState.Failed;
-        boolean mayHaveTransactions = linkHasTransactions || log.hasTransactions() || endOffset == 0;
+        boolean mayHaveTransactions = log.hasTransactions() || endOffset == 0;
         Kind kind = isStopped && !(isSelected && mayHaveTransactions) ? Kind.STOPPED : Kind.AWAITED;
         return new MirroredRange(kind, log.startOffset(), log.stableOffset(), endOffset);
     }
