@@ -9,8 +9,11 @@ public record MirroredRange(Kind kind, long startOffset, long stableOffset, long
     public enum Kind {
         /// Groups wait for it: it is being copied, has transactions, or is still empty.
         AWAITED,
-        /// It has records without transactions, and is paused or has failed.
+        /// It has records without transactions, and is paused or has failed. Groups wait for it unless its source
+        /// has no transactions either.
         STOPPED,
+        /// It is paused or has failed, and the link no longer selects it.
+        EXCLUDED,
         PROMOTED,
         /// Promoted with whatever it had, so the source's groups may have written records that it will never get.
         FORCED
@@ -22,6 +25,6 @@ public record MirroredRange(Kind kind, long startOffset, long stableOffset, long
 
     /// Whether groups need not wait for the source's records below `offset`.
     boolean covers(long offset) {
-        return kind != Kind.AWAITED || offset == 0 || stableOffset >= offset;
+        return isPromoted() || kind == Kind.EXCLUDED || offset == 0 || stableOffset >= offset;
     }
 }

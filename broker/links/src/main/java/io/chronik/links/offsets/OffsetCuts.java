@@ -3,8 +3,10 @@ package io.chronik.links.offsets;
 import io.chronik.metadata.link.CopiedOffset;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
@@ -24,7 +26,17 @@ public final class OffsetCuts {
     /// A cut cannot be reached if the source has since lost records, or created a topic again.
     private static final long REPEAT_MS = 10_000;
 
-    private record Cut(long timeMs, Map<CopiedOffset.Key, OffsetAndMetadata> offsets, Map<TopicPartition, Long> ends) {}
+    /// @param plain the partitions that the source has since described as without transactions
+    private record Cut(
+            long timeMs,
+            Map<CopiedOffset.Key, OffsetAndMetadata> offsets,
+            Map<TopicPartition, Long> ends,
+            Set<TopicPartition> plain) {
+        boolean waitsFor(TopicPartition partition, MirroredRange mirror) {
+            return !mirror.covers(ends.getOrDefault(partition, 0L))
+                    && !(mirror.kind() == MirroredRange.Kind.STOPPED && plain.contains(partition));
+        }
+    }
 
     /// Oldest first.
     private final List<Cut> pending = new ArrayList<>();
@@ -32,7 +44,10 @@ public final class OffsetCuts {
     private Map<CopiedOffset.Key, OffsetAndMetadata> reached = new HashMap<>();
 
     /// The newest cut whose offsets may have been committed here.
-    private Cut released = new Cut(Long.MIN_VALUE, Map.of(), Map.of());
+    private Cut released = new Cut(Long.MIN_VALUE, Map.of(), Map.of(), Set.of());
+
+    /// The stopped mirrors whose source has had transactions. The source forgets a producer that stays idle.
+    private final Set<TopicPartition> transactional = new HashSet<>();
 
     /// Whether an earlier controller has committed offsets, and no cut has replaced them yet.
     private boolean isReleasedUnknown;
@@ -62,7 +77,7 @@ public final class OffsetCuts {
     /// @param ends of all partitions that the link selects, read after `source`
     public void add(SourceOffsets source, Map<TopicPartition, Long> ends, long nowMs) {
         if (pending.size() == MAX_PENDING) pending.remove(leastNeeded());
-        pending.add(new Cut(nowMs, new HashMap<>(source.offsets()), ends));
+        pending.add(new Cut(nowMs, new HashMap<>(source.offsets()), ends, new HashSet<>()));
     }
 
     /// The one whose neighbours are closest in time. Never the oldest, which a slow link reaches first.
@@ -74,6 +89,25 @@ public final class OffsetCuts {
 
     private long gapAround(int index) {
         return pending.get(index + 1).timeMs - pending.get(index - 1).timeMs;
+    }
+
+    /// The stopped mirrors that hold a cut back until the source has said that it has no transactions there.
+    public Set<TopicPartition> toDescribe(Map<TopicPartition, MirroredRange> mirrors) {
+        Map<TopicPartition, MirroredRange> stopped = new HashMap<>(mirrors);
+        stopped.values().removeIf(mirror -> mirror.kind() != MirroredRange.Kind.STOPPED);
+        transactional.retainAll(stopped.keySet());
+        stopped.keySet().removeAll(transactional);
+        stopped.entrySet()
+                .removeIf(one -> pending.stream().noneMatch(cut -> cut.waitsFor(one.getKey(), one.getValue())));
+        return stopped.keySet();
+    }
+
+    /// @param hasTransactions read from the source after all cuts so far
+    public void onDescribed(Map<TopicPartition, Boolean> hasTransactions) {
+        hasTransactions.forEach((partition, has) -> {
+            if (has) transactional.add(partition);
+            else pending.forEach(cut -> cut.plain.add(partition));
+        });
     }
 
     /// The offsets of the newest cut that the mirrors have reached.
@@ -133,7 +167,8 @@ public final class OffsetCuts {
         SortedSet<String> topics = new TreeSet<>();
         cut.ends.forEach((partition, end) -> {
             MirroredRange mirror = mirrors.get(partition);
-            boolean waits = mirror == null ? end > 0 && nowMs - cut.timeMs < CREATION_MS : !mirror.covers(end);
+            boolean waits =
+                    mirror == null ? end > 0 && nowMs - cut.timeMs < CREATION_MS : cut.waitsFor(partition, mirror);
             if (waits) topics.add(partition.topic());
         });
         return topics;

@@ -70,6 +70,7 @@ final class GroupOffsetSync {
         if (mirrors.isEmpty()) return List.of();
         List<Problem> problems = read(source, decisions, mirrors);
         Map<TopicPartition, MirroredRange> ranges = ranges(decisions);
+        cuts.onDescribed(new SourceTopics(source).haveTransactions(cuts.toDescribe(ranges)));
         long nowMs = nowMs();
         Map<CopiedOffset.Key, OffsetAndMetadata> reached = cuts.advance(ranges, nowMs);
         Set<Extra> extras = EnumSet.noneOf(Extra.class);

@@ -51,7 +51,9 @@ public final class MirroredRanges {
         boolean isStopped =
                 mirror.state() instanceof MirrorState.Paused || mirror.state() instanceof MirrorState.Failed;
         boolean mayHaveTransactions = log.hasTransactions() || endOffset == 0;
-        Kind kind = isStopped && !(isSelected && mayHaveTransactions) ? Kind.STOPPED : Kind.AWAITED;
+        Kind kind;
+        if (isStopped && !isSelected) kind = Kind.EXCLUDED;
+        else kind = isStopped && !mayHaveTransactions ? Kind.STOPPED : Kind.AWAITED;
         return new MirroredRange(kind, log.startOffset(), log.stableOffset(), endOffset);
     }
 }

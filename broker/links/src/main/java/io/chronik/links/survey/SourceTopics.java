@@ -21,10 +21,12 @@ import java.util.stream.Collectors;
 import org.apache.kafka.clients.admin.Config;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.DescribeConfigsOptions;
+import org.apache.kafka.clients.admin.DescribeProducersOptions;
 import org.apache.kafka.clients.admin.DescribeTopicsOptions;
 import org.apache.kafka.clients.admin.ListOffsetsOptions;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.ProducerState;
 import org.apache.kafka.clients.admin.TopicDescription;
 import org.apache.kafka.clients.admin.TopicListing;
 import org.apache.kafka.common.TopicPartition;
@@ -101,6 +103,29 @@ public record SourceTopics(SourceConnection source) {
                         .all())
                 .forEach((partition, result) -> ends.put(partition, result.offset()));
         return ends;
+    }
+
+    /// Whether each partition knows a transactional producer. One that the source does not describe is left out.
+    public Map<TopicPartition, Boolean> haveTransactions(Set<TopicPartition> partitions) {
+        Map<TopicPartition, Boolean> found = new HashMap<>();
+        if (partitions.isEmpty()) return found;
+        var described =
+                source.admin().describeProducers(partitions, new DescribeProducersOptions().timeoutMs(TIMEOUT_MS));
+        for (TopicPartition partition : partitions) {
+            try {
+                var producers =
+                        source.await(described.partitionResult(partition)).activeProducers();
+                found.put(partition, producers.stream().anyMatch(SourceTopics::isTransactional));
+            } catch (SourceProblem problem) {
+                if (problem.kind() != Kind.DENIED && problem.kind() != Kind.ABSENT) throw problem;
+            }
+        }
+        return found;
+    }
+
+    private static boolean isTransactional(ProducerState producer) {
+        return producer.coordinatorEpoch().isPresent()
+                || producer.currentTransactionStartOffset().isPresent();
     }
 
     /// Splits `items` into lists that fit one request, or one decision of the controller.

@@ -172,6 +172,45 @@ class LinkOperationsTest {
     }
 
     @Test
+    void groupOffsetsPassAPausedMirrorUntilItsSourceHasTransactions() {
+        // Given
+        for (String topic : List.of("later-in", "later-out")) {
+            source.createTopic(topic, 1, Map.of());
+            source.produce(topic, 10);
+        }
+        target.links.create("later", spec("later"));
+        eventually(() -> assertThat(target.endOffset("later-out")).isEqualTo(10));
+        target.links.pause("later", List.of("later-out"));
+        target.links.status("later");
+        source.produce("later-out", 1);
+        source.commit("later-job", "later-in", new OffsetAndMetadata(3));
+        source.commit("later-witness", "later-in", new OffsetAndMetadata(3));
+        eventually(
+                () -> assertThat(target.committed("later-witness", "later-in")).isEqualTo(new OffsetAndMetadata(3)));
+
+        // When
+        try (var producer = source.producer(Map.of("transactional.id", "later"))) {
+            producer.initTransactions();
+            producer.beginTransaction();
+            await(producer.send(new ProducerRecord<>("later-out", "result")));
+            producer.commitTransaction();
+        }
+        source.commit("later-job", "later-in", new OffsetAndMetadata(8));
+        // A move back does not wait, so it shows that the link has read both.
+        source.commit("later-witness", "later-in", new OffsetAndMetadata(1));
+
+        // Then
+        eventually(
+                () -> assertThat(target.committed("later-witness", "later-in")).isEqualTo(new OffsetAndMetadata(1)));
+        source.commit("later-witness", "later-in", new OffsetAndMetadata(0));
+        eventually(
+                () -> assertThat(target.committed("later-witness", "later-in")).isEqualTo(new OffsetAndMetadata(0)));
+        assertThat(target.committed("later-job", "later-in")).isEqualTo(new OffsetAndMetadata(3));
+        target.links.resume("later", List.of());
+        eventually(() -> assertThat(target.committed("later-job", "later-in")).isEqualTo(new OffsetAndMetadata(8)));
+    }
+
+    @Test
     void aclsAndQuotasAreAddedAndRemoved() {
         // Given
         AclBinding acl = new AclBinding(

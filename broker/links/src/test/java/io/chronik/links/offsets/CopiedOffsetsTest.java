@@ -27,6 +27,7 @@ class CopiedOffsetsTest {
     private OffsetCuts cuts = new OffsetCuts();
     private Map<CopiedOffset.Key, CopiedOffset> copied = Map.of();
     private Set<String> described = Set.of("job");
+    private Map<TopicPartition, Boolean> haveTransactions = Map.of(INVOICES, false);
     private long nowMs;
 
     @Test
@@ -80,6 +81,22 @@ class CopiedOffsetsTest {
 
         mirrors.put(INVOICES, new MirroredRange(Kind.STOPPED, 0, 0, 0));
         assertThat(round(60L, 120)).isEqualTo(60);
+    }
+
+    @Test
+    void aStoppedMirrorHoldsOffsetsBackOnceItsSourceHasTransactionsOrDoesNotTell() {
+        mirrors.put(INVOICES, new MirroredRange(Kind.STOPPED, 0, 20, 20));
+        assertThat(round(10L, 30)).isEqualTo(10);
+
+        haveTransactions = Map.of();
+        assertThat(round(20L, 40)).as("without an answer").isEqualTo(10);
+        haveTransactions = Map.of(INVOICES, true);
+        assertThat(round(30L, 50)).isEqualTo(10);
+        haveTransactions = Map.of(INVOICES, false);
+        assertThat(round(40L, 60)).as("after the producer has expired").isEqualTo(10);
+
+        mirrors.put(INVOICES, new MirroredRange(Kind.EXCLUDED, 0, 20, 20));
+        assertThat(round(40L, 60)).isEqualTo(40);
     }
 
     @Test
@@ -200,6 +217,7 @@ class CopiedOffsetsTest {
                 described,
                 Set.of("orders"));
         if (cuts.onOffsets(source, nowMs)) cuts.add(source, Map.of(ORDERS, 1_000L, INVOICES, invoicesEnd), nowMs);
+        if (!cuts.toDescribe(mirrors).isEmpty()) cuts.onDescribed(haveTransactions);
         OffsetPlan plan = plan(source, extras);
         copied = plan.copied;
         local.putAll(plan.commits);

@@ -77,6 +77,7 @@ final class StandbyOffsets {
         if (forgetsCopies && chance.percent(10)) onNewController();
         read(() -> {
             var ranges = mirrors.get();
+            cuts.onDescribed(haveTransactions(cuts.toDescribe(ranges)));
             var reached = cuts.advance(ranges, time.nowMs());
             boolean isHeld = cuts.waitedMs(time.nowMs()) >= HELD_MS;
             apply(ranges, reached, isHeld ? Set.of(Extra.START_HELD_GROUPS) : Set.of(), () -> {
@@ -115,6 +116,17 @@ final class StandbyOffsets {
                     cluster.topics().id(index).topicPartition(),
                     cluster.oracle().committedEndOffset(index));
         return ends;
+    }
+
+    private Map<TopicPartition, Boolean> haveTransactions(Set<TopicPartition> partitions) {
+        var topics = source.cluster().topics();
+        Map<TopicPartition, Boolean> found = new HashMap<>();
+        for (int index = 0; index < topics.dataCount(); index++)
+            found.put(
+                    topics.id(index).topicPartition(),
+                    !source.history().parts(index).isEmpty());
+        found.keySet().retainAll(partitions);
+        return found;
     }
 
     private void apply(
