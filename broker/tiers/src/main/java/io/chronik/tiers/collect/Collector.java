@@ -1,6 +1,7 @@
 package io.chronik.tiers.collect;
 
 import io.chronik.base.Backoff;
+import io.chronik.base.Cap;
 import io.chronik.base.Lane;
 import io.chronik.metadata.tier.TiersImage;
 import io.chronik.objectstore.ObjectStore;
@@ -14,13 +15,13 @@ import io.chronik.replication.holds.HoldPolicy;
 import io.chronik.replication.holds.Pressure;
 import io.chronik.tiers.format.ObjectKey;
 import io.chronik.tiers.store.Stores;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
@@ -40,8 +41,8 @@ import org.slf4j.LoggerFactory;
 public final class Collector implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Collector.class);
 
-    /// Not every store lists in order, so garbage is sorted across pages. This many keys take about 15 MB.
-    private static final int MAX_SORTED = 100_000;
+    /// Not every store lists in order, so garbage is sorted across pages. This many keys take about 20 MB.
+    private static final Cap SORTED_KEYS = Cap.of("tiers.sorted-garbage", 100_000, 8);
 
     private static final int DELETES_PER_CONFIRMATION = 1_000;
 
@@ -188,9 +189,7 @@ public final class Collector implements AutoCloseable {
             Sweep sweep = new Sweep(store, claims, marks, generation);
             CompletableFuture<Void> marked = steps.then(
                     markAndPin(marks), _ -> CompletableFuture.allOf(marks.addPins(store), marks.addTakeovers(store)));
-            CompletableFuture<Void> listed =
-                    steps.then(marked, _ -> steps.forEachPage(store, ObjectKey.PREFIX, sweep::onPage));
-            return steps.accept(steps.then(listed, _ -> sweep.deleteGarbage()), _ -> sweep.end());
+            return steps.accept(steps.then(marked, _ -> sweep.deleteAfter("")), _ -> sweep.end());
         });
     }
 
@@ -229,7 +228,7 @@ public final class Collector implements AutoCloseable {
         return !closed && context.metadata.controllerId() == context.nodeId;
     }
 
-    /// One pass over the listing, which is never in memory as a whole.
+    /// The listing is never in memory as a whole. With much garbage, it is read several times.
     private final class Sweep {
         private final ObjectStore store;
         private final ClaimProtocol claims;
@@ -237,7 +236,7 @@ public final class Collector implements AutoCloseable {
         private final long generation;
         private final long deletedBefore = deletedObjects;
         private final IdSet unused = new IdSet();
-        private final List<ObjectStore.Entry> garbage = new ArrayList<>();
+        private final TreeSet<ObjectStore.Entry> garbage = new TreeSet<>(Comparator.comparing(ObjectStore.Entry::key));
         private final long nowMs = context.clock.retentionNowMs();
         private long expectedObjects;
         private long objects;
@@ -251,27 +250,35 @@ public final class Collector implements AutoCloseable {
             this.generation = generation;
         }
 
-        CompletableFuture<Void> onPage(List<ObjectStore.Entry> entries) {
-            for (ObjectStore.Entry entry : entries) {
-                Optional<ObjectKey> key = ObjectKey.parse(entry.key());
-                if (key.isPresent() && marks.expected().contains(key.get().id())) expectedObjects++;
-                if (key.filter(this::isGarbage).isPresent()) {
-                    garbage.add(entry);
-                } else {
-                    objects++;
-                    sizeBytes += entry.sizeBytes();
-                }
-            }
-            return garbage.size() < MAX_SORTED ? Steps.done() : deleteGarbage();
+        /// Deletes the garbage whose keys follow `deletedKey`, in their order.
+        CompletableFuture<Void> deleteAfter(String deletedKey) {
+            expectedObjects = objects = sizeBytes = inDoubt = 0;
+            var listed = steps.forEachPage(store, ObjectKey.PREFIX, entries -> {
+                entries.forEach(entry -> onEntry(entry, deletedKey));
+                return Steps.done();
+            });
+            return steps.then(listed, _ -> {
+                String next =
+                        SORTED_KEYS.isReachedBy(garbage.size()) ? garbage.last().key() : null;
+                var parts = garbage.stream()
+                        .gather(Gatherers.windowFixed(DELETES_PER_CONFIRMATION))
+                        .toList();
+                garbage.clear();
+                var deleted = steps.forEach(parts, 1, this::delete);
+                return next == null ? deleted : steps.then(deleted, _ -> deleteAfter(next));
+            });
         }
 
-        CompletableFuture<Void> deleteGarbage() {
-            List<List<ObjectStore.Entry>> parts = garbage.stream()
-                    .sorted(Comparator.comparing(ObjectStore.Entry::key))
-                    .gather(Gatherers.windowFixed(DELETES_PER_CONFIRMATION))
-                    .toList();
-            garbage.clear();
-            return steps.forEach(parts, 1, this::delete);
+        private void onEntry(ObjectStore.Entry entry, String deletedKey) {
+            Optional<ObjectKey> key = ObjectKey.parse(entry.key());
+            if (key.isPresent() && marks.expected().contains(key.get().id())) expectedObjects++;
+            if (key.filter(this::isGarbage).isEmpty()) {
+                objects++;
+                sizeBytes += entry.sizeBytes();
+            } else if (entry.key().compareTo(deletedKey) > 0) {
+                garbage.add(entry);
+                if (garbage.size() > SORTED_KEYS.value()) garbage.pollLast();
+            }
         }
 
         private CompletableFuture<Void> delete(List<ObjectStore.Entry> entries) {

@@ -3,6 +3,7 @@ package io.chronik.tiers.collect;
 import static io.chronik.tiers.collect.TestCluster.INTERVAL_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.base.Cap;
 import io.chronik.host.lane.VirtualTime;
 import io.chronik.metadata.Command;
 import io.chronik.metadata.MetadataVersions;
@@ -27,6 +28,8 @@ import org.apache.kafka.common.Uuid;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class CollectorTest {
     private static final Uuid TOPIC = new Uuid(7, 7);
@@ -69,6 +72,21 @@ class CollectorTest {
         time.advance(3 * INTERVAL_MS);
 
         assertThat(segmentKeys()).isEqualTo(before.subList(3, before.size()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void sweepOfMoreThanItSortsAtOnceLeavesNoGapEither(long seed) {
+        append(TestCopy.empty(TOPIC), 1_300).from(12_005).commit(cluster);
+        List<String> before = segmentKeys();
+        store.hold(call -> call.operation() == Operation.DELETE && call.key().equals(before.get(100)));
+
+        Cap.withSeed(seed, () -> {
+            time.advance(3 * INTERVAL_MS);
+            return seed;
+        });
+
+        assertThat(segmentKeys()).isEqualTo(before.subList(100, before.size()));
     }
 
     private List<String> segmentKeys() {
