@@ -87,7 +87,7 @@ public record RecoveryReport(
         if (plan.partitions().stream().anyMatch(partition -> partition.status() == Status.FROM_STORE)) {
             warnings.add(
                     "Partitions shown as from-store continue from their copies in the object store, whose records this command"
-                            + " has not checked. Their shorter logs move to quarantine/ for a day. Check the store first with"
+                            + " has not checked. Their local logs move to quarantine/ for a day. Check the store first with"
                             + " `chronik backup verify`. If the backup is lost, pass --skip-backup.");
         }
         groups(plan, repairs, warnings);

@@ -18,7 +18,7 @@ public record RecoveredPartition(
         BEHIND,
         /// The best replica has lost records that it once held.
         DAMAGED,
-        /// The copy in the object store has more than any survivor, and takes the place of their logs.
+        /// The copy in the object store has records that the best survivor lacks, and replaces the local logs.
         FROM_STORE,
         /// No survivor had a replica. The partition starts again empty.
         NO_REPLICA
