@@ -287,6 +287,11 @@ public final class SharePartition {
         advance(nowMs);
     }
 
+    /// There will be a [#nextWrite] even if nothing has changed.
+    public void requestWrite() {
+        journal.requestWrite();
+    }
+
     /// The next write, with all changes so far. Empty while a write is in flight, or if none is needed.
     public Optional<StateWrite> nextWrite() {
         if (!journal.wantsWrite()) return Optional.empty();

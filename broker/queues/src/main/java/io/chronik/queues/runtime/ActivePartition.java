@@ -115,6 +115,11 @@ final class ActivePartition {
         return canAcquire() ? feed.availableBytes(claim, minBytes, view, config, nowMs) : 0;
     }
 
+    void confirmState() {
+        partition.requestWrite();
+        writer.flush();
+    }
+
     void onFetch(long throttleMs) {
         throttledUntilMs = throttleMs == 0 ? Long.MIN_VALUE : leadership.lane().nowMs() + throttleMs;
     }

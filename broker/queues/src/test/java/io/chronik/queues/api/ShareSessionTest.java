@@ -230,6 +230,7 @@ class ShareSessionTest extends OnQueueNode {
         node.produce(0, 4, 1);
         ann.fetch(0);
         bob.fetch(0);
+        node.store.writes.clear();
 
         assertThat(acknowledge(batch(2, 3, ACCEPT), batch(0, 1, ACCEPT))).isEqualTo(Errors.INVALID_REQUEST);
         assertThat(acknowledge(batch(1, 0, ACCEPT))).isEqualTo(Errors.INVALID_REQUEST);

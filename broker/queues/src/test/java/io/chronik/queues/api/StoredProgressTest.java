@@ -134,6 +134,18 @@ class StoredProgressTest extends OnQueueNode {
     }
 
     @Test
+    void anIdleLeaderThatMissedAResetFindsOutWhenAMemberJoins() {
+        node.produce(0, 2, 1);
+        ann.fetch(0);
+        ann.acknowledge(0, 1, ACCEPT);
+        node.store.initialize(key(0), 1);
+
+        bob.fetch(0);
+
+        assertThat(bob.fetch()).isEqualTo("p0 1-1x1");
+    }
+
+    @Test
     void aResetTakesEffectAtTheNextFetch() {
         node.produce(0, 2, 1);
         ann.fetch(0);

@@ -22,10 +22,9 @@ final class ResetMutants {
                     "return CompletableFuture.completedFuture(key)",
                     6L),
             mutant(
-                    "a leader ignores the notice of a reset",
-                    "SharePartitions",
-                    "leader.close(RESET);",
-                    "{}",
-                    1000160L,
-                    1452L));
+                    "a leader that has missed a reset stays idle",
+                    "FetchedShare",
+                    "if (!hasJoined) opened.onMemberJoined();",
+                    "",
+                    133L));
 }

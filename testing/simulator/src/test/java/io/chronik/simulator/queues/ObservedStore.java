@@ -26,6 +26,8 @@ record ObservedStore(
         SeededRandom chance,
         int failurePercent)
         implements StateStore {
+    /// The other notices of resets are lost.
+    private static final int NOTICE_PERCENT = 50;
 
     @Override
     public CompletableFuture<Read> read(SharePartitionKey key, int leaderEpoch, Optional<LogFacts> log) {
@@ -74,7 +76,9 @@ record ObservedStore(
 
     @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
-        store.onReset(listener);
+        store.onReset(key -> {
+            if (chance.percent(NOTICE_PERCENT)) listener.accept(key);
+        });
     }
 
     private int index(SharePartitionKey key) {
