@@ -17,7 +17,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 /// The result of reading some offsets of a partition. A requested offset below `endOffset` that is not in `records`
 /// has been deleted or compacted. Nothing is known about the later ones.
 ///
-/// @param codec of the batch that has the first of `records`
+/// @param codec of the first compressed batch that has one of `records`
 public record Selection(Map<Long, Record> records, long endOffset, CompressionType codec) {
     /// For a read below the log start offset.
     public static Selection deletedBefore(long startOffset) {
@@ -37,7 +37,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
         long firstOffset = offsets.getFirst();
         if (picker.tooLargeOffset == firstOffset) {
             throw new RecordTooLargeException("it decompresses to more than " + BatchDecoder.MAX_RECORD_BYTES
-                    + " bytes. Delete it with chronik topic trim");
+                    + " bytes, or has too many headers. Delete it with chronik topic trim");
         }
         long endOffset = Math.min(picker.endOffset, picker.tooLargeOffset);
         if (endOffset <= firstOffset)
@@ -46,7 +46,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
     }
 
     long sizeBytes() {
-        return records.values().stream().mapToLong(Record::sizeInBytes).sum();
+        return records.values().stream().mapToLong(BatchDecoder::heapBytes).sum();
     }
 
     private static final class Picker {
@@ -68,7 +68,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
             if (next != null && next <= batch.lastOffset()) {
                 if (!batch.isValid() && !records.isEmpty()) return false;
                 batch.ensureValid();
-                if (records.isEmpty()) codec = batch.compressionType();
+                if (codec == CompressionType.NONE) codec = batch.compressionType();
                 if (!BatchDecoder.forEach(batch, this::pick, this::onTooLarge, share::resize)) return false;
             }
             endOffset = batch.nextOffset();
@@ -79,7 +79,7 @@ public record Selection(Map<Long, Record> records, long endOffset, CompressionTy
             endOffset = record.offset() + 1;
             if (wanted.contains(record.offset())) {
                 records.put(record.offset(), record);
-                leftBytes -= record.sizeInBytes();
+                leftBytes -= BatchDecoder.heapBytes(record);
             }
             return leftBytes > 0 && endOffset <= wanted.last();
         }

@@ -35,7 +35,12 @@ public class BatchDecoder {
     /// The same for a query, which cannot leave a record out, and whose process holds nothing else.
     protected static final int MAX_QUERY_RECORD_BYTES = 128 << 20;
 
+    /// What a header takes once it is decoded. Stored, it can have two bytes.
+    private static final int HEADER_BYTES = 100;
+
     private @Nullable BatchPieces pieces;
+    private int maxRecordBytes;
+    private LongConsumer onTooLarge = _ -> {};
 
     /// Holds the current piece, whose unread bytes are those from `position` up to `limit`.
     private byte[] array = {};
@@ -74,7 +79,7 @@ public class BatchDecoder {
         try {
             decoder.open(batch, null, Math.max(MAX_RECORD_BYTES, batch.sizeInBytes()), onTooLarge);
             while (decoder.nextPiece(beforeLarge)) {
-                while (decoder.nextInPiece()) if (!visitor.test(decoder.detached(batch))) return false;
+                while (decoder.nextInPiece()) if (!visitor.test(decoder.detached(batch, beforeLarge))) return false;
             }
             return true;
         } catch (IOException
@@ -88,12 +93,20 @@ public class BatchDecoder {
         }
     }
 
+    /// An estimate for a record from [#forEach].
+    public static long heapBytes(Record record) {
+        return record.sizeInBytes() + (long) HEADER_BYTES * record.headers().length;
+    }
+
     /// Moves to the start of `batch`, once the batch before has been read to its end.
     ///
     /// @param stored the batch's bytes on the heap. If it is not compressed, they are its only piece.
-    /// @param onTooLarge gets the offset of each record that is left out for exceeding `maxRecordBytes`
+    /// @param onTooLarge gets the offset of each record that is left out, because it or its decoded headers exceed
+    ///     `maxRecordBytes`
     protected final void open(
             DefaultRecordBatch batch, @Nullable ByteBuffer stored, int maxRecordBytes, LongConsumer onTooLarge) {
+        this.maxRecordBytes = maxRecordBytes;
+        this.onTooLarge = onTooLarge;
         recordsLeft = batch.countOrNull();
         baseOffset = batch.baseOffset();
         hasAppendTime = batch.timestampType() == TimestampType.LOG_APPEND_TIME;
@@ -126,7 +139,24 @@ public class BatchDecoder {
 
     /// Moves to the next record, and returns false at the end of the piece.
     protected final boolean nextInPiece() throws IOException {
-        if (position >= limit) return false;
+        while (position < limit) {
+            readRecord();
+            if (position - headersStart <= maxRecordBytes / HEADER_BYTES || headerBytes() <= maxRecordBytes)
+                return true;
+            onTooLarge.accept(offset);
+        }
+        return false;
+    }
+
+    /// Of the current record's headers, once they are decoded.
+    private long headerBytes() {
+        return hasHeaders()
+                ? (long) HEADER_BYTES
+                        * ByteUtils.readVarint(ByteBuffer.wrap(array).position(headersStart))
+                : 0;
+    }
+
+    private void readRecord() throws IOException {
         if (--recordsLeft < 0) throw new IOException("there are bytes after the last record");
         recordPosition = position;
         int end = varint() + position;
@@ -142,7 +172,6 @@ public class BatchDecoder {
         if (position >= end) throw new IOException("a field is longer than its record");
         if (end > limit) throw malformed();
         position = end;
-        return true;
     }
 
     private int varint() throws IOException {
@@ -280,7 +309,9 @@ public class BatchDecoder {
     }
 
     /// The current record, without a reference to the other records of its piece.
-    private Record detached(DefaultRecordBatch batch) {
+    private Record detached(DefaultRecordBatch batch, IntConsumer beforeLarge) {
+        if (headerBytes() > BatchPieces.PIECE_BYTES)
+            beforeLarge.accept(Math.clamp(position - recordPosition + headerBytes(), 0, Integer.MAX_VALUE));
         boolean isAlone = position - recordPosition == array.length;
         ByteBuffer record = ByteBuffer.wrap(isAlone ? array : Arrays.copyOfRange(array, recordPosition, position));
         return DefaultRecord.readFrom(
