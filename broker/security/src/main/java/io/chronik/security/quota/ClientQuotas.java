@@ -17,7 +17,8 @@ public final class ClientQuotas implements ImageListener {
     private static final double NS = 1e9;
     private static final long NO_BOUND_NS = TimeUnit.DAYS.toNanos(1);
 
-    private final TokenBuckets<QuotaTable.Holder> buckets = new TokenBuckets<>();
+    /// A quota that is changed starts without the debt that its former rate has caused.
+    private final TokenBuckets<QuotaTable.Quota> buckets = new TokenBuckets<>();
     private final LongSupplier clockNs;
     private final ThrottleMeter meter;
     private final long burstNs;
@@ -57,7 +58,7 @@ public final class ClientQuotas implements ImageListener {
         long costNs = (long) Math.min((double) NO_BOUND_NS, amount / quota.perSecond() * NS);
         // Request-time throttling is capped at one window, so that a consumer's heartbeats still get through.
         long boundNs = ofTime ? windowNs : NO_BOUND_NS;
-        long waitNs = buckets.take(quota.holder(), costNs, burstNs, boundNs, nowNs());
+        long waitNs = buckets.take(quota, costNs, burstNs, boundNs, nowNs());
         if (waitNs <= 0) return 0;
         meter.onThrottled(quota.holder().kind());
         return TimeUnit.NANOSECONDS.toMillis(waitNs) + 1;

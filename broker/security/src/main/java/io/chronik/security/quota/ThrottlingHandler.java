@@ -7,6 +7,7 @@ import io.chronik.net.DelegatingHandler;
 import io.chronik.net.RequestHandler;
 import io.chronik.quorum.quota.QuotaTable;
 import io.chronik.quorum.quota.QuotaTable.Quota;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.kafka.common.message.FetchRequestData;
 import org.apache.kafka.common.message.ShareFetchRequestData;
@@ -72,7 +73,10 @@ final class ThrottlingHandler extends DelegatingHandler {
         if (cached.table() != table
                 || !cached.client().equals(client)
                 || !cached.principal().equals(principal)) {
+            Quotas before = cached;
             cached = Quotas.of(table, principal, client);
+            if (before.table() != table && !Objects.equals(before.fetch(), cached.fetch()))
+                throttledUntilNs.set(clientQuotas.nowNs());
         }
         return cached;
     }

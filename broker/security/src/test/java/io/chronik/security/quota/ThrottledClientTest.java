@@ -55,12 +55,16 @@ class ThrottledClientTest {
     private static ClientQuotas limits(String key, double value) {
         NodeSettings settings = new NodeSettings(new KafkaConfigCatalog(), Map.of("quota.window.num", "2"));
         ClientQuotas limits = new ClientQuotas(settings, System::nanoTime, ThrottleMeter.NONE);
+        set(limits, key, value);
+        return limits;
+    }
+
+    private static void set(ClientQuotas limits, String key, double value) {
         ClusterImage after = ClusterImage.EMPTY.apply(new SecurityCommand.SetQuotas(
                 new ClientQuotaEntity(Map.of(ClientQuotaEntity.USER, "ANONYMOUS")),
                 new TreeMap<>(Map.of(key, value)),
                 List.of()));
         limits.onImage(ImageDelta.whole(ClusterImage.EMPTY, after));
-        return limits;
     }
 
     private static AbstractRequest produce(int acks) {
@@ -133,11 +137,10 @@ class ThrottledClientTest {
     }
 
     @Test
-    void aShareConsumerThatExceedsItsQuotaCanAcknowledgeButNotAcquire() throws Exception {
+    void aShareConsumerThatExceedsItsQuotaCanAcknowledgeButNotAcquireUntilThatIsRaised() throws Exception {
+        ClientQuotas limits = limits("consumer_byte_rate", 1);
         ListenerSecurity security = new ListenerSecurity(
-                SecurityProtocol.PLAINTEXT,
-                Encryption.NONE,
-                limits("consumer_byte_rate", 1).after(ConnectionAuthenticator.NONE));
+                SecurityProtocol.PLAINTEXT, Encryption.NONE, limits.after(ConnectionAuthenticator.NONE));
         Queue<Long> throttleTimes = new ConcurrentLinkedQueue<>();
         RequestHandler delivering = request -> {
             throttleTimes.add(request.throttleMs());
@@ -155,7 +158,8 @@ class ThrottledClientTest {
 
         try (TestServer server = new TestServer(EventLoops.start(1), NetworkSettings.defaults(), security, delivering);
                 RawClient client = server.client()) {
-            for (int i = 0; i < 2; i++) {
+            for (int i = 0; i < 4; i++) {
+                if (i == 2) set(limits, "consumer_byte_rate", 1e9);
                 client.send(fetch, i);
                 client.receive();
             }
@@ -163,5 +167,6 @@ class ThrottledClientTest {
 
         assertThat(throttleTimes.remove()).isZero();
         assertThat(throttleTimes.remove()).isGreaterThan(3_600_000);
+        assertThat(throttleTimes).containsExactly(0L, 0L);
     }
 }
