@@ -97,7 +97,9 @@ public final class GroupsFeature implements Feature {
 
     private static ShareGroupApis buildShares(ClusterContext cluster, Groups groups) {
         return new ShareGroupApis(
-                new ShareGroups(groups, cluster.metadata()::image), cluster.coordinators(), cluster.metadata());
+                new ShareGroups(groups, cluster.metadata()::image, cluster.coordinators()::shareStates),
+                cluster.coordinators(),
+                cluster.metadata());
     }
 
     private static ApiHandler buildStreams(ClusterContext cluster, GroupApis groups) {

@@ -22,6 +22,7 @@ import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.redrive.Redrives;
 import io.chronik.queues.retention.QueueHolds;
 import io.chronik.queues.retention.QueueUses;
+import io.chronik.queues.state.Redriven;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.ReadOnlyReplica;
 import io.chronik.replication.holds.Deletion;
@@ -48,7 +49,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Plugs dead letters, redrive and the retention of queues into a node. Every node loads this class; each of the
 /// three is built on first use. Thread-safe.
-final class DeadLetterService implements HoldSource, CostSource {
+final class DeadLetterService implements HoldSource, CostSource, Redriven {
     final Lazy<DeadLetters> deadLetters = new Lazy<>(this::newDeadLetters);
     final Lazy<KeptReads> reads =
             new Lazy<>(() -> new KeptReads(cluster().memory().pool(MemoryKind.QUEUES)));
@@ -152,7 +153,13 @@ final class DeadLetterService implements HoldSource, CostSource {
         return hasLedger() ? redrives.get().firstUnfinished() : CompletableFuture.completedFuture(_ -> Long.MAX_VALUE);
     }
 
-    CompletableFuture<?> withdrawRedriven(SharePartitionKey key) {
+    @Override
+    public CompletableFuture<Map<SharePartitionKey, Long>> count(String groupId) {
+        return hasLedger() ? redrives.get().count(groupId) : CompletableFuture.completedFuture(Map.of());
+    }
+
+    @Override
+    public CompletableFuture<?> withdraw(SharePartitionKey key) {
         return hasLedger() ? redrives.get().withdraw(key) : CompletableFuture.completedFuture(key);
     }
 

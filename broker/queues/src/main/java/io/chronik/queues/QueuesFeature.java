@@ -27,7 +27,7 @@ public final class QueuesFeature implements Feature {
 
     @Override
     public void install(ClusterContext cluster) {
-        Supplier<StateStore> store = ShareStates.install(cluster, deadLetters::withdrawRedriven);
+        Supplier<StateStore> store = ShareStates.install(cluster, deadLetters);
         deadLetters.install(cluster, store);
         Lazy<QueueService> service = new Lazy<>(() -> QueueService.start(cluster, store.get(), deadLetters));
         cluster.node().lifecycle().onStop(service);

@@ -4,6 +4,7 @@ import io.chronik.groups.coordinator.coverage.CoveredPartitions.Gap;
 import io.chronik.groups.coordinator.coverage.ShareCoverage;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
+import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +28,7 @@ import org.apache.kafka.common.requests.AlterShareGroupOffsetsRequest;
 import org.apache.kafka.common.requests.DeleteShareGroupOffsetsRequest;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorOperationExceptionHelper;
 import org.apache.kafka.server.authorizer.AuthorizableRequestContext;
+import org.apache.kafka.server.share.SharePartitionKey;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,10 +41,12 @@ public final class ShareGroups {
 
     private final Groups groups;
     private final Supplier<ClusterImage> image;
+    private final Supplier<ShareStateAdmin> states;
     private final ShareHeartbeats heartbeats;
 
     /// `image` is the node's current one.
-    public ShareGroups(Groups groups, Supplier<ClusterImage> image) {
+    public ShareGroups(Groups groups, Supplier<ClusterImage> image, Supplier<ShareStateAdmin> states) {
+        this.states = states;
         this.groups = groups;
         this.image = image;
         this.heartbeats = new ShareHeartbeats(image);
@@ -72,7 +76,25 @@ public final class ShareGroups {
                         ? shards.library()
                                 .describeShareGroupAllOffsets(context, group)
                                 .thenApply(described -> withGaps(described, gaps))
-                        : shards.library().describeShareGroupOffsets(context, group)));
+                        : shards.library().describeShareGroupOffsets(context, group))
+                .thenCompose(this::withRedriven));
+    }
+
+    /// Workers that are scaled by the lag must also start for redriven jobs. Without their count, it is unknown.
+    private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> withRedriven(
+            DescribeShareGroupOffsetsResponseGroup described) {
+        if (described.topics().isEmpty()) return CompletableFuture.completedFuture(described);
+        return states.get().redrivenCounts(described.groupId()).handle((counts, failure) -> {
+            for (var topic : described.topics()) {
+                for (var partition : topic.partitions()) {
+                    if (partition.lag() < 0 || partition.errorCode() != Errors.NONE.code()) continue;
+                    var key = SharePartitionKey.getInstance(
+                            described.groupId(), topic.topicId(), partition.partitionIndex());
+                    partition.setLag(failure == null ? partition.lag() + counts.getOrDefault(key, 0L) : -1);
+                }
+            }
+            return described;
+        });
     }
 
     /// Empty on another node than the coordinator, where Kafka's description decides what fails.

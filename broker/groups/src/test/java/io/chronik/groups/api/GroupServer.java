@@ -125,7 +125,8 @@ public final class GroupServer implements AutoCloseable {
     }
 
     private void serveShareGroups() {
-        shareApis = new ShareGroupApis(new ShareGroups(groups, metadata::image), coordinators, metadata);
+        shareApis = new ShareGroupApis(
+                new ShareGroups(groups, metadata::image, coordinators::shareStates), coordinators, metadata);
     }
 
     public CompletableFuture<AbstractResponse> send(ApiKeys api, int version, ApiMessage data) {

@@ -36,6 +36,11 @@ public final class InMemoryShareStates implements ShareStateAdmin {
     }
 
     @Override
+    public CompletableFuture<Map<SharePartitionKey, Long>> redrivenCounts(String groupId) {
+        return CompletableFuture.completedFuture(Map.of());
+    }
+
+    @Override
     public CompletableFuture<Summary> summary(SharePartitionKey key) {
         return CompletableFuture.completedFuture(new Summary(1, 0, startOffsets.getOrDefault(key, -1L), 0));
     }

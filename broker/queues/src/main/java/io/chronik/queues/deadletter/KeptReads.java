@@ -24,4 +24,9 @@ public final class KeptReads {
     public boolean isFull(long ownBytes) {
         return usedBytes.get() - ownBytes > pool.limit().bytes() / 4;
     }
+
+    /// Whether a read can be kept for long without taking the room of new ones.
+    public boolean hasRoomToSpare(long ownBytes) {
+        return usedBytes.get() - ownBytes <= pool.limit().bytes() / 8;
+    }
 }

@@ -13,6 +13,8 @@ record Obstacle(Scope scope, String reason) {
     enum Scope {
         /// Usually over within seconds, such as a change of leader.
         PASSING,
+        /// Like [#PASSING] at first, and like [#RECORD] if it lasts.
+        STORE,
         /// Concerns all dead letters, until an operator acts.
         TOPIC,
         /// Like [#TOPIC], but a smaller batch may still fit on the disk.
@@ -48,6 +50,8 @@ record Obstacle(Scope scope, String reason) {
     static Obstacle ofRead(TopicIdPartition from, long offset, Throwable failure) {
         Errors error = ErrorMapping.of(failure);
         String record = "offset " + offset + " of " + from.topicPartition() + " cannot be read";
+        if (causeOf(failure) instanceof NotDownloaded)
+            return new Obstacle(Scope.STORE, record + " from the object store. Check the store");
         return switch (error) {
             case MESSAGE_TOO_LARGE ->
                 new Obstacle(Scope.RECORD, record + ": " + causeOf(failure).getMessage());

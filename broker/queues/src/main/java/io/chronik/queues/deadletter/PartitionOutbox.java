@@ -218,7 +218,9 @@ final class PartitionOutbox implements Outbox {
     }
 
     private void onFailed(List<Dead> dead, Obstacle obstacle) {
-        if (obstacle.scope() == Obstacle.Scope.RECORD) {
+        boolean hasLasted = failingSinceMs <= lane.nowMs() - PATIENCE_MS;
+        boolean isStore = obstacle.scope() == Obstacle.Scope.STORE;
+        if (obstacle.scope() == Obstacle.Scope.RECORD || (isStore && (hasLasted || setAside.count() > 0))) {
             onTopicUsable();
             batchRecords = Math.max(1, dead.size() / 2);
             if (dead.size() == 1) putAside(dead.getFirst(), obstacle.reason());
@@ -228,7 +230,7 @@ final class PartitionOutbox implements Outbox {
         if (obstacle.scope() == Obstacle.Scope.DISK) batchRecords = Math.max(1, dead.size() / 2);
         failingSinceMs = Math.min(failingSinceMs, lane.nowMs());
         long failingMs = lane.nowMs() - failingSinceMs;
-        if (obstacle.scope() != Obstacle.Scope.PASSING || failingMs >= PATIENCE_MS) topicStall = obstacle.reason();
+        if (hasLasted || !(isStore || obstacle.scope() == Obstacle.Scope.PASSING)) topicStall = obstacle.reason();
         finish(Math.clamp(failingMs / 4, FIRST_RETRY_MS, RETRY_MS));
     }
 

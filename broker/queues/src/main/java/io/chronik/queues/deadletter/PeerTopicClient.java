@@ -1,9 +1,11 @@
 package io.chronik.queues.deadletter;
 
 import static org.apache.kafka.common.IsolationLevel.READ_UNCOMMITTED;
+import static org.apache.kafka.common.requests.ListOffsetsRequest.EARLIEST_LOCAL_TIMESTAMP;
 
 import io.chronik.admin.record.LeaderRequest;
 import io.chronik.admin.scan.ReadMemory;
+import io.chronik.api.request.ErrorMapping;
 import io.chronik.metadata.PartitionImage;
 import io.chronik.net.peer.PeerConnection;
 import io.chronik.net.peer.PeerNetwork.Purpose;
@@ -47,7 +49,17 @@ public record PeerTopicClient(
                 .thenCompose(fetched -> fetched.isPresent()
                         ? CompletableFuture.supplyAsync(
                                 () -> Selection.of(fetched.get(), offsets, maxBytes, ReadMemory.OF_PROCESS), decoder)
-                        : outOfRange(partition, offset));
+                        : outOfRange(partition, offset))
+                .exceptionallyCompose(failure -> explained(partition, offset, failure));
+    }
+
+    /// A download has the same error code as a leader that has just been elected.
+    private CompletionStage<Selection> explained(TopicIdPartition partition, long offset, Throwable failure) {
+        if (ErrorMapping.of(failure) != Errors.OFFSET_NOT_AVAILABLE) return CompletableFuture.failedFuture(failure);
+        var request = LeaderRequest.offset(partition.topicPartition(), EARLIEST_LOCAL_TIMESTAMP, READ_UNCOMMITTED);
+        return send(partition, Purpose.CLIENT_READS, request)
+                .thenCompose(localOffset -> CompletableFuture.failedFuture(
+                        offset < localOffset ? new NotDownloaded(partition.topic(), localOffset) : failure));
     }
 
     private static MemoryRecords copyOnHeap(LeaderRequest.Fetched fetched) {

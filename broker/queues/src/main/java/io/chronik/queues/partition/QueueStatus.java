@@ -10,6 +10,7 @@ import java.util.List;
 /// @param oldestDueOffset the oldest unfinished record that is not known to be delayed, or -1
 /// @param records its dead ones are those that were ever copied to the dead-letter topic, which survives a failover
 /// @param unread those of the waiting records that have not been read yet
+/// @param overdue those of the waiting records that are due, and have not entered the window
 /// @param restoring whether delayed records or the backlogs of keys are still being read from the log
 /// @param holds by ascending offset
 public record QueueStatus(
@@ -17,11 +18,12 @@ public record QueueStatus(
         long oldestDueOffset,
         QueueCounts records,
         long unread,
+        long overdue,
         boolean restoring,
         Stall stall,
         List<Hold> holds,
         Totals totals) {
-    /// Why records that have not been read yet are not delivered.
+    /// Why records outside the window are not delivered.
     public enum Stall {
         NONE,
         /// The window is full, mostly of records that consumers hold or can fetch.

@@ -168,8 +168,19 @@ public final class RedrivenJobs {
 
     /// Whether letters wait outside a window in which nothing moves until a job is due.
     public boolean isPostponed() {
-        long waiting = table.redrivenCount(State.DELAYED) + table.redrivenCount(State.BLOCKED);
-        return parkedCount > 0 && table.redrivenCount(State.DELAYED) > 0 && waiting == entered.size();
+        return isStillUntil(State.DELAYED) && table.redrivenCount(State.BACKING_OFF) == 0;
+    }
+
+    /// The same until a job's next attempt.
+    boolean isBackingOff() {
+        return isStillUntil(State.BACKING_OFF);
+    }
+
+    private boolean isStillUntil(State ended) {
+        long waiting = table.redrivenCount(State.DELAYED)
+                + table.redrivenCount(State.BACKING_OFF)
+                + table.redrivenCount(State.BLOCKED);
+        return parkedCount > 0 && table.redrivenCount(ended) > 0 && waiting == entered.size();
     }
 
     /// Whether a member may hold a redriven job, also one that an earlier leader has delivered.

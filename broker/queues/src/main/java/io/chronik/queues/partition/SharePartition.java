@@ -105,8 +105,11 @@ public final class SharePartition {
 
     /// The records below `offset` cannot be read at the moment, and must not hold up the others. 0 ends that.
     public void setReadableOffset(long offset, long nowMs) {
+        if (offset != window.readableOffset()) keys.restoreFrom(offset);
         window.setReadableOffset(offset);
-        if (offset > 0) inspection.useStoredKeys(offset, nowMs);
+        if (offset == 0) return;
+        inspection.useStoredKeys(offset, nowMs);
+        dueIndex.setAside(offset, window.room(settings()) <= 0);
     }
 
     public QueueSettings settings() {
@@ -231,8 +234,14 @@ public final class SharePartition {
     /// Where to read the log for [#restore], or -1. After a load, parked records are found again this way, while
     /// others are already being delivered.
     public long restoreOffset() {
-        long offset = dueIndex.restoreOffset();
-        return offset >= 0 ? offset : keys.restoreOffset();
+        long offset = restoreOffset(window.readableOffset());
+        return offset >= 0 ? offset : restoreOffset(0);
+    }
+
+    private long restoreOffset(long fromOffset) {
+        long offset = dueIndex.restoreOffset(fromOffset);
+        if (offset >= 0) return offset;
+        return keys.restoreOffset() >= fromOffset ? keys.restoreOffset() : -1;
     }
 
     /// `read` must include the records.
@@ -366,25 +375,29 @@ public final class SharePartition {
         return table.heapBytes() + dueIndex.heapBytes() + keys.heapBytes() + redriven.heapBytes();
     }
 
-    public QueueStatus status(long logEndOffset) {
+    public QueueStatus status(long logEndOffset, long nowMs) {
         long unread = Math.max(0, logEndOffset - window.endOffset());
         long oldestDue = Math.min(keys.firstOffset(), unread > 0 ? window.endOffset() : Long.MAX_VALUE);
+        long overdue = dueIndex.countDue(nowMs);
         List<Hold> holds = new ArrayList<>();
         for (Run run : table.all()) {
+            if (run.state() == State.DELAYED && !run.isRedriven() && run.deadlineMs() <= nowMs) overdue += run.count();
             if (run.state() != State.DELAYED && !run.isRedriven()) oldestDue = Math.min(oldestDue, run.firstOffset());
             if (run.state() == State.ACQUIRED) holds.add(run.hold());
         }
         QueueCounts records = new QueueCounts(
-                table.count(State.READY) + unread,
+                table.count(State.READY) + unread + overdue,
                 table.countWithRedriven(State.ACQUIRED),
                 table.countWithRedriven(State.BACKING_OFF),
-                table.countWithRedriven(State.DELAYED) + dueIndex.count(),
+                table.countWithRedriven(State.DELAYED) + dueIndex.count() - overdue,
                 table.countWithRedriven(State.BLOCKED) + keys.backlogCount(),
                 table.countWithRedriven(State.ARCHIVING),
                 journal.deadLetterCount());
-        QueueStatus.Stall stall = unread > 0 ? window.stall(settings()) : QueueStatus.Stall.NONE;
+        QueueStatus.Stall stall = window.stall(settings(), unread > 0, overdue + keys.backlogCount() > 0);
+        if (redriven.isBackingOff()) stall = QueueStatus.Stall.BACKING_OFF;
+        boolean restoring = restoreOffset() >= 0;
         return new QueueStatus(
-                startOffset(), orNone(oldestDue), records, unread, restoreOffset() >= 0, stall, holds, totals.copy());
+                startOffset(), orNone(oldestDue), records, unread, overdue, restoring, stall, holds, totals.copy());
     }
 
     private void apply(QueueSettings settings, boolean keyOrderChanged, boolean delayChanged, long nowMs) {

@@ -91,6 +91,6 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
     }
 
     private boolean hasRoom() {
-        return window.room(lifecycle.settings()) > 0;
+        return window.roomToUnpark(lifecycle.settings()) > 0;
     }
 }

@@ -92,6 +92,10 @@ final class Window {
         return memoryAvailable;
     }
 
+    long readableOffset() {
+        return readableOffset;
+    }
+
     void setReadableOffset(long offset) {
         readableOffset = offset;
     }
@@ -103,6 +107,12 @@ final class Window {
         return settings.maxRecordLocks() - (table.count() - outside);
     }
 
+    /// Records that cannot be read leave their room to others, up to a second window.
+    long roomToUnpark(QueueSettings settings) {
+        long room = room(settings);
+        return room > 0 ? room : room + Math.min(unreadableCount(), settings.maxRecordLocks());
+    }
+
     /// How many records beyond the end offset may enter the window.
     long roomToRead(QueueSettings settings) {
         return limitReached(settings) == Stall.NONE ? roomInWindow(settings) : 0;
@@ -112,9 +122,11 @@ final class Window {
         return memoryAvailable ? settings.limits().parkedRecords() - parkedCount() : 0;
     }
 
-    Stall stall(QueueSettings settings) {
-        Stall limit = limitReached(settings);
-        if (limit != Stall.NONE || roomInWindow(settings) > 0) return limit;
+    /// @param hasParked whether parked records may wait for room
+    Stall stall(QueueSettings settings, boolean hasUnread, boolean hasParked) {
+        if (hasUnread && limitReached(settings) != Stall.NONE) return limitReached(settings);
+        boolean isFull = (hasUnread && roomInWindow(settings) <= 0) || (hasParked && roomToUnpark(settings) <= 0);
+        if (!isFull) return Stall.NONE;
         long moving = table.count(State.READY) + table.count(State.ACQUIRED);
         long backingOff = table.count(State.BACKING_OFF);
         long archiving = table.count(State.ARCHIVING);

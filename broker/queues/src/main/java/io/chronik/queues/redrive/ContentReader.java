@@ -19,6 +19,7 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.compress.Compression;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.SimpleRecord;
@@ -61,7 +62,7 @@ record ContentReader(RedriveContext node, String groupId, TopicIdPartition sourc
                     for (long offset : offsets)
                         if (offset < read.endOffset())
                             contents.put(
-                                    first.at(offset), ofLetter(read.records().get(offset)));
+                                    first.at(offset), ofLetter(read.records().get(offset), read.codec()));
                     return withOriginals ? withOriginals(contents) : CompletableFuture.completedFuture(contents);
                 });
     }
@@ -83,14 +84,14 @@ record ContentReader(RedriveContext node, String groupId, TopicIdPartition sourc
                 Record original = read.records().get(content.offset);
                 return original == null
                         ? Content.LOST
-                        : contentOf(content.offset, original.timestamp(), original, original.headers());
+                        : contentOf(content.offset, original.timestamp(), original, original.headers(), read.codec());
             });
             return contents;
         });
     }
 
     /// Clients name the offsets to redrive, so this checks that `stored` is a dead letter of this share partition.
-    private Content ofLetter(@Nullable Record stored) {
+    private Content ofLetter(@Nullable Record stored, CompressionType codec) {
         DeadLetter letter = stored == null ? null : DeadLetter.of(stored).orElse(null);
         if (stored == null
                 || letter == null
@@ -98,17 +99,20 @@ record ContentReader(RedriveContext node, String groupId, TopicIdPartition sourc
                 || !letter.source().equals(source.topicPartition())
                 || letter.offset() > RedrivenJobs.MAX_OFFSET) return Content.LOST;
         if (letter.isCopy())
-            return contentOf(letter.offset(), letter.timestampMs(), stored, DeadLetter.originalHeaders(stored));
+            return contentOf(letter.offset(), letter.timestampMs(), stored, DeadLetter.originalHeaders(stored), codec);
         LogFacts log = node.sources().apply(source).orElseThrow(Errors.NOT_LEADER_OR_FOLLOWER::exception);
         return isStillAtItsOffset(letter, log) ? new Content(letter.offset(), null) : Content.LOST;
     }
 
-    /// A batch can be built with no other negative timestamp than -1.
-    private static Content contentOf(long offset, long timestampMs, Record stored, Header[] headers) {
+    /// A batch can be built with no other negative timestamp than -1. A large job stays compressed, so that a
+    /// worker who does not read its response holds no more memory than for any other record.
+    private static Content contentOf(
+            long offset, long timestampMs, Record stored, Header[] headers, CompressionType codec) {
         var record = new SimpleRecord(Math.max(-1, timestampMs), stored.key(), stored.value(), headers);
+        var compression = Compression.of(stored.sizeInBytes() > READ_BYTES ? codec : CompressionType.NONE);
         return new Content(
                 offset,
-                MemoryRecords.withRecords(offset, Compression.NONE, record).buffer());
+                MemoryRecords.withRecords(offset, compression.build(), record).buffer());
     }
 
     private boolean isStillAtItsOffset(DeadLetter letter, LogFacts log) {

@@ -144,8 +144,7 @@ final class Ledger {
         NavigableMap<LetterId, LedgerPage> pages = pagesOf(queue);
         if (pages.values().stream().anyMatch(page -> page.leaderEpoch() > request.leaderEpoch()))
             return new Decision(List.of(), new LedgerResponse.Fenced());
-        long unfinished =
-                pages.values().stream().mapToLong(LedgerPage::unfinishedCount).sum();
+        long unfinished = unfinishedCount(queue);
         Draft draft = new Draft();
         for (StoredLetter change : request.changes()) {
             int before = draft.stateOf(queue, change.letter());
@@ -173,6 +172,19 @@ final class Ledger {
         return new Decision(
                 draft.changes(request.leaderEpoch(), LedgerPage.NO_EPOCH),
                 new LedgerResponse.Exchanged(taken, unfinished));
+    }
+
+    List<LedgerResponse.QueueCount> counts(String groupId) {
+        return queues.keySet().stream()
+                .filter(queue -> queue.groupId().equals(groupId) && unfinishedCount(queue) > 0)
+                .map(queue -> new LedgerResponse.QueueCount(queue, unfinishedCount(queue)))
+                .toList();
+    }
+
+    private long unfinishedCount(QueueId queue) {
+        return pagesOf(queue).values().stream()
+                .mapToLong(LedgerPage::unfinishedCount)
+                .sum();
     }
 
     /// The first unfinished letter of each dead-letter partition that has one.

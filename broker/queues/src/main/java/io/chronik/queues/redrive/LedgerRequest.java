@@ -31,6 +31,9 @@ sealed interface LedgerRequest {
     /// To the ledger's leader, from metadata version 10 on: the unfinished letters count as never returned.
     record Withdraw(QueueId queue) implements LedgerRequest {}
 
+    /// To the ledger's leader, from metadata version 10 on.
+    record Count(String groupId) implements LedgerRequest {}
+
     /// To the ledger's leader, before retention deletes dead letters.
     record FindUnfinished() implements LedgerRequest {}
 

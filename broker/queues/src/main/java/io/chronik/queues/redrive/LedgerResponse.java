@@ -19,5 +19,10 @@ sealed interface LedgerResponse {
     /// @param letters the first unfinished one of each dead-letter partition
     record Unfinished(List<LetterId> letters) implements LedgerResponse {}
 
+    /// @param queues those of the group that have unfinished letters
+    record Counted(List<QueueCount> queues) implements LedgerResponse {}
+
+    record QueueCount(QueueId queue, long unfinishedCount) {}
+
     record Woken() implements LedgerResponse {}
 }

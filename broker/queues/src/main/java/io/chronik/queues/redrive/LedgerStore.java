@@ -107,6 +107,7 @@ final class LedgerStore {
                 commitAll(now, () -> ledger.withoutUnfinished(queue));
                 yield new LedgerResponse.Exchanged(List.of(), 0);
             }
+            case LedgerRequest.Count(String groupId) -> new LedgerResponse.Counted(ledger.counts(groupId));
             case LedgerRequest.FindUnfinished _ -> new LedgerResponse.Unfinished(ledger.firstUnfinished());
             case LedgerRequest.Wake _ -> throw new IllegalArgumentException("a wake-up is not for the ledger");
         };

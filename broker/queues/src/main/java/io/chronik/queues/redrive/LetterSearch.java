@@ -3,24 +3,31 @@ package io.chronik.queues.redrive;
 import io.chronik.queues.partition.ranges.OffsetSet;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.partition.stored.StoredLetter;
-import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Pages through the unfinished letters of one share partition in the ledger, and finds each one once. Pure.
 final class LetterSearch {
+    /// Consecutive letters that cannot be read now.
+    record Unreadable(LetterId first, long endOffset, String reason) {
+        boolean has(LetterId letter) {
+            return letter.compareTo(first) >= 0 && letter.compareTo(first.at(endOffset)) < 0;
+        }
+    }
+
     /// Those that the ledger has named, and that have yet to be read.
     final NavigableMap<LetterId, StoredLetter> unread = new TreeMap<>();
 
     /// By the start of their dead-letter partition. A response can still name a letter that has been finished since.
     private final Map<LetterId, OffsetSet> found = new TreeMap<>();
 
-    /// Letters that cannot be read now. The offset -1 stands for a whole partition.
-    private final Set<LetterId> skipped = new HashSet<>();
+    private final Set<Unreadable> skipped = new LinkedHashSet<>();
 
     private @Nullable LetterId next;
     private boolean isRunning;
@@ -52,7 +59,7 @@ final class LetterSearch {
                     .removeBelow(taken.getFirst().letter().offset());
         for (StoredLetter stored : taken) {
             LetterId letter = stored.letter();
-            if (isSkipped(letter) || foundAt(letter).overlaps(letter.offset(), letter.offset())) continue;
+            if (skipping(letter).isPresent() || foundAt(letter).overlaps(letter.offset(), letter.offset())) continue;
             foundAt(letter).add(letter.offset(), letter.offset());
             unread.put(letter, stored);
         }
@@ -66,11 +73,11 @@ final class LetterSearch {
     }
 
     private LetterId after(LetterId letter) {
-        return letter.at(skipped.contains(letter.at(-1)) ? Long.MAX_VALUE : letter.offset() + 1);
+        return letter.at(skipping(letter).map(Unreadable::endOffset).orElse(letter.offset() + 1));
     }
 
-    private boolean isSkipped(LetterId letter) {
-        return skipped.contains(letter) || skipped.contains(letter.at(-1));
+    private Optional<Unreadable> skipping(LetterId letter) {
+        return skipped.stream().filter(range -> range.has(letter)).findFirst();
     }
 
     private OffsetSet foundAt(LetterId letter) {
@@ -85,17 +92,17 @@ final class LetterSearch {
         searchFrom(start, true);
     }
 
-    void skip(LetterId letter) {
-        skipped.add(letter);
+    void skip(Unreadable range) {
+        skipped.add(range);
     }
 
-    void stopSkipping(LetterId letter) {
-        skipped.remove(letter);
-        searchFrom(letter.at(Math.max(0, letter.offset())), false);
+    void stopSkipping(Unreadable range) {
+        skipped.remove(range);
+        searchFrom(range.first(), false);
     }
 
-    boolean skipsAny() {
-        return !skipped.isEmpty();
+    Optional<String> skipReason() {
+        return skipped.stream().findFirst().map(Unreadable::reason);
     }
 
     Set<LetterId> partitions() {

@@ -1,5 +1,7 @@
 package io.chronik.queues.redrive;
 
+import static io.chronik.net.response.ErrorResponses.causeOf;
+
 import io.chronik.api.request.ErrorMapping;
 import io.chronik.base.Cap;
 import io.chronik.base.Lane;
@@ -7,6 +9,7 @@ import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.queues.deadletter.DeadLetters;
+import io.chronik.queues.deadletter.NotDownloaded;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.partition.Acquisition;
@@ -17,6 +20,7 @@ import io.chronik.queues.partition.scan.LogRead;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.partition.stored.StoredLetter;
 import io.chronik.queues.redrive.ContentReader.Content;
+import io.chronik.queues.redrive.LetterSearch.Unreadable;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,8 +56,9 @@ public final class RedriveQueue {
     private static final long PATIENCE_MS = 8_000;
 
     private static final long RETRY_MS = 100;
-    private static final long TRASHED_RETRY_MS = 2_000;
-    private static final long UNREADABLE_RETRY_MS = 60_000;
+    private static final long DOWNLOAD_PATIENCE_MS = 3_000;
+    private static final long PROBE_MS = 2_000;
+    private static final long DAMAGE_PROBE_MS = 60_000;
     private static final long FRESH_MS = 2_000;
 
     /// A share partition in one leader epoch.
@@ -83,6 +88,9 @@ public final class RedriveQueue {
     /// @param records on the heap
     public record Delivery(MemoryRecords records, List<AcquiredRange> acquired) {}
 
+    /// @param storedIn where the outbox reads the earlier letters
+    private record Source(TopicIdPartition storedIn, Outbox outbox) {}
+
     private final RedriveContext node;
     private final Target target;
     private final Lane lane;
@@ -92,10 +100,10 @@ public final class RedriveQueue {
     private final LetterSearch search = new LetterSearch();
 
     /// By the start of a dead-letter partition.
-    private final Map<LetterId, Outbox> outboxes = new TreeMap<>();
+    private final Map<LetterId, Source> outboxes = new TreeMap<>();
 
-    /// The positions of the jobs that wait for a new dead letter.
-    private final NavigableMap<LetterId, Long> copying = new TreeMap<>();
+    /// The jobs that wait for a new dead letter, each at its position.
+    private final NavigableMap<LetterId, DeadLetterRange> copying = new TreeMap<>();
 
     /// The result of the last read.
     private Map<LetterId, Content> contents = new HashMap<>();
@@ -108,6 +116,11 @@ public final class RedriveQueue {
 
     private ClusterImage image;
     private long unfinishedCount;
+    /// Whether the ledger must be asked for its count, and whether it is being asked.
+    private boolean needsCount;
+
+    private boolean awaitsCount;
+    private long downloadingSinceMs = Long.MAX_VALUE;
     private boolean isTaking;
     private boolean isReading;
     private boolean isClosed;
@@ -127,7 +140,7 @@ public final class RedriveQueue {
     /// Asks the ledger for letters now, and from time to time.
     void poll(boolean isFirst) {
         if (isClosed) return;
-        if (node.ledger().exists()) search.searchFrom(LetterId.FIRST, isFirst);
+        if (node.ledger().exists()) searchFrom(LetterId.FIRST, isFirst);
         take();
         poll = lane.after(POLL_MS, () -> poll(false));
     }
@@ -135,9 +148,14 @@ public final class RedriveQueue {
     /// The ledger has new letters, none of them before `from`. Any thread.
     void wake(LetterId from) {
         lane.execute(() -> {
-            search.searchFrom(from, true);
+            searchFrom(from, true);
             take();
         });
+    }
+
+    private void searchFrom(LetterId from, boolean isExpected) {
+        search.searchFrom(from, isExpected);
+        needsCount = true;
     }
 
     /// Every event begins with this. After an unclean election, a letter's offset may have another letter. A new
@@ -155,6 +173,7 @@ public final class RedriveQueue {
         if (image != before && !ledgerId(image).equals(ledgerId(before)))
             for (LetterId start : search.partitions()) forget(start, false);
         if (!partition.settings().deadLetters()) closeOutboxes();
+        if (image != before) List.copyOf(outboxes.keySet()).forEach(this::followTopic);
         take();
     }
 
@@ -164,12 +183,25 @@ public final class RedriveQueue {
 
     private void forget(LetterId start, boolean evenIfBusy) {
         generation++;
-        keep(new HashMap<>());
+        dropReads();
         jobs.forget(start, evenIfBusy, nowMs());
         search.restart(start, jobs.enteredFrom(start));
         if (!evenIfBusy) return;
         copying.subMap(start, start.at(Long.MAX_VALUE)).clear();
-        Optional.ofNullable(outboxes.remove(start)).ifPresent(Outbox::close);
+        closeOutbox(start);
+    }
+
+    private void closeOutbox(LetterId start) {
+        Optional.ofNullable(outboxes.remove(start)).ifPresent(source -> source.outbox.close());
+    }
+
+    /// A dead-letter topic can be purged, or undeleted under another name.
+    private void followTopic(LetterId start) {
+        if (node.partitions()
+                .apply(start)
+                .equals(Optional.ofNullable(outboxes.get(start)).map(Source::storedIn))) return;
+        closeOutbox(start);
+        List.copyOf(copying.subMap(start, start.at(Long.MAX_VALUE)).values()).forEach(this::copy);
     }
 
     // ---- The ledger ----
@@ -180,19 +212,27 @@ public final class RedriveQueue {
             for (LetterId start : search.partitions()) search.restart(start, jobs.enteredFrom(start));
         }
         jobs.setHasAllLetters(search.isComplete());
-        LetterId from = isTaking || isClosed ? null : search.takeNext(jobs.isEmpty());
-        if (from == null) return;
+        if (isTaking || isClosed) return;
+        LetterId from = search.takeNext(jobs.isEmpty());
+        if (from == null && !needsCount) return;
         isTaking = true;
+        awaitsCount = needsCount;
+        needsCount = false;
         int askedIn = generation;
         boolean isPaged = node.pagesLetters();
         // Without pages, a response repeats the letters that were found, and nothing counts the omitted ones.
         long foundCount = jobs.omitsAny() ? MAX_UNPAGED : jobs.count();
         int wanted = isPaged ? PAGE.value() : Math.clamp(foundCount + PAGE.value(), 0, MAX_UNPAGED);
-        var _ = exchange(List.of(), wanted, Optional.of(from).filter(_ -> isPaged))
+        var _ = exchange(
+                        List.of(),
+                        from == null ? 0 : wanted,
+                        Optional.ofNullable(from).filter(_ -> isPaged))
                 .whenComplete((response, thrown) -> lane.execute(() -> {
                     isTaking = false;
-                    if (thrown == null && askedIn == generation) search.onTaken(from, response, jobs.count(), isPaged);
-                    else search.searchFrom(from, false);
+                    awaitsCount = false;
+                    if (from != null && thrown == null && askedIn == generation)
+                        search.onTaken(from, response, jobs.count(), isPaged);
+                    else if (from != null) search.searchFrom(from, false);
                     onChange();
                 }));
     }
@@ -243,19 +283,24 @@ public final class RedriveQueue {
     /// Whether there are jobs to acquire. If not, it starts to read the next ones, so ask only for a fetch.
     public boolean isReady() {
         if (isClosed || (jobs.isEmpty() && search.unread.isEmpty())) return false;
-        if (readAt(partition.nextReadOffset(Acquisition.ofRedriven("", 1), nowMs())) != null) return true;
+        if (hasNextContent()) return true;
         List<LetterId> wanted = isReading ? List.of() : wanted();
         if (!wanted.isEmpty()) {
             isReading = true;
-            String topic = node.partitions()
-                    .apply(wanted.getFirst())
-                    .orElse(target.source)
-                    .topic();
-            DeadLetters reads = node.deadLetters();
-            int weight = Math.max(reads.weightOf(topic, 0), reads.weightOf(target.source.topic(), 0));
-            reads.whenThereIsRoom(weight, lane, this::read);
+            whenThereIsRoom(wanted.getFirst(), this::read);
         }
         return false;
+    }
+
+    private boolean hasNextContent() {
+        return readAt(partition.nextReadOffset(Acquisition.ofRedriven("", 1), nowMs())) != null;
+    }
+
+    private void whenThereIsRoom(LetterId letter, Consumer<Runnable> attempt) {
+        String topic = node.partitions().apply(letter).orElse(target.source).topic();
+        DeadLetters reads = node.deadLetters();
+        int weight = Math.max(reads.weightOf(topic, 0), reads.weightOf(target.source.topic(), 0));
+        reads.whenThereIsRoom(weight, lane, attempt);
     }
 
     /// The jobs must be the partition's only records in the response.
@@ -317,8 +362,7 @@ public final class RedriveQueue {
             return;
         }
         int askedIn = generation;
-        var _ = new ContentReader(node, target.groupId, target.source)
-                .read(wanted, !search.unread.containsKey(wanted.getFirst()))
+        var _ = reader().read(wanted, !search.unread.containsKey(wanted.getFirst()))
                 .whenComplete((read, thrown) -> lane.execute(() -> {
                     isReading = false;
                     if (!isClosed && askedIn == generation) {
@@ -326,13 +370,14 @@ public final class RedriveQueue {
                         else onReadFailed(wanted.getFirst(), thrown);
                     }
                     onChange();
-                    if (node.memory().isFull(countedBytes)) keep(new HashMap<>());
+                    if (node.memory().isFull(countedBytes)) dropReads();
                     endTurn.run();
                 }));
     }
 
     private void onRead(Map<LetterId, Content> read) {
         failure = null;
+        downloadingSinceMs = Long.MAX_VALUE;
         readMs = lane.nowMs();
         keep(read);
         read.forEach((letter, content) -> {
@@ -349,25 +394,70 @@ public final class RedriveQueue {
         }
     }
 
-    /// A letter that can never be read, or whose topic is in the trash, must not hold up other jobs.
+    /// A letter that cannot be read for long must not hold up other jobs.
     private void onReadFailed(LetterId letter, Throwable thrown) {
         onFailed("cannot read redriven records", thrown);
-        Errors error = ErrorMapping.of(thrown);
-        boolean isTrashed = error == Errors.UNKNOWN_TOPIC_ID;
-        if (isTrashed || error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE) {
-            LetterId skipped = isTrashed ? letter.at(-1) : letter;
-            search.skip(skipped);
-            forget(letter.at(0), false);
-            later(isTrashed ? TRASHED_RETRY_MS : UNREADABLE_RETRY_MS, () -> search.stopSkipping(skipped));
-        } else {
+        if (causeOf(thrown) instanceof NotDownloaded) downloadingSinceMs = Math.min(downloadingSinceMs, lane.nowMs());
+        Unreadable range = unreadable(letter, thrown);
+        if (range == null) {
             isReading = true;
             later(RETRY_MS, () -> isReading = false);
+            return;
         }
+        search.skip(range);
+        forget(letter.at(0), false);
+        probe(letter, ErrorMapping.of(thrown), range);
+    }
+
+    /// Null if the letter is worth waiting for. With order per key, one in the object store always is.
+    private @Nullable Unreadable unreadable(LetterId letter, Throwable thrown) {
+        if (causeOf(thrown) instanceof NotDownloaded missing) {
+            if (partition.settings().keyOrder() || lane.nowMs() - downloadingSinceMs < DOWNLOAD_PATIENCE_MS)
+                return null;
+            boolean isOriginal = missing.topic.equals(target.source.topic());
+            return new Unreadable(
+                    letter,
+                    isOriginal ? letter.offset() + 1 : missing.localStartOffset,
+                    "redriven records cannot be read from the object store; check the store");
+        }
+        return switch (ErrorMapping.of(thrown)) {
+            case UNKNOWN_TOPIC_ID ->
+                new Unreadable(
+                        letter.at(0),
+                        Long.MAX_VALUE,
+                        "the dead-letter topic of redriven records is in the trash; restore or purge it");
+            case CORRUPT_MESSAGE, MESSAGE_TOO_LARGE ->
+                new Unreadable(
+                        letter,
+                        letter.offset() + 1,
+                        "redriven records are damaged or too large; delete their dead letters");
+            default -> null;
+        };
+    }
+
+    /// Reads `letter` from time to time, and skips `range` for as long as that fails with `error`.
+    private void probe(LetterId letter, Errors error, Unreadable range) {
+        Consumer<Runnable> attempt = endTurn -> {
+            var _ = reader().read(List.of(letter), true)
+                    .whenComplete((_, thrown) -> lane.execute(() -> {
+                        endTurn.run();
+                        if (thrown != null && ErrorMapping.of(thrown) == error) probe(letter, error, range);
+                        else search.stopSkipping(range);
+                        onChange();
+                    }));
+        };
+        boolean isDamaged = error == Errors.CORRUPT_MESSAGE || error == Errors.MESSAGE_TOO_LARGE;
+        if (!isClosed) lane.after(isDamaged ? DAMAGE_PROBE_MS : PROBE_MS, () -> whenThereIsRoom(letter, attempt));
+    }
+
+    private ContentReader reader() {
+        return new ContentReader(node, target.groupId, target.source);
     }
 
     private void onFailed(String what, Throwable thrown) {
         Errors error = ErrorMapping.of(thrown);
-        failure = "the leader " + what + ": " + error.message();
+        failure = "the leader " + what + ": "
+                + (causeOf(thrown) instanceof NotDownloaded missing ? missing.getMessage() : error.message());
         node.report().onRedriveFailed(target.groupId, target.source, what + "; retrying", error);
     }
 
@@ -386,8 +476,14 @@ public final class RedriveQueue {
         countedBytes = bytes;
     }
 
+    /// The next job stays if there is room, or a slow consumer's fetch would always find other records first.
     public void dropOldReads() {
-        if (!contents.isEmpty() && lane.nowMs() - readMs > FRESH_MS) keep(new HashMap<>());
+        if (contents.isEmpty() || lane.nowMs() - readMs <= FRESH_MS) return;
+        if (!hasNextContent() || !node.memory().hasRoomToSpare(countedBytes)) dropReads();
+    }
+
+    public void dropReads() {
+        keep(new HashMap<>());
     }
 
     /// Writes new dead letters for jobs that have failed again.
@@ -395,7 +491,7 @@ public final class RedriveQueue {
         for (long position = failed.firstOffset(); position <= failed.lastOffset(); position++) {
             LetterId letter = jobs.letterAt(position).orElse(null);
             if (letter == null) continue;
-            copying.put(letter, position);
+            copying.put(letter, new DeadLetterRange(position, position, failed.deliveryCount(), failed.cause()));
             Outbox.Listener listener = (first, last) -> onCopied(letter.at(first), letter.at(last));
             TopicIdPartition storedIn = node.partitions().apply(letter).orElse(null);
             if (storedIn == null) {
@@ -405,15 +501,19 @@ public final class RedriveQueue {
             }
             outboxes.computeIfAbsent(
                             letter.at(0),
-                            _ -> node.deadLetters()
-                                    .openForRedriven(target.groupId, target.source, storedIn, lane, listener))
+                            _ -> new Source(
+                                    storedIn,
+                                    node.deadLetters()
+                                            .openForRedriven(target.groupId, target.source, storedIn, lane, listener)))
+                    .outbox
                     .add(new DeadLetterRange(letter.offset(), letter.offset(), failed.deliveryCount(), failed.cause()));
         }
     }
 
     private void onCopied(LetterId first, LetterId last) {
-        Map<LetterId, Long> copied = copying.subMap(first, true, last, true);
-        for (long position : copied.values()) partition.onDeadLettered(position, position, nowMs());
+        Map<LetterId, DeadLetterRange> copied = copying.subMap(first, true, last, true);
+        for (DeadLetterRange job : copied.values())
+            partition.onDeadLettered(job.firstOffset(), job.lastOffset(), nowMs());
         copied.clear();
         onChange();
     }
@@ -423,18 +523,21 @@ public final class RedriveQueue {
         return Math.max(0, unfinishedCount - jobs.busyCount());
     }
 
+    /// Whether [#waiting] may be about to change.
+    public boolean isCounting() {
+        return needsCount || awaitsCount;
+    }
+
     /// Why new dead letters cannot be written.
     public Optional<String> stall() {
         return outboxes.values().stream()
-                .flatMap(outbox -> outbox.stall().stream())
+                .flatMap(source -> source.outbox.stall().stream())
                 .findFirst();
     }
 
     /// What redriven jobs wait for, other than consumers.
     public Optional<String> obstacle() {
-        if (search.skipsAny())
-            return Optional.of(
-                    "redriven records are damaged, or their dead-letter topic is in the trash; restore that topic, or delete its records");
+        if (search.skipReason().isPresent()) return search.skipReason();
         if (jobs.isPostponed())
             return Optional.of(
                     "too many redriven records are not due yet, and those behind them wait; delete their dead letters, or switch delays off");
@@ -449,13 +552,13 @@ public final class RedriveQueue {
         if (isClosed) return;
         isClosed = true;
         poll.cancel();
-        keep(new HashMap<>());
+        dropReads();
         closeOutboxes();
         onClosed.accept(this);
     }
 
     private void closeOutboxes() {
-        outboxes.values().forEach(Outbox::close);
+        outboxes.values().forEach(source -> source.outbox.close());
         outboxes.clear();
         copying.clear();
     }

@@ -22,7 +22,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
 import org.apache.kafka.common.errors.ApiException;
@@ -33,6 +35,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 /// requests of clients and other nodes. Thread-safe.
 public final class Redrives implements RedriveQueue.Factory {
     private static final long SWEEP_MS = 60_000;
+    private static final long COUNT_PATIENCE_MS = 1_500;
 
     private final ClusterContext cluster;
     private final LedgerTopic topic;
@@ -113,6 +116,22 @@ public final class Redrives implements RedriveQueue.Factory {
                     throw Errors.COORDINATOR_NOT_AVAILABLE.exception(
                             "Redriven records cannot be taken back while their ledger fails. See chronik health.");
                 });
+    }
+
+    /// The unfinished letters of a group's share partitions. Empty before the upgrade is finalized.
+    public CompletableFuture<Map<SharePartitionKey, Long>> count(String groupId) {
+        if (!context.pagesLetters()) return CompletableFuture.completedFuture(Map.of());
+        return topic.send(new LedgerRequest.Count(groupId))
+                .toCompletableFuture()
+                .thenApply(response -> ((LedgerResponse.Counted) response)
+                        .queues().stream()
+                                .collect(Collectors.toMap(
+                                        one -> SharePartitionKey.getInstance(
+                                                groupId,
+                                                one.queue().topicId(),
+                                                one.queue().partition()),
+                                        LedgerResponse.QueueCount::unfinishedCount)))
+                .orTimeout(COUNT_PATIENCE_MS, TimeUnit.MILLISECONDS);
     }
 
     /// Handles a request of another node. Blocks.

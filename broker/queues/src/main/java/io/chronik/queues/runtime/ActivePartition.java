@@ -115,7 +115,10 @@ final class ActivePartition {
         return canAcquire() ? feed.availableBytes(claim, minBytes, view, config, nowMs) : 0;
     }
 
-    void confirmState() {
+    /// While the group had no members, its dead letters may have been deleted, or it may have been reset. If the notice
+    /// of that was lost, only a write that is fenced shows it.
+    void onMemberJoined() {
+        redriven.dropReads();
         partition.requestWrite();
         writer.flush();
     }
@@ -207,7 +210,7 @@ final class ActivePartition {
 
     PartitionStatus status() {
         long endOffset = config.endOffset(view);
-        QueueStatus queue = partition.status(endOffset);
+        QueueStatus queue = partition.status(endOffset, nowMs);
         boolean isThrottled =
                 leadership.lane().nowMs() < throttledUntilMs && queue.records().waiting() + redriven.waiting() > 0;
         Optional<Stall> obstacle = writer.failure()
@@ -226,12 +229,13 @@ final class ActivePartition {
                 config,
                 queue,
                 redriven.waiting(),
+                redriven.isCounting(),
                 obstacle);
     }
 
     /// Whether unloading would interrupt nothing.
     boolean isAtRest() {
-        var records = partition.status(config.endOffset(view)).records();
+        var records = partition.status(config.endOffset(view), nowMs).records();
         return partition.isDurable() && records.inFlight() == 0 && records.deadLettering() == 0;
     }
 

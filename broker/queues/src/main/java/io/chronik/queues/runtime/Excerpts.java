@@ -9,10 +9,8 @@ import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.net.response.ErrorResponses;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.requests.ApiError;
 import org.jspecify.annotations.Nullable;
@@ -47,8 +45,7 @@ final class Excerpts {
     private int generation;
     private @Nullable Failure failure;
 
-    /// The offsets at which reads wait for a download. Each is removed when its download ends.
-    private final Set<Long> downloads = new HashSet<>();
+    private final Downloads downloads = new Downloads();
 
     /// `onRead` runs in an event of its own when a read from the disk or a download has ended.
     Excerpts(Leadership leadership, Runnable onRead) {
@@ -67,7 +64,7 @@ final class Excerpts {
             long wantedEnd = Math.min(request.endOffset(), request.offset() + wantedOffsets);
             if (known.read().endOffset() >= wantedEnd || known.read().readOffset() == request.offset()) return known;
         }
-        if (errorAt(request.offset()) != null || downloads.contains(request.offset())) return known;
+        if (errorAt(request.offset()) != null || downloads.isRunning(request.offset())) return known;
         // Asking the page cache takes system calls, which every waiting fetch would repeat during a read.
         if (readsFromDisk && !request.log().isInMemory(request.offset())) return known;
         if (request.needsDisk()) {
@@ -91,12 +88,16 @@ final class Excerpts {
 
     /// Why a read that is still needed has failed.
     Optional<String> failure(long startOffset) {
+        long overdueOffset = downloads.overdueOffset(nowMs());
+        if (overdueOffset >= startOffset)
+            return Optional.of("The object store does not deliver offset " + overdueOffset + "; see `chronik health`");
         if (failure == null || failure.offset < startOffset) return Optional.empty();
-        return Optional.of("The log cannot be read at offset " + failure.offset + ": " + failure.error.message() + ".");
+        return Optional.of("The log cannot be read at offset " + failure.offset + ": " + failure.error.message());
     }
 
     boolean failsBetween(long startOffset, long endOffset) {
-        return failure != null && failure.offset >= startOffset && failure.offset < endOffset;
+        return downloads.overdueOffset(nowMs()) >= startOffset
+                || (failure != null && failure.offset >= startOffset && failure.offset < endOffset);
     }
 
     /// Closes the excerpts that are old or too many. They only save work, so they leave half of the memory to what
@@ -178,6 +179,7 @@ final class Excerpts {
 
     private LogExcerpt keep(LogExcerpt excerpt, boolean fromDisk) {
         if (failure != null && excerpt.read().covers(failure.offset)) failure = null;
+        downloads.onRead(excerpt.read().readOffset());
         kept.add(new Kept(excerpt, nowMs(), fromDisk));
         count();
         return excerpt;
@@ -198,9 +200,9 @@ final class Excerpts {
     }
 
     private void await(long offset, CompletableFuture<?> ready) {
-        downloads.add(offset);
+        downloads.onStarted(offset, nowMs());
         var _ = ready.whenComplete((_, thrown) -> leadership.lane().execute(() -> {
-            downloads.remove(offset);
+            downloads.onEnded(offset, nowMs());
             if (thrown != null) fail(offset, ErrorResponses.causeOf(thrown));
             onRead.run();
         }));

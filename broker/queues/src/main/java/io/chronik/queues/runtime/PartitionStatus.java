@@ -9,6 +9,7 @@ import org.apache.kafka.common.TopicIdPartition;
 ///
 /// @param endOffset the high watermark, or the last stable offset for a `read_committed` group
 /// @param redriven dead letters that were returned to the group and are not counted in `queue`
+/// @param isCounting whether the ledger has yet to say how many those are now
 /// @param obstacle what keeps failing, outside the share partition itself
 public record PartitionStatus(
         String groupId,
@@ -17,4 +18,5 @@ public record PartitionStatus(
         QueueConfig config,
         QueueStatus queue,
         long redriven,
+        boolean isCounting,
         Optional<Stall> obstacle) {}

@@ -102,13 +102,13 @@ public final class SharePartitionLeader {
         return bytes;
     }
 
-    /// A group is reset while it has no members. If the notice was lost, only a write that is fenced shows that.
     public void onMemberJoined() {
-        if (stage instanceof Stage.Active(ActivePartition partition)) partition.confirmState();
+        if (stage instanceof Stage.Active(ActivePartition partition)) partition.onMemberJoined();
     }
 
     /// A member would acquire, after the wait that its quota demands.
     public void onFetch(long throttleMs) {
+        usedMs = leadership.lane().nowMs();
         if (stage instanceof Stage.Active(ActivePartition partition)) partition.onFetch(throttleMs);
     }
 

@@ -100,8 +100,10 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
         }
         boolean acquired = throttleMs == 0 && (waitedMs >= longestWaitMs() || hasMinBytes()) && acquire();
         long leftMs = acquired ? 0 : longestWaitMs() - waitedMs;
-        if (leftMs > 0) await(throttleMs > 0 ? Math.min(leftMs, throttleMs) : leftMs);
-        else respond();
+        if (leftMs <= 0) respond();
+        // Nothing is read for a fetch that could not take it.
+        else if (throttleMs > 0) session.wakeFetchWithin(Math.min(leftMs, throttleMs));
+        else await(leftMs);
     }
 
     private long longestWaitMs() {

@@ -1,8 +1,8 @@
 package io.chronik.queues.state;
 
 import io.chronik.partitions.coordinator.ShareStateAdmin;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import org.apache.kafka.common.message.DeleteShareGroupStateRequestData;
 import org.apache.kafka.common.message.InitializeShareGroupStateRequestData;
 import org.apache.kafka.common.message.ReadShareGroupStateSummaryRequestData;
@@ -13,12 +13,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 ///
 /// Every state that this creates or resets has a higher state epoch than the one before, and at least 1. Kafka uses
 /// the group's epoch, which two resets in a row have in common.
-///
-/// @param beforeReset removes what else the share partition would deliver. It comes first, or the leader would load
-///     that again with the new state.
-record GroupStore(
-        StateClient client, ResetNotices notices, Function<SharePartitionKey, CompletableFuture<?>> beforeReset)
-        implements ShareStateAdmin {
+record GroupStore(StateClient client, ResetNotices notices, Redriven redriven) implements ShareStateAdmin {
     private static final long SUMMARY_PATIENCE_MS = 2_000;
     private static final long PATIENCE_MS = 10_000;
 
@@ -35,14 +30,18 @@ record GroupStore(
     }
 
     @Override
+    public CompletableFuture<Map<SharePartitionKey, Long>> redrivenCounts(String groupId) {
+        return redriven.count(groupId);
+    }
+
+    @Override
     public CompletableFuture<Void> create(SharePartitionKey key, int groupEpoch, long startOffset) {
         return despite(Errors.FENCED_STATE_EPOCH, initialize(key, 0, Math.max(groupEpoch, 1), startOffset));
     }
 
     @Override
     public CompletableFuture<Void> reset(SharePartitionKey key, int groupEpoch, long startOffset) {
-        return beforeReset
-                .apply(key)
+        return redriven.withdraw(key)
                 .thenCompose(_ -> summary(key, PATIENCE_MS))
                 .thenCompose(stored -> initialize(
                         key, stored.stateEpoch(), Math.max(groupEpoch, stored.stateEpoch() + 1), startOffset))
@@ -65,7 +64,7 @@ record GroupStore(
     public CompletableFuture<Void> delete(SharePartitionKey key) {
         var request = new DeleteShareGroupStateRequestData.PartitionData().setPartition(key.partition());
         var deleted =
-                beforeReset.apply(key).thenCompose(_ -> client.call(StateApi.DELETE, key, PATIENCE_MS, _ -> request));
+                redriven.withdraw(key).thenCompose(_ -> client.call(StateApi.DELETE, key, PATIENCE_MS, _ -> request));
         return despite(Errors.UNKNOWN_TOPIC_OR_PARTITION, deleted.thenCompose(_ -> notices.send(key)));
     }
 

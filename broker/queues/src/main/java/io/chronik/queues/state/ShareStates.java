@@ -9,20 +9,15 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.authorization.core.ShareStateAuthorization;
 import io.chronik.server.feature.ApiRegistry;
 import io.chronik.server.feature.ClusterContext;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
-import org.apache.kafka.server.share.SharePartitionKey;
 
 /// Plugs the share coordinator into a node. It is built on first use, or as soon as `__share_group_state` exists.
 public final class ShareStates {
     private ShareStates() {}
 
-    /// @param beforeReset must succeed before a state is reset or deleted
-    public static Supplier<StateStore> install(
-            ClusterContext cluster, Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {
+    public static Supplier<StateStore> install(ClusterContext cluster, Redriven redriven) {
         Lazy<StateService> service = new Lazy<>(() -> StateService.onThreads(new StateService.Context(
                 cluster.nodeId(),
                 cluster.node().config().settings().set(),
@@ -31,7 +26,7 @@ public final class ShareStates {
                 cluster.peers(),
                 cluster.memory().pool(MemoryKind.QUEUES),
                 cluster.node().lanes().lane("share-state"),
-                beforeReset)));
+                redriven)));
         return register(cluster.apis(), cluster.coordinators(), cluster.metadata(), service);
     }
 

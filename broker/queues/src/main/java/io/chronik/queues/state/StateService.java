@@ -13,15 +13,12 @@ import io.chronik.partitions.coordinator.Coordinators;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import io.chronik.quorum.controller.MetadataService;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.apache.kafka.common.internals.Topic;
 import org.apache.kafka.common.requests.FindCoordinatorRequest.CoordinatorType;
 import org.apache.kafka.common.utils.Time;
-import org.apache.kafka.server.share.SharePartitionKey;
 
 /// The parts of the share coordinator and of its client on one node. Building them starts no thread: the coordinator
 /// runs while its topic exists.
@@ -43,7 +40,7 @@ record StateService(
             PeerNetwork peers,
             MemoryPool memory,
             Lane lane,
-            Function<SharePartitionKey, CompletableFuture<?>> beforeReset) {}
+            Redriven redriven) {}
 
     static StateService onThreads(Context node) {
         return of(
@@ -69,7 +66,7 @@ record StateService(
                 coordinator,
                 new StateHandler(topic, coordinator),
                 new LeaderStore(client, notices, new AtomicLong()),
-                new GroupStore(client, notices, node.beforeReset()),
+                new GroupStore(client, notices, node.redriven()),
                 notices,
                 remote);
     }

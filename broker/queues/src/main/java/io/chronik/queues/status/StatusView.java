@@ -36,7 +36,8 @@ final class StatusView {
         } else if (unexamined(status) > 0) {
             notes.add(unexamined(status) + " of the waiting records are not read yet, and may turn out to be delayed");
         }
-        if (status.redriven() > 0) notes.add("redriven records among the waiting ones: " + status.redriven());
+        if (status.isCounting()) notes.add("the leader is still counting the redriven records");
+        else if (status.redriven() > 0) notes.add("redriven records among the waiting ones: " + status.redriven());
         long invalid = totals.of(Outcome.INVALID_DUE_TIME);
         if (invalid > 0) {
             notes.add("records with a due time that is malformed, in seconds instead of milliseconds, or beyond"
@@ -59,7 +60,8 @@ final class StatusView {
     static boolean isScanning(PartitionStatus status) {
         var queue = status.queue();
         boolean readsOn = queue.stall() == io.chronik.queues.partition.QueueStatus.Stall.NONE;
-        return status.obstacle().isEmpty() && (queue.restoring() || (readsOn && unexamined(status) > 0));
+        return status.obstacle().isEmpty()
+                && (queue.restoring() || status.isCounting() || (readsOn && unexamined(status) > 0));
     }
 
     /// A full window is no stall while it has records that a consumer could fetch.
@@ -67,7 +69,7 @@ final class StatusView {
         if (status.obstacle().isPresent()) return status.obstacle();
         var queue = status.queue();
         QueueSettings settings = status.config().settings();
-        boolean delivers = queue.records().waiting() > queue.unread() || queue.unread() == 0;
+        boolean delivers = queue.records().waiting() > queue.unread() + queue.overdue();
         return switch (queue.stall()) {
             case NONE -> Optional.empty();
             case WINDOW_FULL -> delivers ? Optional.empty() : stall(WINDOW_FULL, windowFull(status));

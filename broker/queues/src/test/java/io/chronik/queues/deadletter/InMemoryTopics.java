@@ -7,9 +7,11 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -29,6 +31,10 @@ public final class InMemoryTopics implements TopicClient {
     private final Map<TopicIdPartition, Long> startOffsets = new HashMap<>();
     private final Queue<Runnable> unconfirmed = new ArrayDeque<>();
 
+    /// The records below these offsets are in an object store that does not respond.
+    public final Map<TopicIdPartition, Long> localStartOffsets = new HashMap<>();
+
+    public final Set<TopicIdPartition> trashed = new HashSet<>();
     public final List<String> created = new ArrayList<>();
     public Function<Record, Errors> check = _ -> Errors.NONE;
     public boolean confirmsAtOnce = true;
@@ -87,6 +93,10 @@ public final class InMemoryTopics implements TopicClient {
 
     @Override
     public CompletionStage<Selection> read(TopicIdPartition partition, List<Long> offsets, int maxBytes) {
+        if (trashed.contains(partition)) return CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_ID.exception());
+        long localOffset = localStartOffsets.getOrDefault(partition, 0L);
+        if (offsets.getFirst() < localOffset)
+            return CompletableFuture.failedFuture(new NotDownloaded(partition.topic(), localOffset));
         return CompletableFuture.supplyAsync(
                 () -> offsets.getFirst() < startOffset(partition)
                         ? Selection.deletedBefore(startOffset(partition))
@@ -103,7 +113,8 @@ public final class InMemoryTopics implements TopicClient {
             if (error != Errors.NONE) return CompletableFuture.failedFuture(error.exception());
             records.add(new SimpleRecord(record));
         }
-        append(partition, Compression.NONE, records.toArray(SimpleRecord[]::new));
+        var codec = batch.batches().iterator().next().compressionType();
+        append(partition, Compression.of(codec).build(), records.toArray(SimpleRecord[]::new));
         CompletableFuture<Boolean> confirmed = new CompletableFuture<>();
         unconfirmed.add(() -> confirmed.complete(true));
         if (confirmsAtOnce) confirmWrites();

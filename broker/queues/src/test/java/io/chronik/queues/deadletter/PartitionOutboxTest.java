@@ -73,6 +73,24 @@ class PartitionOutboxTest {
     }
 
     @Test
+    void recordsInAnObjectStoreThatFailsDoNotHoldUpLocalOnes() {
+        produce(6);
+        topics.localStartOffsets.put(JOBS, 3L);
+
+        reject(0, 5);
+        lanes.advance(2_000);
+        assertThat(outbox.stall()).as("during a download").isEmpty();
+        lanes.advance(3_000);
+
+        assertThat(archived).containsExactly(3L, 4L, 5L);
+        assertThat(outbox.stall().orElseThrow()).contains("object store");
+        topics.localStartOffsets.clear();
+        lanes.advance(3_000);
+        assertThat(letterOffsets()).containsExactly(3L, 4L, 5L, 0L, 1L, 2L);
+        assertThat(outbox.stall()).isEmpty();
+    }
+
+    @Test
     void recordsThatDecompressToMuchOfTheMemoryAreWrittenTwoAtATime() {
         // Given
         topics.append(JOBS, Compression.zstd().build(), new SimpleRecord(new byte[3 << 20]));

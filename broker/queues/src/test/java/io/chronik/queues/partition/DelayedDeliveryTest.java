@@ -8,10 +8,13 @@ import static io.chronik.queues.partition.Tuning.RETENTION_MS;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.chronik.admin.share.QueueCounts;
+import io.chronik.base.Backoff;
 import io.chronik.queues.partition.DeadLetterRange.Cause;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.QueueStatus.Stall;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class DelayedDeliveryTest {
     private final DrivenPartition queue = new DrivenPartition(tuning -> tuning.delay = true);
@@ -28,6 +31,52 @@ class DelayedDeliveryTest {
         assertThat(queue.fetch()).isEqualTo("2x1");
         assertThat(queue.status().records().delayed()).isEqualTo(1);
         assertThat(queue.status().oldestDueOffset()).isEqualTo(1);
+    }
+
+    @Test
+    void dueRecordsWithoutRoomInTheWindowCountAsWaitingAndNameTheStall() {
+        queue.configure(tuning -> {
+            tuning.maxRecordLocks = 2;
+            tuning.backoff = new Backoff(60_000, 60_000);
+        });
+        queue.log.append(dueIn(100), dueIn(100), dueIn(100), dueIn(100), dueIn(100), dueIn(900));
+        queue.consumeAll();
+
+        queue.sleep(100);
+        assertThat(queue.status().records().waiting()).isEqualTo(5);
+        assertThat(queue.status().records().delayed()).isEqualTo(1);
+
+        assertThat(queue.fetch()).isEqualTo("0-1x1");
+        queue.release(0, 1);
+        assertThat(queue.status().stall()).isEqualTo(QueueStatus.Stall.BACKING_OFF);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void dueRecordsThatCannotBeReadDoNotHoldBackLocalOnes(boolean failsOver) {
+        // Given
+        queue.configure(tuning -> tuning.maxRecordLocks = 2);
+        for (int i = 0; i < 6; i++) queue.log.append(dueIn(100));
+        queue.log.append(dueIn(200), plain());
+        queue.consumeAll();
+        queue.sleep(100);
+
+        // When
+        queue.setReadableOffset(6);
+        if (failsOver) queue.failOver();
+        queue.restore();
+        queue.log.append(dueIn(300));
+        queue.consumeAll();
+        queue.sleep(200);
+
+        // Then
+        assertThat(queue.fetch()).isEqualTo("6x1 8x1");
+        queue.accept(6, 6);
+        queue.accept(8, 8);
+        queue.setReadableOffset(0);
+        queue.failOver();
+        queue.restore();
+        assertThat(queue.consumeAll()).isEqualTo(6);
     }
 
     @Test

@@ -15,6 +15,7 @@ final class DrivenPartition {
     final Tuning tuning = new Tuning();
     long nowMs = MemoryLog.START_MS;
     SharePartition partition;
+    private long readableOffset;
 
     DrivenPartition(Consumer<Tuning> change) {
         change.accept(tuning);
@@ -48,8 +49,14 @@ final class DrivenPartition {
 
     boolean restoreOnce() {
         long offset = partition.restoreOffset();
-        if (offset >= 0) partition.restore(log.read(offset), nowMs);
-        return offset >= 0;
+        if (offset >= readableOffset) partition.restore(log.read(offset), nowMs);
+        return offset >= readableOffset;
+    }
+
+    /// The records below `offset` cannot be read until it is 0 again.
+    void setReadableOffset(long offset) {
+        readableOffset = offset;
+        partition.setReadableOffset(offset, nowMs);
     }
 
     void sleep(long durationMs) {
@@ -74,7 +81,9 @@ final class DrivenPartition {
         for (int reads = 0; reads < 100_000; reads++) {
             long offset = partition.nextReadOffset(acquisition, nowMs);
             if (offset < 0 || offset >= log.endOffset) return acquisition.ranges();
-            partition.acquire(acquisition, log.read(offset), nowMs);
+            if (offset >= readableOffset) partition.acquire(acquisition, log.read(offset), nowMs);
+            else if (readableOffset <= partition.endOffset()) acquisition.skipTo(readableOffset);
+            else return acquisition.ranges();
         }
         throw new AssertionError("the fetch makes no progress");
     }
@@ -125,12 +134,13 @@ final class DrivenPartition {
     }
 
     QueueStatus status() {
-        return partition.status(log.endOffset);
+        return partition.status(log.endOffset, nowMs);
     }
 
     private SharePartition load() {
         SharePartition loaded = SharePartition.load(store.state(), log.endOffset, tuning.settings(), 7, nowMs);
         loaded.onLogStart(log.startOffset, nowMs);
+        loaded.setReadableOffset(readableOffset, nowMs);
         return loaded;
     }
 }

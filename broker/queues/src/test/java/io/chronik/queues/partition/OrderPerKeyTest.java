@@ -26,6 +26,26 @@ class OrderPerKeyTest {
     }
 
     @Test
+    void aBacklogThatCannotBeReadDoesNotHoldBackALocalOne() {
+        queue.log.append(keyed("x"), keyed("x"));
+        queue.log.append(keyed("y"), keyed("y"));
+        assertThat(queue.fetch()).isEqualTo("0x1 2x1");
+        queue.configure(tuning -> tuning.maxRecordLocks = 0);
+        queue.accept(0, 0);
+        queue.accept(2, 2);
+        queue.tuning.maxRecordLocks = 10;
+
+        queue.setReadableOffset(2);
+        queue.failOver();
+        queue.restore();
+
+        assertThat(queue.fetch()).isEqualTo("3x1");
+        queue.setReadableOffset(0);
+        queue.restore();
+        assertThat(queue.fetch()).isEqualTo("1x1");
+    }
+
+    @Test
     void theNextRecordWaitsUntilTheAcceptIsStored() {
         queue.log.append(keyed("x"), keyed("x"), keyed("y"));
         queue.fetch();

@@ -98,7 +98,9 @@ class SharePartitionModelTest {
             else if (choice < 52) acknowledge(member, TYPES);
             else if (choice < 74) write(random.nextInt(5) > 0);
             else if (choice < 82) sleep(random.nextInt(8_000));
-            else if (choice < 86) queue.restoreOnce();
+            else if (choice < 84) queue.restoreOnce();
+            else if (choice < 86)
+                queue.setReadableOffset(random.nextBoolean() ? 0 : random.nextLong(queue.log.endOffset + 1));
             else if (choice < 90) copyDeadLetters();
             else if (choice < 92) endSession(member);
             else if (choice < 94) failOver();
@@ -254,6 +256,7 @@ class SharePartitionModelTest {
         }
 
         private void drain() {
+            queue.setReadableOffset(0);
             for (int round = 0;
                     queue.status().records().unfinished() > 0 || queue.status().restoring();
                     round++) {

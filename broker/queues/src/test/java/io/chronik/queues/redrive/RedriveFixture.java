@@ -69,10 +69,11 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     Optional<Uuid> mirrored = Optional.empty();
     ClusterImage image =
             ClusterImage.EMPTY.apply(new Command.SetFeature(MetadataVersions.FEATURE, MetadataVersions.WHOLE_QUEUES));
+    Optional<TopicIdPartition> lettersIn = Optional.of(DEAD);
     int failedEpoch;
     boolean copies = true;
     boolean hasLedger = true;
-    private final KeptReads reads = new KeptReads(memory);
+    final KeptReads reads = new KeptReads(memory);
 
     private final Lane lane = lanes.lane();
     private final DeadLetters deadLetters = new DeadLetters(
@@ -136,7 +137,7 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
 
     Leader lead(String group, int leaderEpoch, QueueSettings settings) {
         RedriveContext context = new RedriveContext(
-                this, deadLetters, _ -> Optional.of(DEAD), _ -> Optional.of(source), _ -> mirrored, () -> image, reads);
+                this, deadLetters, _ -> lettersIn, _ -> Optional.of(source), _ -> mirrored, () -> image, reads);
         leaders.add(new Leader(this, context, group, leaderEpoch, settings));
         return leaders.getLast();
     }

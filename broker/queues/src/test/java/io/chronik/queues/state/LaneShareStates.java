@@ -47,9 +47,30 @@ public final class LaneShareStates {
                 metadata,
                 new Lazy<>(() -> service(
                         new StateService.Context(
-                                nodeId, settings, metadata, coordinators, peers, memory, lanes.get(), beforeReset),
+                                nodeId,
+                                settings,
+                                metadata,
+                                coordinators,
+                                peers,
+                                memory,
+                                lanes.get(),
+                                uncounted(beforeReset)),
                         lanes,
                         loads)));
+    }
+
+    static Redriven uncounted(Function<SharePartitionKey, CompletableFuture<?>> withdraw) {
+        return new Redriven() {
+            @Override
+            public CompletableFuture<?> withdraw(SharePartitionKey key) {
+                return withdraw.apply(key);
+            }
+
+            @Override
+            public CompletableFuture<Map<SharePartitionKey, Long>> count(String groupId) {
+                return CompletableFuture.completedFuture(Map.of());
+            }
+        };
     }
 
     static StateService service(StateService.Context node, Supplier<Lane> lanes, Lane loads) {

@@ -82,7 +82,7 @@ final class StateCluster implements PeerNetwork {
                         this,
                         memory,
                         lanes.lane(),
-                        CompletableFuture::completedFuture),
+                        LaneShareStates.uncounted(CompletableFuture::completedFuture)),
                 lanes::lane,
                 lanes.lane()));
         var _ = ShareStates.register(apis, coordinators, metadata, service);

@@ -28,11 +28,18 @@ final class Statuses {
         var totals = new Totals();
         totals.add(Totals.Outcome.ACCEPTED, accepted);
         return new QueueStatus(
-                0, 0, new QueueCounts(waiting, 0, 0, 0, 0, 0, 0), unread, false, stall, List.of(), totals);
+                0, 0, new QueueCounts(waiting, 0, 0, 0, 0, 0, 0), unread, 0, false, stall, List.of(), totals);
     }
 
     private static PartitionStatus of(String group, TopicIdPartition id, QueueStatus queue) {
         return new PartitionStatus(
-                group, id, 100, new QueueConfig(QueueSettings.DEFAULTS, false, "latest"), queue, 0, Optional.empty());
+                group,
+                id,
+                100,
+                new QueueConfig(QueueSettings.DEFAULTS, false, "latest"),
+                queue,
+                0,
+                false,
+                Optional.empty());
     }
 }

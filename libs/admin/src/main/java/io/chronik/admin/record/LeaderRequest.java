@@ -110,12 +110,15 @@ public record LeaderRequest<T>(AbstractRequest.Builder<?> builder, Function<Abst
     }
 
     public static LeaderRequest<Long> startOffset(TopicPartition partition, IsolationLevel isolation) {
-        return offsets(List.of(partition), ListOffsetsRequest.EARLIEST_TIMESTAMP, isolation)
-                .map(found -> {
-                    var start = AdminResults.resultFor(partition, found);
-                    check(start.errorCode(), null);
-                    return start.offset();
-                });
+        return offset(partition, ListOffsetsRequest.EARLIEST_TIMESTAMP, isolation);
+    }
+
+    public static LeaderRequest<Long> offset(TopicPartition partition, long timestamp, IsolationLevel isolation) {
+        return offsets(List.of(partition), timestamp, isolation).map(found -> {
+            var start = AdminResults.resultFor(partition, found);
+            check(start.errorCode(), null);
+            return start.offset();
+        });
     }
 
     /// Produces with acks=all. The result is the offset of the first record.

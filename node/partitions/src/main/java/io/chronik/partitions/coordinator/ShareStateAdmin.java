@@ -1,5 +1,6 @@
 package io.chronik.partitions.coordinator;
 
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.server.share.SharePartitionKey;
 
@@ -12,6 +13,9 @@ public interface ShareStateAdmin {
 
     /// Fails within a few seconds if no coordinator responds.
     CompletableFuture<Summary> summary(SharePartitionKey key);
+
+    /// The dead letters that were returned to a group and are not finished, which no summary counts.
+    CompletableFuture<Map<SharePartitionKey, Long>> redrivenCounts(String groupId);
 
     /// Creates the state unless it exists. With a `startOffset` of -1, the leader applies `share.auto.offset.reset`.
     CompletableFuture<Void> create(SharePartitionKey key, int groupEpoch, long startOffset);

@@ -22,11 +22,13 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -89,6 +91,9 @@ class DeadLettersTest extends ClusterTestBase {
             // When they are redriven in two parts, with a failover between them
             page.runAsShown("--dry-run");
             page.runAsShown("--key");
+            await("Kafka's lag counts the redriven jobs")
+                    .ignoreExceptions()
+                    .until(() -> lag("workers", jobs) == JOBS / 3);
             try (var workers = consumer("workers", "jobs")) {
                 List<String> redriven = take(workers, JOBS / 3, AcknowledgeType.ACCEPT);
                 cluster.awaitInSync("__chronik_redrive");
@@ -141,6 +146,14 @@ class DeadLettersTest extends ClusterTestBase {
                     .partitions());
             return cluster.leaderOf(partition.topic(), 0) != former;
         });
+    }
+
+    private long lag(String group, TopicPartition partition) {
+        var offsets = cluster.admin().listShareGroupOffsets(Map.of(group, new ListShareGroupOffsetsSpec()));
+        return Objects.requireNonNull(
+                        Clients.get(offsets.partitionsToOffsetInfo(group)).get(partition))
+                .lag()
+                .orElse(-1L);
     }
 
     /// Follows the cursor, as the page does, and adds up the counts.

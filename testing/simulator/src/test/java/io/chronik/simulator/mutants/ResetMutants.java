@@ -18,7 +18,7 @@ final class ResetMutants {
             mutant(
                     "a reset takes back no redriven jobs",
                     "GroupStore",
-                    "return beforeReset\n                .apply(key)",
+                    "return redriven.withdraw(key)",
                     "return CompletableFuture.completedFuture(key)",
                     6L),
             mutant(

@@ -114,7 +114,9 @@ final class QueueProcess {
 
     private ShareGroupApis buildGroupApis() {
         return new ShareGroupApis(
-                new ShareGroups(node.groups().get(), node.metadata()::image), node.coordinators(), node.metadata());
+                new ShareGroups(node.groups().get(), node.metadata()::image, node.coordinators()::shareStates),
+                node.coordinators(),
+                node.metadata());
     }
 
     private QueueUses uses() {

@@ -72,11 +72,24 @@ public final class DueIndex {
         return removed;
     }
 
-    /// Where the log must be read to restore the index, or -1.
-    public long restoreOffset() {
+    /// Gives the records below `offset`, which cannot be read, schedules of their own, so that they hold back no
+    /// others.
+    ///
+    /// @param evenIfRestored whether those that are in memory must wait until they have been read again
+    public void setAside(long offset, boolean evenIfRestored) {
+        for (int i = schedules.size() - 1; i >= 0; i--) {
+            Schedule schedule = schedules.get(i);
+            if (schedule.straddles(offset) && (evenIfRestored || !schedule.isRestored()))
+                schedules.add(i, schedule.split(offset));
+        }
+        dropEmpty();
+    }
+
+    /// Where the log must be read to restore the index, from `fromOffset` on, or -1.
+    public long restoreOffset(long fromOffset) {
         for (Schedule schedule : schedules) {
             long offset = schedule.restoreOffset();
-            if (offset >= 0) return offset;
+            if (offset >= fromOffset) return offset;
         }
         return -1;
     }
@@ -97,6 +110,13 @@ public final class DueIndex {
         long count = 0;
         for (Schedule schedule : schedules) count += schedule.count();
         return count;
+    }
+
+    /// Of those that are restored.
+    public long countDue(long nowMs) {
+        return schedules.stream()
+                .mapToLong(schedule -> schedule.countDue(nowMs))
+                .sum();
     }
 
     public long heapBytes() {

@@ -85,6 +85,23 @@ final class Schedule {
         return before - heap.size() + regions.skipBelow(offset);
     }
 
+    /// Whether records below `offset` could hold back others.
+    boolean straddles(long offset) {
+        return firstOffset() < offset && (open || regions.all().getLast().lastOffset >= offset);
+    }
+
+    /// Moves the records below `offset` to a closed schedule, which has yet to restore them.
+    Schedule split(long offset) {
+        Schedule earlier = load(stored().before(offset));
+        earlier.close();
+        removeBelow(offset);
+        return earlier;
+    }
+
+    long countDue(long nowMs) {
+        return heap.countUpTo(nowMs);
+    }
+
     /// Where to read next, or -1. The region that may be due first is read first.
     long restoreOffset() {
         Region urgent = mostUrgentUnrestored();
@@ -115,6 +132,10 @@ final class Schedule {
             });
         }
         region.restoredUpTo(read.endOffset());
+    }
+
+    boolean isRestored() {
+        return mostUrgentUnrestored() == null;
     }
 
     private long unrestoredDueMs() {

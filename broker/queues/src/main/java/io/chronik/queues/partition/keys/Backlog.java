@@ -1,5 +1,6 @@
 package io.chronik.queues.partition.keys;
 
+import io.chronik.queues.partition.ranges.OffsetSet;
 import io.chronik.queues.partition.stored.StoredBacklog;
 
 /// The records of one key that wait outside the window, in offset order. After a load it has three parts: those that
@@ -50,6 +51,15 @@ final class Backlog {
 
     boolean isRestored() {
         return unrestoredFirst > unrestoredLast;
+    }
+
+    /// Whether it is not restored, and needs nothing below `offset` for that.
+    boolean isRestorableFrom(long offset) {
+        return !isRestored() && unrestoredFirst >= offset;
+    }
+
+    void addUnrestoredTo(OffsetSet offsets) {
+        offsets.add(unrestoredFirst, unrestoredLast);
     }
 
     /// Whether its first record is known.

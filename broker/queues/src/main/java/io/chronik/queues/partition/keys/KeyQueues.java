@@ -29,18 +29,25 @@ public final class KeyQueues {
     /// Keys whose backlog may have a record to promote.
     private final SequencedSet<Long> candidates = new LinkedHashSet<>();
 
-    private final OffsetSet unrestored = new OffsetSet();
     private final TreeSet<Long> changedKeys = new TreeSet<>();
+    /// What the backlogs need that are restored first.
+    private OffsetSet unrestored = new OffsetSet();
+
     private long backlogCount;
 
     /// A record that has left its backlog.
     public record Promoted(long keyHash, long offset) {}
 
     public KeyQueues(List<StoredBacklog> stored) {
-        for (StoredBacklog backlog : stored) {
-            attach(Backlog.load(backlog));
-            unrestored.add(backlog.firstOffset(), backlog.lastOffset());
-        }
+        for (StoredBacklog backlog : stored) attach(Backlog.load(backlog));
+        restoreFrom(0);
+    }
+
+    /// The backlogs that need nothing below `offset` are restored before the others.
+    public void restoreFrom(long offset) {
+        unrestored = new OffsetSet();
+        for (Backlog backlog : oldestFirst) if (backlog.isRestorableFrom(offset)) backlog.addUnrestoredTo(unrestored);
+        if (unrestored.isEmpty() && offset > 0) restoreFrom(0);
     }
 
     /// Whether a newly read record of the key must wait in its backlog.
@@ -111,14 +118,20 @@ public final class KeyQueues {
     /// Returns how many records it has removed from backlogs.
     public long removeBelow(long offset) {
         long before = backlogCount;
-        unrestored.removeBelow(offset);
         while (firstOffset() < offset) {
             Backlog backlog = oldestFirst.first();
             detach(backlog);
             backlog.removeBelow(offset);
             attach(backlog);
         }
+        onRestoredUpTo(offset);
         return before - backlogCount;
+    }
+
+    private void onRestoredUpTo(long offset) {
+        if (unrestored.isEmpty()) return;
+        unrestored.removeBelow(offset);
+        if (unrestored.isEmpty()) restoreFrom(0);
     }
 
     /// Where the log must be read to restore the backlogs, or -1.
@@ -132,7 +145,7 @@ public final class KeyQueues {
         Map<Long, Backlog> restoring = new HashMap<>();
         List<Backlog> detached = oldestFirst.stream()
                 .takeWhile(backlog -> backlog.firstOffset() < read.endOffset())
-                .filter(backlog -> !backlog.isRestored())
+                .filter(backlog -> backlog.isRestorableFrom(fromOffset))
                 .toList();
         for (Backlog backlog : detached) {
             detach(backlog);
@@ -150,7 +163,7 @@ public final class KeyQueues {
             backlog.restoredUpTo(read.endOffset());
             attach(backlog);
         }
-        unrestored.removeBelow(read.endOffset());
+        onRestoredUpTo(read.endOffset());
     }
 
     /// The backlogs that have changed since the last call, by ascending key hash.

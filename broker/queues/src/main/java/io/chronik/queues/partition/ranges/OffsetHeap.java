@@ -27,6 +27,15 @@ public final class OffsetHeap {
         return slots[1];
     }
 
+    /// It visits only the records that it counts, and their children.
+    public long countUpTo(long rank) {
+        return countUpTo(rank, 0);
+    }
+
+    private long countUpTo(long rank, int at) {
+        return at >= size || slots[2 * at] > rank ? 0 : 1 + countUpTo(rank, 2 * at + 1) + countUpTo(rank, 2 * at + 2);
+    }
+
     public void add(long rank, long offset) {
         if (2 * size == slots.length) slots = Arrays.copyOf(slots, 2 * (size + size / 2));
         int at = size++;

@@ -12,7 +12,7 @@ public record StoredSchedule(DelayRule rule, boolean open, long cursorDueMs, lon
         regions = List.copyOf(regions);
     }
 
-    StoredSchedule before(long endOffset) {
+    public StoredSchedule before(long endOffset) {
         List<Region> kept = regions.stream()
                 .filter(region -> region.firstOffset < endOffset)
                 .map(region -> region.before(endOffset))
