@@ -73,6 +73,17 @@ final class Intake {
         return window.endOffset() > firstOffset;
     }
 
+    /// Takes in the records up to `endOffset` without reading them, if they fit into the window and no key matters.
+    void admitUnread(long endOffset) {
+        QueueSettings settings = lifecycle.settings();
+        long count = endOffset - window.endOffset();
+        if (count <= 0 || needsKeys() || count > Math.min(window.room(settings), window.roomToRead(settings))) return;
+        // A schedule that spanned them would claim them after a failover.
+        dueIndex.close();
+        lifecycle.makeAvailable(Run.ready(window.endOffset(), endOffset - 1).withInspected(!settings.readsRecords()));
+        window.extendTo(endOffset);
+    }
+
     /// A backlog stands for all records of its key in a range of offsets, so none may pass it, even after order per
     /// key has been turned off.
     boolean needsKeys() {

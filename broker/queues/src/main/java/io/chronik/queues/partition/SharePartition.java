@@ -110,6 +110,7 @@ public final class SharePartition {
         if (offset == 0) return;
         inspection.useStoredKeys(offset, nowMs);
         dueIndex.setAside(offset, window.room(settings()) <= 0);
+        intake.admitUnread(offset);
     }
 
     public QueueSettings settings() {

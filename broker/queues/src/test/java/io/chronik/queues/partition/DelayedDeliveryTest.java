@@ -51,6 +51,25 @@ class DelayedDeliveryTest {
         assertThat(queue.status().stall()).isEqualTo(QueueStatus.Stall.BACKING_OFF);
     }
 
+    @Test
+    void unreadRecordsThatCannotBeReadDoNotHoldBackLocalOnesAndAreNotEarlyLater() {
+        queue.log.append(dueIn(900));
+        queue.consumeAll();
+        queue.log.append(dueIn(100), plain());
+        queue.log.append(plain(), dueIn(900));
+
+        queue.setReadableOffset(3);
+        assertThat(queue.fetch()).isEqualTo("3x1");
+        queue.accept(3, 3);
+
+        queue.setReadableOffset(0);
+        queue.failOver();
+        queue.restore();
+        assertThat(queue.consumeAll()).isEqualTo(1);
+        queue.sleep(900);
+        assertThat(queue.consumeAll()).isEqualTo(3);
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void dueRecordsThatCannotBeReadDoNotHoldBackLocalOnes(boolean failsOver) {
