@@ -2,6 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.groups.coordinator.coverage.CoveredPartitions;
 import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.Map;
 import java.util.TreeMap;
 import org.apache.kafka.coordinator.common.runtime.CoordinatorRecord;
@@ -47,6 +48,16 @@ final class CoordinatorInternals {
         Map<Long, Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pending = new TreeMap<>();
         byProducer.forEach((producerId, offsets) -> pending.put(producerId, field(offsets, "offsetsByGroup")));
         return pending;
+    }
+
+    static void startTimeout(GroupCoordinatorShard shard, String name, String groupId, String memberId) {
+        try {
+            Method method = GroupMetadataManager.class.getDeclaredMethod(name, String.class, String.class);
+            method.setAccessible(true);
+            method.invoke(groups(shard), groupId, memberId);
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("cannot call " + name + " of Kafka's group coordinator", e);
+        }
     }
 
     @SuppressWarnings({"unchecked", "TypeParameterUnusedInFormals"}) // The callers know the fields' types.

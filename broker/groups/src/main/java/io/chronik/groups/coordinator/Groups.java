@@ -153,7 +153,16 @@ public final class Groups {
                     .heartbeat(
                             request,
                             context.clientId(),
-                            () -> shards.library().consumerGroupHeartbeat(context, request));
+                            () -> shards.library().consumerGroupHeartbeat(context, request))
+                    .thenApply(response -> {
+                        FailedLeaves.CONSUMER.onHeartbeat(
+                                shards.library(),
+                                request.groupId(),
+                                request.memberId(),
+                                request.memberEpoch(),
+                                response.errorCode());
+                        return response;
+                    });
         } catch (PolicyViolationException rejected) {
             return CompletableFuture.completedFuture(new ConsumerGroupHeartbeatResponseData()
                     .setErrorCode(Errors.POLICY_VIOLATION.code())

@@ -69,7 +69,17 @@ final class ShareHeartbeats {
 
     CompletableFuture<ShareGroupHeartbeatResponseData> heartbeat(
             GroupShards shards, AuthorizableRequestContext context, ShareGroupHeartbeatRequestData request) {
-        if (leavesOrIsInvalid(request)) return shards.library().shareGroupHeartbeat(context, request);
+        if (leavesOrIsInvalid(request)) {
+            return shards.library().shareGroupHeartbeat(context, request).thenApply(response -> {
+                FailedLeaves.SHARE.onHeartbeat(
+                        shards.library(),
+                        request.groupId(),
+                        request.memberId(),
+                        request.memberEpoch(),
+                        response.errorCode());
+                return response;
+            });
+        }
         Target target = Target.of(shards.library(), request.groupId());
         return beat(target, context, request, request.memberEpoch() == 0)
                 .thenCompose(first -> !first.hasGaps()

@@ -57,6 +57,12 @@ public record StreamsGroups(Groups groups) {
                             request, context.clientId(), () -> shards.library().streamsGroupHeartbeat(context, request))
                     .thenApply(result -> {
                         StreamsGroupHeartbeatResponseData response = result.data();
+                        FailedLeaves.STREAMS.onHeartbeat(
+                                shards.library(),
+                                request.groupId(),
+                                request.memberId(),
+                                request.memberEpoch(),
+                                response.errorCode());
                         if (context.requestVersion() >= FIRST_HEARTBEAT_WITH_DESCRIPTIONS && canDescribe(response))
                             response.setTopologyDescriptionRequired(topology(shards, request.groupId())
                                     .filter(topology -> topology.requestsDescription(shards.nowMs()))

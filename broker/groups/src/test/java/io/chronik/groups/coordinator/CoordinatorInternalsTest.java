@@ -2,8 +2,10 @@ package io.chronik.groups.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import org.apache.kafka.coordinator.group.GroupMetadataManager;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// The contract of [CoordinatorInternals] with Kafka. The types include their arguments, which no cast checks.
 class CoordinatorInternalsTest {
@@ -26,5 +28,13 @@ class CoordinatorInternalsTest {
 
         assertThat(field.getGenericType().getTypeName().replaceAll("[a-z]+\\.", ""))
                 .isEqualTo(type);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theLibraryCanStartASessionTimeout(FailedLeaves protocol) throws ReflectiveOperationException {
+        var method = GroupMetadataManager.class.getDeclaredMethod(protocol.method, String.class, String.class);
+
+        assertThat(method.getReturnType()).isEqualTo(void.class);
     }
 }
