@@ -119,9 +119,11 @@ final class CutPoint {
                 return;
             // A compacted copy may lack values whose successors are beyond its end.
             if (copied.endOffset() < log.endOffset() || (copied.compacted() && !log.isEmpty())) return;
-            moveTo(
-                    new PendingCut.Reached(copied, Long.MAX_VALUE),
-                    Math.max(completeMs, draft.completeMs(key.topicId(), key.index())));
+            // A transaction that is open in the copy may have been committed since the cut, before its marker was.
+            long copiedMs = Math.min(
+                    draft.completeMs(key.topicId(), key.index()),
+                    copied.open().isEmpty() ? Long.MAX_VALUE : cut.timeMs);
+            moveTo(new PendingCut.Reached(copied, Long.MAX_VALUE), Math.max(completeMs, copiedMs));
         }
 
         Optional<PendingCut.Reached> at(PendingCut cut) {
