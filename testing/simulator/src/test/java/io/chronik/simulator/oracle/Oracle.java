@@ -345,6 +345,8 @@ public final class Oracle {
         for (Batch batch : read(log, from, Math.min(to, partition.compactedOffset)))
             check(partition.committed.hasOriginalOf(batch), "O3: %s has %s, which was never committed", replica, batch);
         long next = Math.max(from, partition.compactedOffset);
+        // A bad machine that has lost its log start offset need not have the deleted records below it.
+        long deletedOffset = cluster.badMachine().mayLoseData(replica.node().id()) ? partition.startOffset : 0;
         for (Batch batch : read(log, next, to)) {
             int at = partition.committed.indexFrom(batch.baseOffset());
             Batch committed = partition
@@ -355,7 +357,7 @@ public final class Oracle {
             boolean isSkip = cluster.badMachine().hasSkipped() && partition.mayBeGone(batch) && batch.producerId() < 0;
             check(isSkip || batch.equals(committed), "O3: %s has %s where %s is committed", replica, batch, committed);
             check(
-                    partition.committed.indexFrom(afterDamage(log, next)) >= at,
+                    partition.committed.indexFrom(afterDamage(log, Math.max(next, deletedOffset))) >= at,
                     "O9: %s goes on from %d with %s",
                     replica,
                     next,

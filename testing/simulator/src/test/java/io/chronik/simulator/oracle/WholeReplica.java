@@ -17,7 +17,8 @@ import java.util.stream.Collectors;
 /// K2 compare its aborted transactions, and W3 its purge mark.
 ///
 /// - W1: it knows the leader epoch of every offset, also where compaction has left no batch. Before its first
-///   batch it may know none, because only a checkpoint has those.
+///   batch it may know none, because only a checkpoint has those. Nor need it know those of deleted records
+///   that are back because a bad machine has lost its log start offset.
 /// - W2: it knows the epoch and the last sequence number of each producer, and no open transaction.
 record WholeReplica(Cluster cluster, Replica replica, CommittedLog committed) {
     void check(List<Batch> stored) {
@@ -30,6 +31,8 @@ record WholeReplica(Cluster cluster, Replica replica, CommittedLog committed) {
 
     private void checkEpochs(LogView log, Set<Long> storedOffsets) {
         long firstOffset = storedOffsets.stream().min(Long::compare).orElse(log.endOffset());
+        if (cluster.badMachine().mayLoseData(replica.node().id()))
+            firstOffset = Math.max(firstOffset, cluster.oracle().startOffset(replica.partitionIndex()));
         int lastEpoch = -1;
         for (Batch batch : committed.all()) {
             if (batch.endOffset() <= log.startOffset()) continue;
