@@ -111,7 +111,7 @@ record ShareConsumption(
     }
 
     /// A record that is fetched beyond the limit loses a delivery attempt. Small fetches keep those under 1 % of the
-    /// limit, and at none below a limit of 200.
+    /// limit. Below a limit of 200, only a fetch from another node that is in flight at the end takes one.
     private ShareConsumer<byte[], byte[]> consumer(long limit) {
         Map<String, Object> all = new HashMap<>(properties);
         all.put("group.id", group);

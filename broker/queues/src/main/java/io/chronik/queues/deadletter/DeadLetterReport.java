@@ -159,8 +159,8 @@ public final class DeadLetterReport {
         findings.addAll(recent(misreadings, "topics have dead letters in another schema context"));
         if (lostCount > 0 && nowMs.getAsLong() - lostAtMs <= REDRIVE_FINDING_MS)
             findings.add("redriven records were deleted before their share group received them (" + lostCount
-                    + " since this node started): raise the dead-letter topic's retention, and keep the group's"
-                    + " consumers running after a redrive");
+                    + " since this node started): raise the retention of the dead-letter topic, or without copies that of the"
+                    + " source, and keep the group's consumers running after a redrive");
         return findings;
     }
 

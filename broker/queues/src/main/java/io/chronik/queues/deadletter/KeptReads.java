@@ -7,6 +7,7 @@ import java.util.concurrent.atomic.AtomicLong;
 public final class KeptReads {
     private final MemoryPool pool;
     private final AtomicLong usedBytes = new AtomicLong();
+    private final AtomicLong unsentBytes = new AtomicLong();
 
     public KeptReads(MemoryPool pool) {
         this.pool = pool;
@@ -25,8 +26,13 @@ public final class KeptReads {
         return usedBytes.get() - ownBytes > pool.limit().bytes() / 4;
     }
 
-    /// Whether a read can be kept for long without taking the room of new ones.
-    public boolean hasRoomToSpare(long ownBytes) {
-        return usedBytes.get() - ownBytes <= pool.limit().bytes() / 8;
+    /// The bytes of a response, until it has been sent.
+    public void addUnsent(long bytes) {
+        unsentBytes.addAndGet(bytes);
+        pool.add(bytes);
+    }
+
+    public boolean hasTooMuchUnsent() {
+        return unsentBytes.get() > pool.limit().bytes() / 2;
     }
 }

@@ -57,6 +57,11 @@ record Obstacle(Scope scope, String reason) {
                 new Obstacle(Scope.RECORD, record + ": " + causeOf(failure).getMessage());
             case CORRUPT_MESSAGE ->
                 new Obstacle(Scope.RECORD, record + " because it is corrupt. See chronik health for damaged logs");
+            case UNKNOWN_TOPIC_ID ->
+                new Obstacle(
+                        Scope.PASSING,
+                        record + " because its topic is in the trash. Restore that, if need be under another name, or"
+                                + " purge it and lose the record");
             default -> new Obstacle(Scope.PASSING, record + " (" + error + "). See chronik health");
         };
     }

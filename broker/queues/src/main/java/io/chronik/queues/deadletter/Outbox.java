@@ -15,6 +15,9 @@ public interface Outbox {
     /// Why dead letters cannot be written at the moment, and how to fix that.
     Optional<String> stall();
 
+    /// Whether it has set records aside because the object store does not deliver them.
+    boolean waitsForStore();
+
     /// Stops; also needed when the group loses its dead-letter topic. The listener is not called again.
     void close();
 

@@ -57,7 +57,7 @@ final class PartitionOutbox implements Outbox {
     private boolean isClosed;
     private long failingSinceMs = NEVER;
     private @Nullable String topicStall;
-    private @Nullable String recordStall;
+    private @Nullable Obstacle recordStall;
 
     /// The next offset to try in the current pass over [#setAside], or NEVER between passes.
     private long passOffset = NEVER;
@@ -82,7 +82,13 @@ final class PartitionOutbox implements Outbox {
 
     @Override
     public Optional<String> stall() {
-        return Optional.ofNullable(topicStall != null ? topicStall : recordStall);
+        return Optional.ofNullable(topicStall)
+                .or(() -> Optional.ofNullable(recordStall).map(Obstacle::reason));
+    }
+
+    @Override
+    public boolean waitsForStore() {
+        return recordStall != null && recordStall.scope() == Obstacle.Scope.STORE;
     }
 
     @Override
@@ -223,7 +229,7 @@ final class PartitionOutbox implements Outbox {
         if (obstacle.scope() == Obstacle.Scope.RECORD || (isStore && (hasLasted || setAside.count() > 0))) {
             onTopicUsable();
             batchRecords = Math.max(1, dead.size() / 2);
-            if (dead.size() == 1) putAside(dead.getFirst(), obstacle.reason());
+            if (dead.size() == 1) putAside(dead.getFirst(), obstacle);
             finish(0);
             return;
         }
@@ -234,11 +240,11 @@ final class PartitionOutbox implements Outbox {
         finish(Math.clamp(failingMs / 4, FIRST_RETRY_MS, RETRY_MS));
     }
 
-    private void putAside(Dead dead, String reason) {
+    private void putAside(Dead dead, Obstacle obstacle) {
         waiting.remove(dead.offset(), dead.offset());
         setAside.add(dead.offset(), dead.offset(), dead.cause());
         if (triedSetAsideLast) passOffset = dead.offset() + 1;
-        if (dead.offset() == setAside.firstOffset()) recordStall = reason;
+        if (dead.offset() == setAside.firstOffset()) recordStall = obstacle;
     }
 
     private void onTopicUsable() {

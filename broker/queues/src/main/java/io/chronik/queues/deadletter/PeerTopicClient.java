@@ -69,9 +69,15 @@ public record PeerTopicClient(
 
     /// The offset was committed once. If it is not below the log start offset, an unclean election has lost it.
     private CompletionStage<Selection> outOfRange(TopicIdPartition partition, long offset) {
-        var request = LeaderRequest.startOffset(partition.topicPartition(), READ_UNCOMMITTED)
-                .map(startOffset -> Selection.deletedBefore(Math.max(startOffset, offset + 1)));
-        return send(partition, Purpose.CLIENT_READS, request);
+        return logStartOffset(partition).thenApply(start -> Selection.deletedBefore(Math.max(start, offset + 1)));
+    }
+
+    @Override
+    public CompletionStage<Long> logStartOffset(TopicIdPartition partition) {
+        return send(
+                partition,
+                Purpose.CLIENT_READS,
+                LeaderRequest.startOffset(partition.topicPartition(), READ_UNCOMMITTED));
     }
 
     @Override

@@ -12,6 +12,8 @@ public interface TopicClient {
     /// Reads the first of the ascending `offsets`, and as many of the others as fit into about `maxBytes`.
     CompletionStage<Selection> read(TopicIdPartition partition, List<Long> offsets, int maxBytes);
 
+    CompletionStage<Long> logStartOffset(TopicIdPartition partition);
+
     /// Appends one batch with acks=all.
     CompletionStage<?> produce(TopicIdPartition partition, MemoryRecords batch);
 

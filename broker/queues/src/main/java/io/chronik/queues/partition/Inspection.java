@@ -16,6 +16,7 @@ import java.util.Objects;
 /// delivered before an earlier one of its key is known.
 final class Inspection {
     private final RunTable table;
+    private final Window window;
     private final Lifecycle lifecycle;
     private final KeyQueues keys;
 
@@ -25,10 +26,11 @@ final class Inspection {
     /// By offset, the keys that the loaded state has, until the log has been read.
     private final Map<Long, Long> storedKeys = new HashMap<>();
 
-    Inspection(RunTable table, Lifecycle lifecycle, KeyQueues keys, List<ListedRange> listed) {
+    Inspection(RunTable table, Window window, Lifecycle lifecycle, KeyQueues keys, List<ListedRange> listed) {
         for (ListedRange range : listed)
             if (range.keyHash() != RecordScan.NO_KEY) storedKeys.put(range.firstOffset(), range.keyHash());
         this.table = table;
+        this.window = window;
         this.lifecycle = lifecycle;
         this.keys = keys;
     }
@@ -41,7 +43,9 @@ final class Inspection {
             keysKnown = false;
         }
         for (Run run : table.removeAll(RedrivenJobs.BASE, Long.MAX_VALUE)) {
-            Run reset = run.withInspected(!needed);
+            // A failed record's due time no longer matters, and it may not be readable.
+            boolean isKnown = run.state() == State.ARCHIVING && run.inspected() && !forgetKeys;
+            Run reset = run.withInspected(!needed || isKnown);
             if (forgetKeys) reset = reset.withKey(RecordScan.NO_KEY);
             if (reset.state() == State.BLOCKED) lifecycle.makeAvailable(reset);
             else table.add(reset);
@@ -66,14 +70,23 @@ final class Inspection {
 
     /// Apart from redriven jobs.
     boolean isDone() {
-        return table.nextUninspected(0) == Long.MAX_VALUE && !lifecycle.awaitsUnknownKey();
+        return firstNeeded() == Long.MAX_VALUE && !lifecycle.awaitsUnknownKey();
     }
 
     /// Where the log must be read next, or `Long.MAX_VALUE`. Only order per key goes back before `fromOffset`.
     long nextOffset(long fromOffset) {
         if (lifecycle.awaitsUnknownKey() && fromOffset >= 0) return Long.MAX_VALUE;
-        long firstOffset = fromOffset < 0 ? RedrivenJobs.BASE : 0;
-        return table.nextUninspected(lifecycle.settings().keyOrder() ? firstOffset : fromOffset);
+        if (!lifecycle.settings().keyOrder()) return table.nextUninspected(fromOffset);
+        if (fromOffset >= window.readableOffset()) return firstNeeded();
+        return table.nextUninspected(fromOffset < 0 ? RedrivenJobs.BASE : 0);
+    }
+
+    /// Other keys do not wait for a record that cannot be read, if only its due time is unknown.
+    private long firstNeeded() {
+        long offset = table.nextUninspected(0);
+        while (offset < window.readableOffset()
+                && Objects.requireNonNull(table.at(offset)).hasKey()) offset = table.nextUninspected(offset + 1);
+        return offset;
     }
 
     /// The records below `endOffset` cannot be read, so their stored keys must do.

@@ -113,11 +113,11 @@ final class Lifecycle {
         makeAvailable(run);
     }
 
-    /// A redriven job enters the window. The end of its back-off is not stored, so a new leader starts the wait again.
-    void resume(Run run, boolean hasFailed, long nowMs) {
+    /// A redriven job enters the window. The end of its back-off is not stored, only a time after its failure.
+    void resume(Run run, boolean hasFailed, long sinceMs) {
         if (hasFailed && settings.deadLetters()) resumeArchiving(run);
         else if (run.deliveryCount() > 0 && settings.backoff().firstMs() > 0)
-            table.add(run.in(State.BACKING_OFF, backoffEndMs(run, nowMs)));
+            table.add(run.in(State.BACKING_OFF, backoffEndMs(run, sinceMs)));
         else makeAvailable(run);
     }
 

@@ -50,8 +50,10 @@ public final class RedrivenJobs {
     }
 
     /// Adds an unfinished letter of the record at `offset`. Each letter is added once, unless it was forgotten.
-    public void add(StoredLetter stored, long offset, long nowMs) {
-        if (stored.state() != LetterState.RETURNED) enter(stored, BASE + offset, nowMs);
+    ///
+    /// @param sinceMs when its back-off, if any, began at the latest
+    public void add(StoredLetter stored, long offset, long sinceMs) {
+        if (stored.state() != LetterState.RETURNED) enter(stored, BASE + offset, sinceMs);
         else if (offset < omittedOffset) park(stored.letter(), offset);
     }
 
@@ -164,6 +166,10 @@ public final class RedrivenJobs {
                 at < 0 && positions.size() < limit;
                 at = table.nextUninspected(at + 1)) positions.add(at);
         return positions;
+    }
+
+    public boolean waitsForTime() {
+        return table.redrivenCount(State.DELAYED) + table.redrivenCount(State.BACKING_OFF) > 0;
     }
 
     /// Whether letters wait outside a window in which nothing moves until a job is due.

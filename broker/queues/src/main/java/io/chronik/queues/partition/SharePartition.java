@@ -59,7 +59,8 @@ public final class SharePartition {
         window = new Window(table, dueIndex, keys, journal, endOffset);
         lifecycle = new Lifecycle(table, keys, journal, totals, settings, jitterSeed);
         intake = new Intake(window, lifecycle, dueIndex, keys, journal);
-        inspection = new Inspection(table, lifecycle, keys, stored.extension().listed());
+        inspection = new Inspection(
+                table, window, lifecycle, keys, stored.extension().listed());
         redriven = new RedrivenJobs(table, lifecycle);
         dispatch = new Dispatch(table, lifecycle);
         acknowledgements = new Acknowledgements(table, lifecycle, totals);

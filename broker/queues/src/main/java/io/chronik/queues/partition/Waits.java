@@ -38,10 +38,11 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
         QueueSettings settings = lifecycle.settings();
         while (mayEndDelay() && endWait(State.DELAYED, nowMs)) {}
         long dueMs = settings.delay().enabled() ? nowMs : Long.MAX_VALUE;
+        boolean needsKeys = settings.keyOrder() && dueIndex.mayHaveKeys();
         while (hasRoom()) {
             long offset = dueIndex.takeDue(dueMs);
             if (offset < 0) return;
-            unpark(offset, RecordScan.NO_KEY, !settings.keyOrder());
+            unpark(offset, RecordScan.NO_KEY, !needsKeys);
         }
     }
 

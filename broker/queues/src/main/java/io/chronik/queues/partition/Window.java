@@ -151,7 +151,7 @@ final class Window {
     private long unreadableCount() {
         if (readableOffset == 0) return 0;
         return table.overlapping(0, readableOffset - 1).stream()
-                .filter(run -> run.state() == State.READY)
+                .filter(run -> run.state() == State.READY || run.state() == State.ARCHIVING)
                 .mapToLong(run -> Math.min(run.lastOffset() + 1, readableOffset) - run.firstOffset())
                 .sum();
     }

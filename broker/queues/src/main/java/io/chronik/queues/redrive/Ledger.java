@@ -181,7 +181,7 @@ final class Ledger {
                 .toList();
     }
 
-    private long unfinishedCount(QueueId queue) {
+    long unfinishedCount(QueueId queue) {
         return pagesOf(queue).values().stream()
                 .mapToLong(LedgerPage::unfinishedCount)
                 .sum();

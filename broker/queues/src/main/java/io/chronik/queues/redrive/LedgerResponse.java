@@ -4,6 +4,7 @@ import io.chronik.admin.redrive.RedriveResponse.Outcome;
 import io.chronik.queues.partition.stored.LetterId;
 import io.chronik.queues.partition.stored.StoredLetter;
 import java.util.List;
+import java.util.Optional;
 
 /// The response to a [LedgerRequest].
 sealed interface LedgerResponse {
@@ -11,7 +12,13 @@ sealed interface LedgerResponse {
     record Returned(List<Outcome> outcomes) implements LedgerResponse {}
 
     /// @param unfinishedCount of the whole share partition
-    record Exchanged(List<StoredLetter> taken, long unfinishedCount) implements LedgerResponse {}
+    /// @param changedMs no letter of the share partition has changed its state since; empty if that is not known
+    record Exchanged(List<StoredLetter> taken, long unfinishedCount, Optional<Long> changedMs)
+            implements LedgerResponse {
+        Exchanged(List<StoredLetter> taken, long unfinishedCount) {
+            this(taken, unfinishedCount, Optional.empty());
+        }
+    }
 
     /// A newer leader of the share partition has taken letters. Nothing was changed.
     record Fenced() implements LedgerResponse {}

@@ -10,7 +10,9 @@ import io.chronik.replication.ReplicaWriter;
 import io.chronik.replication.WallClock;
 import io.chronik.replication.append.AppendOutcome;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -37,7 +39,9 @@ final class LedgerStore {
     private static final int TIMEOUT_MS = 5_000;
     private static final int READ_BYTES = 1 << 20;
 
-    private record Loaded(ReplicaWriter partition, int leaderEpoch, Ledger ledger) {
+    /// @param changedMs when a share partition last stored a change. Its records carry that as their timestamp, also
+    ///     those that only fence, so that a new leader need not start a back-off again.
+    private record Loaded(ReplicaWriter partition, int leaderEpoch, Ledger ledger, Map<QueueId, Long> changedMs) {
         boolean isCurrent() {
             PartitionView view = partition.view();
             return view.leading() && view.leaderEpoch() == leaderEpoch;
@@ -79,8 +83,10 @@ final class LedgerStore {
         lock();
         try {
             Loaded now = loaded;
-            if (now != null && now.isCurrent()) commit(now, now.ledger().withoutTopics(isSourceGone, areLettersGone));
-            else unload();
+            if (now != null && now.isCurrent()) {
+                commit(now, now.ledger().withoutTopics(isSourceGone, areLettersGone));
+                now.changedMs.keySet().removeIf(queue -> now.ledger().unfinishedCount(queue) == 0);
+            } else unload();
         } finally {
             lock.unlock();
         }
@@ -100,8 +106,12 @@ final class LedgerStore {
             case LedgerRequest.Exchange exchange -> {
                 if (ledger.isInDoubt(exchange.queue(), letters)) throw noLeaderOfLetters();
                 Ledger.Decision decision = ledger.decide(exchange);
+                if (!exchange.changes().isEmpty()) now.changedMs.put(exchange.queue(), clock.nowMs());
                 commit(now, decision.changes());
-                yield decision.response();
+                yield decision.response() instanceof LedgerResponse.Exchanged(var taken, long count, var _)
+                        ? new LedgerResponse.Exchanged(
+                                taken, count, Optional.ofNullable(now.changedMs.get(exchange.queue())))
+                        : decision.response();
             }
             case LedgerRequest.Withdraw(QueueId queue) -> {
                 commitAll(now, () -> ledger.withoutUnfinished(queue));
@@ -137,22 +147,24 @@ final class LedgerStore {
         if (!view.leading() || !view.servesLatest()) throw notLeader();
         if (view.highWatermark() < view.log().endOffset())
             throw Errors.NOT_ENOUGH_REPLICAS.exception("The redrive topic waits for its replicas.");
-        now = new Loaded(partition, view.leaderEpoch(), read(view.log()));
+        Map<QueueId, Long> changedMs = new HashMap<>();
+        now = new Loaded(partition, view.leaderEpoch(), read(view.log(), changedMs), changedMs);
         memory.add(now.ledger().heapBytes());
         loaded = now;
         return now;
     }
 
-    private static Ledger read(LogView log) {
+    private static Ledger read(LogView log, Map<QueueId, Long> changedMs) {
         Ledger ledger = new Ledger();
         long offset = log.startOffset();
         while (offset < log.endOffset()) {
             try (LogSlice slice = log.read(offset, log.endOffset(), READ_BYTES, true)) {
                 offset = InternalTopics.replay(
-                        MemoryRecords.readableRecords(slice.copy()),
-                        offset,
-                        log.endOffset(),
-                        record -> ledger.apply(LedgerCodec.decode(record.key(), record.value())));
+                        MemoryRecords.readableRecords(slice.copy()), offset, log.endOffset(), record -> {
+                            Ledger.Change change = LedgerCodec.decode(record.key(), record.value());
+                            ledger.apply(change);
+                            changedMs.merge(change.queue(), record.timestamp(), Math::max);
+                        });
             } catch (IOException | RuntimeException e) {
                 throw new KafkaStorageException(
                         "Cannot read the redrive topic at offset " + offset + ": " + e.getMessage(), e);
@@ -170,7 +182,9 @@ final class LedgerStore {
         long nowMs = clock.nowMs();
         MemoryRecords batch = MemoryRecords.withRecords(
                 Compression.NONE,
-                changes.stream().map(one -> LedgerCodec.encode(one, nowMs)).toArray(SimpleRecord[]::new));
+                changes.stream()
+                        .map(one -> LedgerCodec.encode(one, into.changedMs.getOrDefault(one.queue(), nowMs)))
+                        .toArray(SimpleRecord[]::new));
         CompletableFuture<AppendOutcome> outcome = new CompletableFuture<>();
         ReplicaWriter writer = into.partition();
         writer.lane().execute(() -> writer.append(batch, into.leaderEpoch(), TIMEOUT_MS, outcome::complete));

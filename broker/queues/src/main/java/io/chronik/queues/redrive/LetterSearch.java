@@ -76,7 +76,7 @@ final class LetterSearch {
         return letter.at(skipping(letter).map(Unreadable::endOffset).orElse(letter.offset() + 1));
     }
 
-    private Optional<Unreadable> skipping(LetterId letter) {
+    Optional<Unreadable> skipping(LetterId letter) {
         return skipped.stream().filter(range -> range.has(letter)).findFirst();
     }
 

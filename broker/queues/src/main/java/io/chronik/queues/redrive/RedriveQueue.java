@@ -35,6 +35,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.errors.ApiException;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,9 @@ public final class RedriveQueue {
 
     /// How long a write waits for a ledger that fails.
     private static final long PATIENCE_MS = 8_000;
+
+    /// After so long, other records are delivered instead.
+    private static final long STALL_MS = 1_000;
 
     private static final long RETRY_MS = 100;
     private static final long DOWNLOAD_PATIENCE_MS = 3_000;
@@ -83,6 +87,14 @@ public final class RedriveQueue {
     public interface Factory {
         /// Call it on the target's lane.
         RedriveQueue open(Target target);
+    }
+
+    /// Whether a fetch would get redriven jobs.
+    public enum Readiness {
+        NONE,
+        /// They are being looked for or read.
+        SOON,
+        NOW
     }
 
     /// @param records on the heap
@@ -121,6 +133,10 @@ public final class RedriveQueue {
 
     private boolean awaitsCount;
     private long downloadingSinceMs = Long.MAX_VALUE;
+    /// When the ledger last changed a job of this share partition, if it knows.
+    private long changedMs = Long.MAX_VALUE;
+
+    private boolean isLedgerFailing;
     private boolean isTaking;
     private boolean isReading;
     private boolean isClosed;
@@ -142,7 +158,22 @@ public final class RedriveQueue {
         if (isClosed) return;
         if (node.ledger().exists()) searchFrom(LetterId.FIRST, isFirst);
         take();
+        if (jobs.waitsForTime()) search.partitions().forEach(this::forgetIfDeleted);
         poll = lane.after(POLL_MS, () -> poll(false));
+    }
+
+    /// Nothing reads a job that waits for its time, so it would hold back its key although its letter is gone.
+    private void forgetIfDeleted(LetterId start) {
+        var _ = node.partitions()
+                .apply(start)
+                .map(node.deadLetters().client()::logStartOffset)
+                .orElseGet(() -> CompletableFuture.completedFuture(Long.MAX_VALUE))
+                .thenAccept(startOffset -> lane.execute(() -> {
+                    if (isClosed || jobs.enteredFrom(start).stream().allMatch(letter -> letter.offset() >= startOffset))
+                        return;
+                    forget(start, false);
+                    onChange();
+                }));
     }
 
     /// The ledger has new letters, none of them before `from`. Any thread.
@@ -262,7 +293,9 @@ public final class RedriveQueue {
                 : CompletableFuture.completedFuture(new LedgerResponse.Exchanged(List.of(), 0));
         var _ = sent.whenComplete((response, thrown) -> lane.execute(() -> {
             long failingMs = lane.nowMs() - sinceMs;
+            isLedgerFailing = thrown != null && (isLedgerFailing || failingMs >= STALL_MS);
             if (response instanceof LedgerResponse.Exchanged exchanged) {
+                changedMs = exchanged.changedMs().orElse(Long.MAX_VALUE);
                 unfinishedCount = exchanged.unfinishedCount();
                 failure = null;
                 result.complete(exchanged);
@@ -280,20 +313,28 @@ public final class RedriveQueue {
 
     // ---- Delivery ----
 
-    /// Whether there are jobs to acquire. If not, it starts to read the next ones, so ask only for a fetch.
-    public boolean isReady() {
-        if (isClosed || (jobs.isEmpty() && search.unread.isEmpty())) return false;
-        if (hasNextContent()) return true;
-        List<LetterId> wanted = isReading ? List.of() : wanted();
-        if (!wanted.isEmpty()) {
-            isReading = true;
-            whenThereIsRoom(wanted.getFirst(), this::read);
+    /// It starts to read the next jobs, so ask only for a fetch.
+    public Readiness readiness() {
+        // A job's acknowledgement would keep its worker waiting for the ledger.
+        if (isClosed || isLedgerFailing || node.memory().hasTooMuchUnsent()) return Readiness.NONE;
+        if (!jobs.isEmpty() || !search.unread.isEmpty()) {
+            if (readAt(partition.nextReadOffset(Acquisition.ofRedriven("", 1), nowMs())) != null) return Readiness.NOW;
+            List<LetterId> wanted = isReading ? List.of() : wanted();
+            if (!wanted.isEmpty()) {
+                isReading = true;
+                whenThereIsRoom(wanted.getFirst(), this::read);
+            }
         }
-        return false;
+        return failure == null && (isReading || (isTaking && !search.isComplete())) ? Readiness.SOON : Readiness.NONE;
     }
 
-    private boolean hasNextContent() {
-        return readAt(partition.nextReadOffset(Acquisition.ofRedriven("", 1), nowMs())) != null;
+    public boolean isReady() {
+        return readiness() == Readiness.NOW;
+    }
+
+    /// Whether it has letters, or expects some.
+    public boolean isActive() {
+        return !jobs.isEmpty() || !search.isComplete();
     }
 
     private void whenThereIsRoom(LetterId letter, Consumer<Runnable> attempt) {
@@ -346,11 +387,11 @@ public final class RedriveQueue {
     }
 
     private List<LetterId> wanted() {
-        List<Long> positions = jobs.wanted(PAGE.value());
-        if (positions.isEmpty()) return wantsLetters() ? List.copyOf(search.unread.keySet()) : List.of();
-        return positions.stream()
+        List<LetterId> entered = jobs.wanted(PAGE.value()).stream()
                 .flatMap(position -> jobs.letterAt(position).stream())
+                .filter(letter -> search.skipping(letter).isEmpty())
                 .toList();
+        return entered.isEmpty() && wantsLetters() ? List.copyOf(search.unread.keySet()) : entered;
     }
 
     private void read(Runnable endTurn) {
@@ -383,7 +424,8 @@ public final class RedriveQueue {
         read.forEach((letter, content) -> {
             StoredLetter stored = search.unread.remove(letter);
             // A job that is lost ends like a record that compaction has removed. Any offset will do for that.
-            if (stored != null) jobs.add(stored, content.isLost() ? letter.offset() : content.offset(), nowMs());
+            if (stored != null)
+                jobs.add(stored, content.isLost() ? letter.offset() : content.offset(), Math.min(changedMs, nowMs()));
         });
         boolean isFull = PAGE.isReachedBy(jobs.parkedCount()) && !partition.mayPark(jobs.parkedCount());
         if (isFull && partition.settings().keyOrder()) jobs.omitLaterHalf();
@@ -425,7 +467,7 @@ public final class RedriveQueue {
                 new Unreadable(
                         letter.at(0),
                         Long.MAX_VALUE,
-                        "the dead-letter topic of redriven records is in the trash; restore or purge it");
+                        "the dead-letter topic of redriven records is in the trash; restore it, or purge it and lose them");
             case CORRUPT_MESSAGE, MESSAGE_TOO_LARGE ->
                 new Unreadable(
                         letter,
@@ -457,7 +499,7 @@ public final class RedriveQueue {
     private void onFailed(String what, Throwable thrown) {
         Errors error = ErrorMapping.of(thrown);
         failure = "the leader " + what + ": "
-                + (causeOf(thrown) instanceof NotDownloaded missing ? missing.getMessage() : error.message());
+                + (causeOf(thrown) instanceof ApiException known ? known.getMessage() : error.message());
         node.report().onRedriveFailed(target.groupId, target.source, what + "; retrying", error);
     }
 
@@ -476,13 +518,11 @@ public final class RedriveQueue {
         countedBytes = bytes;
     }
 
-    /// The next job stays if there is room, or a slow consumer's fetch would always find other records first.
     public void dropOldReads() {
-        if (contents.isEmpty() || lane.nowMs() - readMs <= FRESH_MS) return;
-        if (!hasNextContent() || !node.memory().hasRoomToSpare(countedBytes)) dropReads();
+        if (!contents.isEmpty() && lane.nowMs() - readMs > FRESH_MS) dropReads();
     }
 
-    public void dropReads() {
+    private void dropReads() {
         keep(new HashMap<>());
     }
 
@@ -538,6 +578,8 @@ public final class RedriveQueue {
     /// What redriven jobs wait for, other than consumers.
     public Optional<String> obstacle() {
         if (search.skipReason().isPresent()) return search.skipReason();
+        if (isActive() && node.memory().hasTooMuchUnsent())
+            return Optional.of("redriven records wait for memory, because consumers do not read their responses");
         if (jobs.isPostponed())
             return Optional.of(
                     "too many redriven records are not due yet, and those behind them wait; delete their dead letters, or switch delays off");

@@ -26,7 +26,7 @@ public record QueueUses(Object derivedFrom, List<Group> groups, Set<String> dead
 
     /// @param dueHeader the name of the due time's header; empty without delays
     /// @param deadLetterTopic empty if it has none
-    /// @param copiesRecords false if a redrive has to read the originals
+    /// @param copiesRecords false if a redrive may have to read originals, because copies are or may have been off
     public record Group(String id, String dueHeader, String deadLetterTopic, boolean copiesRecords) {
         /// Empty if the group's own settings make no job wait.
         static Optional<Group> of(String id, Map<String, String> own) {
@@ -34,7 +34,7 @@ public record QueueUses(Object derivedFrom, List<Group> groups, Set<String> dead
                     id,
                     DelaySettings.dueHeader(own).orElse(""),
                     own.getOrDefault(DeadLetter.TOPIC_SETTING, "").strip(),
-                    isTrue(own.getOrDefault("errors.deadletterqueue.copy.record.enable", "true")));
+                    !own.containsKey("errors.deadletterqueue.copy.record.enable"));
             // Also a group that has switched one of these off: its jobs may still wait.
             boolean mayWait = !group.deadLetterTopic.isEmpty()
                     || own.keySet().stream().anyMatch(name -> name.startsWith("chronik.share."));

@@ -3,6 +3,7 @@ package io.chronik.queues.runtime;
 import io.chronik.admin.share.QueueStatus.Stall;
 import io.chronik.base.MemoryPool;
 import io.chronik.log.epoch.LeaderEpochHistory;
+import io.chronik.net.response.SliceRecords;
 import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcknowledgeResult;
 import io.chronik.queues.partition.Acknowledgement;
@@ -83,7 +84,8 @@ final class ActivePartition {
         QueueConfig latest = leadership.config().get();
         if (!latest.equals(config)) configure(latest);
         partition.setMemoryAvailable(leadership.context().memory().fits(1));
-        partition.setReadableOffset(feed.readableOffset(view), nowMs);
+        boolean isStoreFailing = feed.isStoreFailing(view) || (outbox != null && outbox.waitsForStore());
+        partition.setReadableOffset(isStoreFailing ? view.log().startOffset() : 0, nowMs);
         redriven.catchUp();
         partition.onLogStart(view.startOffset(), nowMs);
         partition.advance(nowMs);
@@ -115,10 +117,16 @@ final class ActivePartition {
         return canAcquire() ? feed.availableBytes(claim, minBytes, view, config, nowMs) : 0;
     }
 
-    /// While the group had no members, its dead letters may have been deleted, or it may have been reset. If the notice
-    /// of that was lost, only a write that is fenced shows it.
+    boolean hasRedriven() {
+        return redriven.isActive();
+    }
+
+    RedriveQueue.Readiness redrivenReadiness() {
+        return redriven.readiness();
+    }
+
+    /// A group is reset while it has no members. If the notice was lost, only a write that is fenced shows that.
     void onMemberJoined() {
-        redriven.dropReads();
         partition.requestWrite();
         writer.flush();
     }
@@ -130,8 +138,12 @@ final class ActivePartition {
     Delivery acquire(Claim claim) {
         RedriveQueue.Delivery returned =
                 redriven.acquire(claim.memberId(), claim.maxRecords(), claim.maxBytes(), claim.atLeastOneBatch());
-        if (returned != null) return new Delivery.Acquired(returned.records(), returned.acquired());
-        return canAcquire() ? feed.acquire(claim, view, config, nowMs) : Delivery.NOTHING;
+        if (returned == null) return canAcquire() ? feed.acquire(claim, view, config, nowMs) : Delivery.NOTHING;
+        var slice = new UnsentSlice(
+                returned.records().buffer(),
+                returned.acquired().getFirst().firstOffset(),
+                leadership.context().reads());
+        return new Delivery.Acquired(new SliceRecords(slice), returned.acquired());
     }
 
     /// Calls `onDone` when the acknowledgements are durable or have failed, which can be before this returns.

@@ -199,10 +199,8 @@ final class RecordFeed {
         return excerpts.failure(partition.startOffset());
     }
 
-    /// The first local offset while the object store fails, and otherwise 0.
-    long readableOffset(PartitionView view) {
-        long localOffset = view.log().startOffset();
-        return excerpts.failsBetween(partition.startOffset(), localOffset) ? localOffset : 0;
+    boolean isStoreFailing(PartitionView view) {
+        return excerpts.failsBetween(partition.startOffset(), view.log().startOffset());
     }
 
     void dropOldReads() {

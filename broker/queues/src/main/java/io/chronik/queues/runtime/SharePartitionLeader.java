@@ -2,6 +2,7 @@ package io.chronik.queues.runtime;
 
 import io.chronik.base.Wakeups;
 import io.chronik.queues.partition.Acknowledgement;
+import io.chronik.queues.redrive.RedriveQueue.Readiness;
 import io.chronik.queues.state.StateStore;
 import io.chronik.replication.PartitionView;
 import java.util.ArrayList;
@@ -110,6 +111,15 @@ public final class SharePartitionLeader {
     public void onFetch(long throttleMs) {
         usedMs = leadership.lane().nowMs();
         if (stage instanceof Stage.Active(ActivePartition partition)) partition.onFetch(throttleMs);
+    }
+
+    /// It starts to read the next redriven jobs, if there are any.
+    public Readiness redrivenReadiness() {
+        if (!(stage instanceof Stage.Active(ActivePartition active)) || !active.hasRedriven()) return Readiness.NONE;
+        if (use() == null) return Readiness.NONE;
+        Readiness readiness = active.redrivenReadiness();
+        active.settle();
+        return readiness;
     }
 
     public Delivery acquire(Claim claim) {

@@ -3,6 +3,7 @@ package io.chronik.queues.session;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.net.ClientConnection;
 import io.chronik.partitions.fetch.ReadPermissions;
+import io.chronik.queues.redrive.RedriveQueue.Readiness;
 import io.chronik.queues.runtime.Claim;
 import io.chronik.queues.runtime.Delivery;
 import io.chronik.queues.runtime.PartitionId;
@@ -26,6 +27,10 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
     /// How long an error waits that the client already knows. Clients repeat such a fetch at once.
     private static final long REPEATED_ERROR_MS = 50;
 
+    /// How long a fetch leaves other records alone while redriven jobs are read. Without that, a slow or short-lived
+    /// consumer would never get them before the backlog's end.
+    private static final long REDRIVEN_MS = 200;
+
     private enum Stage {
         ACKNOWLEDGING,
         /// It responds as soon as its acknowledgements are done.
@@ -43,6 +48,10 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
     private final List<SharePartitionLeader> awaited = new ArrayList<>();
 
     private Stage stage = Stage.ACKNOWLEDGING;
+    /// When it first waited for redriven jobs, and whether its last attempt has.
+    private long heldSinceMs = Long.MAX_VALUE;
+
+    private boolean isHeld;
     private Map<PartitionId, PartitionResult> results = new LinkedHashMap<>();
     private List<FetchedShare> partitions = List.of();
     private ClientConnection.CloseEvent closeEvent = () -> {};
@@ -98,12 +107,23 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
             SharePartitionLeader leader = partition.leader();
             if (leader != null) leader.onFetch(throttleMs);
         }
-        boolean acquired = throttleMs == 0 && (waitedMs >= longestWaitMs() || hasMinBytes()) && acquire();
+        boolean isOver = waitedMs >= longestWaitMs();
+        isHeld = false;
+        boolean acquired = throttleMs == 0
+                && (isOver || hasMinBytes())
+                && acquire(!isOver && heldSinceMs > shard.lane().nowMs() - REDRIVEN_MS);
+        if (isHeld) heldSinceMs = Math.min(heldSinceMs, shard.lane().nowMs());
         long leftMs = acquired ? 0 : longestWaitMs() - waitedMs;
         if (leftMs <= 0) respond();
         // Nothing is read for a fetch that could not take it.
         else if (throttleMs > 0) session.wakeFetchWithin(Math.min(leftMs, throttleMs));
-        else await(leftMs);
+        else
+            await(
+                    isHeld
+                            ? Math.min(
+                                    leftMs,
+                                    heldSinceMs + REDRIVEN_MS - shard.lane().nowMs())
+                            : leftMs);
     }
 
     private long longestWaitMs() {
@@ -130,13 +150,16 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
         return false;
     }
 
-    private boolean acquire() {
+    private boolean acquire(boolean mayHold) {
         long records = 0;
         long bytes = 0;
         for (FetchedShare partition : partitions) {
             if (records >= terms.maxRecords() || bytes >= terms.limits().maxBytes()) break;
             SharePartitionLeader leader = partition.leader();
             if (leader == null) continue;
+            Readiness redriven = mayHold ? leader.redrivenReadiness() : Readiness.NONE;
+            isHeld |= records == 0 && redriven == Readiness.SOON;
+            if (isHeld && redriven != Readiness.NOW) continue;
             switch (leader.acquire(claim((int) records, (int) bytes))) {
                 case Delivery.Nothing _ -> {}
                 case Delivery.Failed(ApiError error) -> partition.fail(error);

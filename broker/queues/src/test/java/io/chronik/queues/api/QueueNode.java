@@ -316,6 +316,11 @@ final class QueueNode implements AutoCloseable, DiskSyncer.Listener {
         }
 
         @Override
+        public boolean waitsForStore() {
+            return false;
+        }
+
+        @Override
         public void close() {}
     }
 

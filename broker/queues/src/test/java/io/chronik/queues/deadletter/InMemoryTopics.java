@@ -39,6 +39,7 @@ public final class InMemoryTopics implements TopicClient {
     public Function<Record, Errors> check = _ -> Errors.NONE;
     public boolean confirmsAtOnce = true;
     public int produceCount;
+    public int readCount;
 
     public static String text(@Nullable ByteBuffer bytes) {
         return bytes == null ? "null" : UTF_8.decode(bytes.duplicate()).toString();
@@ -93,6 +94,7 @@ public final class InMemoryTopics implements TopicClient {
 
     @Override
     public CompletionStage<Selection> read(TopicIdPartition partition, List<Long> offsets, int maxBytes) {
+        readCount++;
         if (trashed.contains(partition)) return CompletableFuture.failedFuture(Errors.UNKNOWN_TOPIC_ID.exception());
         long localOffset = localStartOffsets.getOrDefault(partition, 0L);
         if (offsets.getFirst() < localOffset)
@@ -102,6 +104,11 @@ public final class InMemoryTopics implements TopicClient {
                         ? Selection.deletedBefore(startOffset(partition))
                         : Selection.of(from(partition, offsets.getFirst()), offsets, maxBytes, ReadMemory.OF_PROCESS),
                 Runnable::run);
+    }
+
+    @Override
+    public CompletionStage<Long> logStartOffset(TopicIdPartition partition) {
+        return CompletableFuture.completedFuture(startOffset(partition));
     }
 
     @Override

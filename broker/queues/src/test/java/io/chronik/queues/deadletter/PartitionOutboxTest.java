@@ -84,6 +84,7 @@ class PartitionOutboxTest {
 
         assertThat(archived).containsExactly(3L, 4L, 5L);
         assertThat(outbox.stall().orElseThrow()).contains("object store");
+        assertThat(outbox.waitsForStore()).isTrue();
         topics.localStartOffsets.clear();
         lanes.advance(3_000);
         assertThat(letterOffsets()).containsExactly(3L, 4L, 5L, 0L, 1L, 2L);

@@ -26,6 +26,22 @@ class OrderPerKeyTest {
     }
 
     @Test
+    void recordsThatCannotBeReadDoNotHoldBackOtherKeysIfTheirOwnIsKnown() {
+        queue.configure(tuning -> tuning.delay = true);
+        queue.log.append(keyed("x"), keyed("x"), MemoryLog.dueIn(100));
+        assertThat(queue.fetch()).isEqualTo("0x1");
+        queue.setReadableOffset(3);
+        queue.accept(0, 0);
+        queue.sleep(100);
+
+        queue.log.append(keyed("y"), keyed("x"));
+
+        assertThat(queue.fetch()).isEqualTo("3x1");
+        queue.setReadableOffset(0);
+        assertThat(queue.fetch()).isEqualTo("1-2x1");
+    }
+
+    @Test
     void aBacklogThatCannotBeReadDoesNotHoldBackALocalOne() {
         queue.log.append(keyed("x"), keyed("x"));
         queue.log.append(keyed("y"), keyed("y"));

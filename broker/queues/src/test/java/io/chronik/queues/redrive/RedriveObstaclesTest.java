@@ -11,6 +11,7 @@ import io.chronik.admin.redrive.RedriveFilter;
 import io.chronik.base.Backoff;
 import io.chronik.metadata.Command;
 import io.chronik.queues.partition.QueueStatus;
+import io.chronik.queues.redrive.RedriveQueue.Readiness;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -52,18 +53,79 @@ class RedriveObstaclesTest {
         assertThat(next.queue.isCounting()).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(booleans = {false, true})
-    void theNextJobStaysInMemoryForASlowWorkerIfThereIsRoom(boolean isCrowded) {
+    @Test
+    void aFetchIsToldToWaitForJobsThatAreBeingRead() {
         Leader leader = leadWithFailed(1, false);
         redrive();
-        leader.run(leader.queue::isReady);
-        if (isCrowded) fixture.reads.add(fixture.memory.limit().bytes() / 5);
+        List<Readiness> answers = new ArrayList<>();
 
-        fixture.lanes.advance(10_000);
-        leader.run(leader.queue::dropOldReads);
+        for (int i = 0; i < 2; i++) leader.run(() -> answers.add(leader.queue.readiness()));
 
-        leader.run(() -> assertThat(leader.queue.isReady()).isEqualTo(!isCrowded));
+        assertThat(answers).containsExactly(Readiness.SOON, Readiness.NOW);
+    }
+
+    @Test
+    void noJobIsDeliveredWhileTheLedgerFailsOrResponsesAreNotRead() {
+        Leader leader = leadWithFailed(3, false);
+        redrive();
+        assertThat(leader.fetch("m", 1)).hasSize(1);
+
+        fixture.faults = () -> RedriveFixture.Fault.LOSE_REQUEST;
+        fixture.acknowledge(leader, "m", 0, ACCEPT);
+        fixture.lanes.advance(2_000);
+        assertThat(fetch(leader)).isEmpty();
+
+        fixture.faults = () -> RedriveFixture.Fault.NONE;
+        fixture.reads.addUnsent(fixture.memory.limit().bytes());
+        fixture.lanes.advance(2_000);
+        assertThat(fetch(leader)).isEmpty();
+        assertThat(leader.queue.obstacle().orElseThrow()).contains("do not read their responses");
+
+        fixture.reads.addUnsent(-fixture.memory.limit().bytes());
+        assertThat(fetch(leader)).containsExactly(1L, 2L);
+    }
+
+    @Test
+    void aJobThatBacksOffFreesItsKeyWhenItsLetterIsDeleted() {
+        fixture.produce(3);
+        fixture.fail(GROUP, 0, 2);
+        Leader leader = fixture.lead(GROUP, 0, RedriveFixture.settings(100, new Backoff(600_000, 600_000), true));
+        redrive();
+        assertThat(fetch(leader)).containsExactly(0L, 1L);
+        fixture.acknowledge(leader, "m", 0, RELEASE);
+        fixture.acknowledge(leader, "m", 1, ACCEPT);
+
+        fixture.topics.deleteBefore(DEAD, 1);
+
+        assertThat(acceptFor(leader, RedriveQueue.POLL_MS + 1_000)).containsExactly(2L);
+    }
+
+    @Test
+    void aFailedJobWhoseLetterIsInTheTrashIsNotReadAgainAndAgain() {
+        Leader leader = leadWithFailed(1, false);
+        redrive();
+        assertThat(fetch(leader)).containsExactly(0L);
+        fixture.topics.trashed.add(DEAD);
+        fixture.acknowledge(leader, "m", 0, REJECT);
+        int readCount = fixture.topics.readCount;
+
+        leader.run(() ->
+                leader.partition.configure(RedriveFixture.settings(100, Backoff.OFF, true), fixture.lanes.nowMs()));
+
+        assertThat(fetch(leader)).isEmpty();
+        assertThat(fixture.topics.readCount).isEqualTo(readCount + 1);
+    }
+
+    @Test
+    void jobsThatFailedOutOfOrderBeforeOrderPerKeyWasOnAreReturnedInOrder() {
+        fixture.produce(3);
+        fixture.fail(GROUP, 2, 2);
+        fixture.fail(GROUP, 0, 0);
+        Leader leader = fixture.lead(GROUP, 0, RedriveFixture.settings(100, Backoff.OFF, true));
+
+        new Redrive(fixture, GROUP, RedriveFilter.ALL, false).step(Redrive.Cursor.START, 1);
+
+        assertThat(fetch(leader)).containsExactly(0L);
     }
 
     @ParameterizedTest

@@ -30,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Redrive {
     private static final Cap READ_BYTES = Cap.of("redrive.read.bytes", 256 << 10, 1);
     private static final Cap MAX_RECORDS_PER_STEP = Cap.of("redrive.step.records", 100_000, 1);
+    private static final int SURVEYED_KEYS = 65_521;
 
     /// Where a pass continues.
     ///
@@ -127,11 +128,16 @@ public final class Redrive {
     private RepeatedFailures survey(RedriveCluster.DeadLetterTopic topic, Cursor from) {
         RepeatedFailures found = new RepeatedFailures(from);
         if (dryRun || !cluster.mayOrderKeys(group)) return found;
+        // By a hash of partition and key. A collision only adds letters that are in their place.
+        long[] highestOffsets = new long[SURVEYED_KEYS];
         for (long offset = from.offset(); offset < from.endOffset(); ) {
             Scan scan = new Scan(topic, from.at(offset), new RepeatedFailures(from));
-            scan.seen.stream()
-                    .filter(seen -> seen.letter != null && seen.letter.redriveCount > 0)
-                    .forEach(found::add);
+            for (Seen seen : scan.seen) {
+                if (seen.letter == null) continue;
+                int slot = Math.floorMod(Objects.hash(seen.letter.source, seen.keyHash), SURVEYED_KEYS);
+                if (seen.letter.redriveCount > 0 || seen.letter.offset < highestOffsets[slot]) found.add(seen);
+                highestOffsets[slot] = Math.max(highestOffsets[slot], seen.letter.offset);
+            }
             offset = scan.nextOffset;
         }
         return found;

@@ -46,6 +46,11 @@ public final class DueIndex {
         schedules.getLast().add(offset, dueMs);
     }
 
+    public boolean mayHaveKeys() {
+        for (Schedule schedule : schedules) if (schedule.includesKeyed()) return true;
+        return false;
+    }
+
     /// When [#takeDue] has a record next, or `Long.MAX_VALUE`.
     public long nextDueMs() {
         long dueMs = Long.MAX_VALUE;

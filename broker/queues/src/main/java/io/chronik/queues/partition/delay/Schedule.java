@@ -40,6 +40,10 @@ final class Schedule {
         return open && rule.equals(current) && cursorDueMs <= nowMs + MAX_CLOCK_SKEW_MS;
     }
 
+    boolean includesKeyed() {
+        return rule.includesKeyed();
+    }
+
     void close() {
         open = false;
     }
