@@ -3,13 +3,12 @@ package io.chronik.links.mirror;
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.batch.GapBatch;
 import io.chronik.log.batch.MirroredProducerIds;
+import io.chronik.log.batch.RecordDigests;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
-import java.util.Iterator;
 import java.util.Objects;
 import org.apache.kafka.common.record.internal.Record;
 
@@ -66,7 +65,7 @@ final class BatchComparison {
         if (hasSameBytes(source, copy)) return Verdict.SAME;
         try {
             return compareRecords(source, copy);
-        } catch (RuntimeException malformed) {
+        } catch (IOException | RuntimeException malformed) {
             return Verdict.CORRUPT;
         }
     }
@@ -88,25 +87,25 @@ final class BatchComparison {
         return batch.slice(BatchHeader.SIZE, batch.limit() - BatchHeader.SIZE);
     }
 
-    private static Verdict compareRecords(ByteBuffer source, ByteBuffer copy) {
-        boolean marker = BatchHeader.isControl(source, 0);
+    private static Verdict compareRecords(ByteBuffer source, ByteBuffer copy) throws IOException {
         Verdict verdict = Verdict.UNKNOWN;
-        Iterator<Record> copies = SourceBatches.parse(copy).iterator();
-        Record copied = null;
-        for (Record original : SourceBatches.parse(source)) {
-            while ((copied == null || copied.offset() < original.offset()) && copies.hasNext()) copied = copies.next();
-            if (copied == null || copied.offset() != original.offset()) continue;
-            if (!isSame(original, copied, marker)) return Verdict.DIFFERENT;
-            verdict = Verdict.SAME;
+        try (var original = new RecordDigests(source);
+                var copied = new RecordDigests(copy)) {
+            while (original.next()) {
+                while (copied.offset() < original.offset() && copied.next()) {}
+                if (copied.offset() != original.offset()) continue;
+                if (!(BatchHeader.isControl(source, 0) ? isSameMarker(source, copy) : original.isSameAs(copied)))
+                    return Verdict.DIFFERENT;
+                verdict = Verdict.SAME;
+            }
         }
         return verdict;
     }
 
     /// A marker's key says whether it commits or aborts. The rest of an abort marker is written anew.
-    private static boolean isSame(Record original, Record copied, boolean marker) {
-        if (original.timestamp() != copied.timestamp() || !Objects.equals(original.key(), copied.key())) return false;
-        return marker
-                || (Objects.equals(original.value(), copied.value())
-                        && Arrays.equals(original.headers(), copied.headers()));
+    private static boolean isSameMarker(ByteBuffer source, ByteBuffer copy) {
+        Record original = SourceBatches.parse(source).iterator().next();
+        Record copied = SourceBatches.parse(copy).iterator().next();
+        return original.timestamp() == copied.timestamp() && Objects.equals(original.key(), copied.key());
     }
 }

@@ -1,12 +1,13 @@
 package io.chronik.links.mirror;
 
+import io.chronik.admin.record.BatchDecoder;
 import io.chronik.log.batch.BatchHeader;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.errors.RecordTooLargeException;
 import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
-import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 import org.apache.kafka.common.utils.Utils;
 
@@ -80,7 +81,15 @@ final class SourceBatches {
                         : BatchHeader.sequenceAfter(whole.baseSequence(), (int) (offset - whole.baseOffset())),
                 whole.isTransactional(),
                 whole.partitionLeaderEpoch())) {
-            for (Record record : whole) if (record.offset() >= offset) rest.appendWithOffset(record.offset(), record);
+            var _ = BatchDecoder.forEach(
+                    whole,
+                    record -> {
+                        if (record.offset() >= offset) rest.appendWithOffset(record.offset(), record);
+                        return true;
+                    },
+                    large -> {
+                        if (large >= offset) throw new RecordTooLargeException("offset " + large + " is too large");
+                    });
             rest.overrideLastOffset(whole.lastOffset());
             return ByteBuffer.wrap(Utils.toArray(rest.build().buffer()));
         }
