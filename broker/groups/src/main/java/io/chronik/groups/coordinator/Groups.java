@@ -177,10 +177,12 @@ public final class Groups {
             AuthorizableRequestContext context, OffsetCommitRequestData request) {
         return ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
+            long sizeBytes = OversizedCommits.sizeBytes(request);
+            oversized.check(sizeBytes);
             shards.trashed().beforeCommit(request.groupId());
             return shards.admission()
                     .commit(request, () -> shards.library().commitOffsets(context, request, BufferSupplier.NO_CACHING))
-                    .thenApply(response -> oversized.explain(request, response));
+                    .thenApply(response -> oversized.explain(sizeBytes, response));
         });
     }
 
@@ -189,13 +191,15 @@ public final class Groups {
             AuthorizableRequestContext context, TxnOffsetCommitRequestData request) {
         return ask(shards -> {
             RequestTexts.check("group id", request.groupId(), 0);
+            long sizeBytes = OversizedCommits.sizeBytes(request);
+            oversized.check(sizeBytes);
             shards.trashed().beforeCommit(request.groupId());
             return shards.admission()
                     .commit(
                             request,
                             () -> shards.library()
                                     .commitTransactionalOffsets(context, request, BufferSupplier.NO_CACHING))
-                    .thenApply(response -> oversized.explain(request, response));
+                    .thenApply(response -> oversized.explain(sizeBytes, response));
         });
     }
 
