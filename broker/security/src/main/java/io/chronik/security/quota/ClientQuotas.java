@@ -34,7 +34,9 @@ public final class ClientQuotas implements ImageListener {
 
     @Override
     public void onImage(ImageDelta delta) {
-        if (delta.security()) table = QuotaTable.of(delta.after().security());
+        if (!delta.security()) return;
+        table = QuotaTable.of(delta.after().security());
+        buckets.forget(quota -> !table.hasRateOf(quota));
     }
 
     /// Applies quotas to the requests that pass authentication.

@@ -84,6 +84,11 @@ public final class QuotaTable {
         return ofClient == null ? null : new Quota(new Holder(kind, "", client), ofClient);
     }
 
+    /// Whether some entity has a quota of this kind and rate.
+    public boolean hasRateOf(Quota quota) {
+        return byKind.getOrDefault(quota.holder.kind, Map.of()).containsValue(quota.perSecond);
+    }
+
     private static @Nullable Quota ofUser(Map<Entity, Double> quotas, Object who, Holder holder) {
         Double both = first(quotas, new Entity(who, holder.client), new Entity(who, Part.DEFAULT));
         if (both != null) return new Quota(holder, both);

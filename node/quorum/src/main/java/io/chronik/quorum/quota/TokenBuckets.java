@@ -2,6 +2,7 @@ package io.chronik.quorum.quota;
 
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.function.Predicate;
 
 /// A token bucket for each key, stored as the time at which the key's usage so far will be paid off. Thread-safe.
 ///
@@ -30,6 +31,10 @@ public final class TokenBuckets<K> {
     public long waitNs(K holder, long burstNs, long nowNs) {
         Long paidNs = paidAtNs.get(holder);
         return paidNs == null ? 0 : paidNs - nowNs - burstNs;
+    }
+
+    public void forget(Predicate<K> holders) {
+        paidAtNs.keySet().removeIf(holders);
     }
 
     /// Forgets keys without debt, which behave like new ones.
