@@ -119,7 +119,7 @@ final class QueueRedrive extends ClientCommand {
         output.show(result, out -> print(result, out));
         if (counts.unavailable() == 0) return 0;
         output.warn(counts.unavailable() + " dead letters cannot be redriven: their source partition no longer"
-                + " exists, or they have no copy of a record that has expired");
+                + " exists, they have no copy of a record that has expired, or they are too large to read");
         return 1;
     }
 

@@ -26,10 +26,10 @@ public final class KeptReads {
         return usedBytes.get() - ownBytes > pool.limit().bytes() / 4;
     }
 
-    /// The bytes of a response, until it has been sent.
+    /// The bytes of a response, until it has been sent. They are not in the pool, where a consumer that does not read
+    /// would take the memory of other groups.
     public void addUnsent(long bytes) {
         unsentBytes.addAndGet(bytes);
-        pool.add(bytes);
     }
 
     public boolean hasTooMuchUnsent() {

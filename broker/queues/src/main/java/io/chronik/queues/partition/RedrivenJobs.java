@@ -120,6 +120,32 @@ public final class RedrivenJobs {
         }
     }
 
+    /// Lets no job wait for the key of a busy one whose letter cannot be read. Returns an unreadable letter that is not
+    /// busy, which the caller must forget.
+    public Optional<LetterId> passOver(Predicate<LetterId> isUnreadable) {
+        for (var entry : entered.entrySet()) {
+            long position = entry.getKey();
+            LetterId letter = entry.getValue().getFirst().letter();
+            Run run = isUnreadable.test(letter) ? table.at(position) : null;
+            if (run == null) continue;
+            if (run.isAvailable()) return Optional.of(letter);
+            if (!run.inspected())
+                table.add(table.remove(run, position, position).withInspected(true));
+        }
+        return Optional.empty();
+    }
+
+    /// The offset after the last letter in the window that is in the partition of `first`, and of a record below
+    /// `endOffset`.
+    public long endOfLettersBelow(LetterId first, long endOffset) {
+        return 1
+                + entered.headMap(BASE + endOffset).values().stream()
+                        .map(letters -> letters.getFirst().letter())
+                        .filter(letter -> letter.at(0).equals(first.at(0)))
+                        .mapToLong(LetterId::offset)
+                        .reduce(first.offset(), Math::max);
+    }
+
     /// The letters in the window that are of the dead-letter partition which begins at `start`.
     public List<LetterId> enteredFrom(LetterId start) {
         return entered.values().stream()

@@ -85,10 +85,11 @@ record Waits(RunTable table, Lifecycle lifecycle, Window window, DueIndex dueInd
         lifecycle.makeAvailable(run);
     }
 
-    /// A redriven job takes no room.
+    /// A redriven job takes no room, and one that cannot be read none of the second window.
     private boolean mayEndDelay() {
         Run first = table.expired(State.DELAYED, Long.MAX_VALUE);
-        return first != null && (first.isRedriven() || hasRoom());
+        if (first == null || first.isRedriven()) return first != null;
+        return first.firstOffset() < window.readableOffset() ? window.room(lifecycle.settings()) > 0 : hasRoom();
     }
 
     private boolean hasRoom() {

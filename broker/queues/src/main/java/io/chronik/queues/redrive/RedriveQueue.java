@@ -203,6 +203,9 @@ public final class RedriveQueue {
         }
         if (image != before && !ledgerId(image).equals(ledgerId(before)))
             for (LetterId start : search.partitions()) forget(start, false);
+        if (search.skipReason().isPresent())
+            jobs.passOver(letter -> search.skipping(letter).isPresent())
+                    .ifPresent(letter -> forget(letter.at(0), false));
         if (!partition.settings().deadLetters()) closeOutboxes();
         if (image != before) List.copyOf(outboxes.keySet()).forEach(this::followTopic);
         take();
@@ -454,12 +457,13 @@ public final class RedriveQueue {
     /// Null if the letter is worth waiting for. With order per key, one in the object store always is.
     private @Nullable Unreadable unreadable(LetterId letter, Throwable thrown) {
         if (causeOf(thrown) instanceof NotDownloaded missing) {
-            if (partition.settings().keyOrder() || lane.nowMs() - downloadingSinceMs < DOWNLOAD_PATIENCE_MS)
-                return null;
+            boolean hasLasted = lane.nowMs() - downloadingSinceMs >= DOWNLOAD_PATIENCE_MS
+                    || search.skipReason().isPresent();
+            if (partition.settings().keyOrder() || !hasLasted) return null;
             boolean isOriginal = missing.topic.equals(target.source.topic());
             return new Unreadable(
                     letter,
-                    isOriginal ? letter.offset() + 1 : missing.localStartOffset,
+                    isOriginal ? jobs.endOfLettersBelow(letter, missing.localStartOffset) : missing.localStartOffset,
                     "redriven records cannot be read from the object store; check the store");
         }
         return switch (ErrorMapping.of(thrown)) {

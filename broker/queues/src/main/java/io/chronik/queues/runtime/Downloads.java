@@ -21,7 +21,8 @@ final class Downloads {
     }
 
     void onStarted(long at, long nowMs) {
-        if (!isWaiting(nowMs)) sinceMs = nowMs;
+        boolean wasOverdue = offset >= 0 && endedMs - sinceMs >= PATIENCE_MS;
+        if (!isWaiting(nowMs) && !wasOverdue) sinceMs = nowMs;
         running.add(at);
         offset = at;
     }

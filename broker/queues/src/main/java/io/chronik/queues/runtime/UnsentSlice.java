@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.Optional;
 
-/// Batches on the heap that are sent in pieces, and count as the queues' memory until then.
+/// Batches on the heap that are sent in pieces, and are counted until then.
 final class UnsentSlice implements LogSlice {
     private final ByteBuffer bytes;
     private final long baseOffset;

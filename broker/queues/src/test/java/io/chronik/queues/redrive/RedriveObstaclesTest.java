@@ -114,6 +114,8 @@ class RedriveObstaclesTest {
 
         assertThat(fetch(leader)).isEmpty();
         assertThat(fixture.topics.readCount).isEqualTo(readCount + 1);
+        fixture.produce(1);
+        assertThat(fetch(leader)).as("a job of the partition").containsExactly(1L);
     }
 
     @Test
@@ -169,6 +171,18 @@ class RedriveObstaclesTest {
         fixture.topics.localStartOffsets.clear();
         assertThat(acceptFor(leader, 5_000)).isEqualTo(keyOrder ? List.of(0L, 1L, 2L, 3L) : List.of(0L, 1L));
         assertThat(leader.queue.obstacle()).isEmpty();
+    }
+
+    @Test
+    void originalsInAnObjectStoreThatFailsAreSkippedTogether() {
+        fixture.copies = false;
+        Leader leader = leadWithFailed(32, false);
+        redrive();
+        fixture.topics.localStartOffsets.put(RedriveFixture.JOBS, 30L);
+
+        assertThat(acceptFor(leader, 5_000)).containsExactly(30L, 31L);
+        fixture.topics.localStartOffsets.clear();
+        assertThat(acceptFor(leader, 5_000)).hasSize(30);
     }
 
     @Test

@@ -17,8 +17,10 @@ class DownloadsTest {
 
         downloads.onRead(100);
         assertThat(downloads.overdueOffset(5_000)).as("after a local read").isEqualTo(7);
+        downloads.onStarted(7, 60_000);
+        assertThat(downloads.overdueOffset(60_000)).as("for a slow worker").isEqualTo(7);
         downloads.onRead(7);
-        assertThat(downloads.overdueOffset(5_000)).isEqualTo(-1);
+        assertThat(downloads.overdueOffset(60_000)).isEqualTo(-1);
     }
 
     @Test
