@@ -8,8 +8,11 @@ import io.chronik.net.ClientRequest;
 import io.chronik.partitions.coordinator.CoordinatorRequest;
 import io.chronik.partitions.coordinator.CoordinatorTopic;
 import io.chronik.quorum.controller.MetadataService;
+import java.util.HashSet;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestPartition;
 import org.apache.kafka.common.message.OffsetDeleteRequestData.OffsetDeleteRequestTopic;
@@ -32,7 +35,12 @@ record OffsetDeleteHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadat
         OffsetDeleteResponse.Builder answer = new OffsetDeleteResponse.Builder();
         OffsetDeleteRequestTopicCollection existing = new OffsetDeleteRequestTopicCollection();
         ClusterImage image = metadata.image();
+        // Kafka's collections take cubic time for equal keys.
+        Set<TopicPartition> seen = new HashSet<>();
         for (OffsetDeleteRequestTopic topic : data.topics()) {
+            topic.setPartitions(topic.partitions().stream()
+                    .filter(one -> seen.add(new TopicPartition(topic.name(), one.partitionIndex())))
+                    .toList());
             Optional<TopicImage> known = image.topic(topic.name());
             if (known.isEmpty()) {
                 answer.addPartitions(

@@ -13,8 +13,12 @@ import io.chronik.quorum.controller.MetadataService;
 import io.chronik.server.recovery.OffsetRewinds;
 import io.chronik.server.trash.TrashChange;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.apache.kafka.common.Uuid;
@@ -52,7 +56,7 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
     private CompletableFuture<OffsetFetchResponse> fetch(
             CoordinatorRequest call, OffsetFetchRequest body, String client) {
         List<CompletableFuture<OffsetFetchResponseGroup>> fetches = new ArrayList<>();
-        for (OffsetFetchRequestGroup group : body.groups()) {
+        for (OffsetFetchRequestGroup group : withoutRepeats(body.groups())) {
             fetches.add(whenRestoresAreKnown(group)
                     .thenCompose(_ -> groups.whenOffsetsFollow(metadata.image(), group.groupId()))
                     .thenCompose(_ -> fetchGroup(call, group, body.requireStable()))
@@ -61,6 +65,28 @@ record OffsetFetchHandler(CoordinatorTopic offsetsTopic, Groups groups, Metadata
                             group, Errors.forException(ErrorResponses.causeOf(failure)), call.version())));
         }
         return Results.ofAll(fetches).thenApply(all -> new OffsetFetchResponse.Builder(all).build(call.version()));
+    }
+
+    /// An offset's metadata can be a thousand times as large as its place in the request.
+    private static List<OffsetFetchRequestGroup> withoutRepeats(List<OffsetFetchRequestGroup> asked) {
+        record Key(String groupId, String topic, Uuid topicId) {}
+        Map<Key, Set<Integer>> seen = new HashMap<>();
+        Set<String> whole = new HashSet<>();
+        List<OffsetFetchRequestGroup> kept = new ArrayList<>();
+        for (OffsetFetchRequestGroup group : asked) {
+            if (OffsetFetchRequest.requestAllOffsets(group)) {
+                if (whole.add(group.groupId())) kept.add(group);
+                continue;
+            }
+            for (OffsetFetchRequestTopics topic : group.topics()) {
+                var indexes = seen.computeIfAbsent(
+                        new Key(group.groupId(), topic.name(), topic.topicId()), _ -> new HashSet<>());
+                topic.setPartitionIndexes(
+                        topic.partitionIndexes().stream().filter(indexes::add).toList());
+            }
+            kept.add(group);
+        }
+        return kept;
     }
 
     /// librdkafka commits an epoch, but starts from the commit as it is. It would skip the records at reused offsets.

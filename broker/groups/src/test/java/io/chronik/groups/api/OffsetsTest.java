@@ -3,6 +3,7 @@ package io.chronik.groups.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.Uuid;
@@ -93,6 +94,22 @@ class OffsetsTest {
                         "none-0 UNKNOWN_TOPIC_OR_PARTITION");
         assertThat(fetch(9, new OffsetFetchRequestTopics().setName("t").setPartitionIndexes(List.of(0, 1, 2))))
                 .isEqualTo("t-0 5 NONE, t-1 5 NONE, t-2 -1 NONE");
+    }
+
+    @Test
+    void aPartitionThatIsNamedTwiceIsFetchedAndDeletedOnce() {
+        commit(9, byName("t", 0));
+        var wanted = new OffsetFetchRequestTopics().setName("t").setPartitionIndexes(List.of(0, 0));
+        var deletion = new OffsetDeleteRequestData().setGroupId("g");
+        deletion.topics()
+                .add(new OffsetDeleteRequestData.OffsetDeleteRequestTopic()
+                        .setName("t")
+                        .setPartitions(
+                                Collections.nCopies(2, new OffsetDeleteRequestData.OffsetDeleteRequestPartition())));
+
+        assertThat(fetch(9, wanted, wanted.duplicate())).isEqualTo("t-0 5 NONE");
+        var deleted = server.ask(ApiKeys.OFFSET_DELETE, 0, deletion, OffsetDeleteResponseData.class);
+        assertThat(List.copyOf(deleted.topics().find("t").partitions())).hasSize(1);
     }
 
     @Test
