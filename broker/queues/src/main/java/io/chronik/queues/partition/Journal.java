@@ -127,6 +127,11 @@ final class Journal {
         return failing || !hasStartOffset() || unconfirmedRecords >= 2L * window;
     }
 
+    /// Whether it only waits for its first write, which has not failed.
+    boolean isStarting() {
+        return !failing && !hasStartOffset();
+    }
+
     long durableStartOffset() {
         return durableStartOffset;
     }

@@ -124,6 +124,7 @@ final class Window {
 
     /// @param hasParked whether parked records may wait for room
     Stall stall(QueueSettings settings, boolean hasUnread, boolean hasParked) {
+        if (journal.isStarting()) return Stall.NONE;
         if (hasUnread && limitReached(settings) != Stall.NONE) return limitReached(settings);
         boolean isFull = (hasUnread && roomInWindow(settings) <= 0) || (hasParked && roomToUnpark(settings) <= 0);
         if (!isFull) return Stall.NONE;

@@ -71,6 +71,18 @@ class StateWritesTest {
     }
 
     @Test
+    void theWriteOfTheStartOffsetIsAStallOnlyOnceItHasFailed() {
+        var starting = SharePartition.load(
+                StoredState.startingAt(StoredState.NO_START_OFFSET), 0, QueueSettings.DEFAULTS, 7, 0);
+        assertThat(starting.nextWrite()).isPresent();
+        assertThat(starting.status(5, 0).stall()).isEqualTo(Stall.NONE);
+
+        starting.onWriteFailed();
+
+        assertThat(starting.status(5, 0).stall()).isEqualTo(Stall.STATE_WRITES);
+    }
+
+    @Test
     void noNewRecordsAreDeliveredWhileWritesFail() {
         queue.log.appendBatches(2, 2);
         queue.fetch(MEMBER, 2);

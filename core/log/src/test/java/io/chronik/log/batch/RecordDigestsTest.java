@@ -26,7 +26,8 @@ class RecordDigestsTest {
         try (var all = new RecordDigests(whole);
                 var one = new RecordDigests(
                         MemoryRecords.withRecords(8, Compression.NONE, record).buffer())) {
-            assertThat(all.next() && all.next() && one.next()).isTrue();
+            assertThat(all.next()).isTrue();
+            assertThat(all.next() && one.next()).isTrue();
             assertThat(all.offset()).isEqualTo(one.offset());
             boolean isSame = all.isSameAs(one);
             assertThat(all.next() || one.next()).isFalse();
