@@ -10,7 +10,6 @@ import io.chronik.metadata.InternalTopics;
 import io.chronik.metadata.TopicImage;
 import io.chronik.queues.deadletter.DeadLetters;
 import io.chronik.queues.deadletter.NotDownloaded;
-import io.chronik.queues.deadletter.Outbox;
 import io.chronik.queues.partition.AcquiredRange;
 import io.chronik.queues.partition.Acquisition;
 import io.chronik.queues.partition.DeadLetterRange;
@@ -26,9 +25,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -100,9 +97,6 @@ public final class RedriveQueue {
     /// @param records on the heap
     public record Delivery(MemoryRecords records, List<AcquiredRange> acquired) {}
 
-    /// @param storedIn where the outbox reads the earlier letters
-    private record Source(TopicIdPartition storedIn, Outbox outbox) {}
-
     private final RedriveContext node;
     private final Target target;
     private final Lane lane;
@@ -111,11 +105,7 @@ public final class RedriveQueue {
     private final Consumer<RedriveQueue> onClosed;
     private final LetterSearch search = new LetterSearch();
 
-    /// By the start of a dead-letter partition.
-    private final Map<LetterId, Source> outboxes = new TreeMap<>();
-
-    /// The jobs that wait for a new dead letter, each at its position.
-    private final NavigableMap<LetterId, DeadLetterRange> copying = new TreeMap<>();
+    private final RepeatedLetters repeated;
 
     /// The result of the last read.
     private Map<LetterId, Content> contents = new HashMap<>();
@@ -150,6 +140,7 @@ public final class RedriveQueue {
         this.partition = target.partition;
         this.jobs = partition.redriven();
         this.onClosed = onClosed;
+        this.repeated = new RepeatedLetters(node, target, this::onChange);
         this.image = node.images().get();
     }
 
@@ -206,8 +197,8 @@ public final class RedriveQueue {
         if (search.skipReason().isPresent())
             jobs.passOver(letter -> search.skipping(letter).isPresent())
                     .ifPresent(letter -> forget(letter.at(0), false));
-        if (!partition.settings().deadLetters()) closeOutboxes();
-        if (image != before) List.copyOf(outboxes.keySet()).forEach(this::followTopic);
+        if (!partition.settings().deadLetters()) repeated.close();
+        if (image != before) repeated.followTopics();
         take();
     }
 
@@ -220,22 +211,7 @@ public final class RedriveQueue {
         dropReads();
         jobs.forget(start, evenIfBusy, nowMs());
         search.restart(start, jobs.enteredFrom(start));
-        if (!evenIfBusy) return;
-        copying.subMap(start, start.at(Long.MAX_VALUE)).clear();
-        closeOutbox(start);
-    }
-
-    private void closeOutbox(LetterId start) {
-        Optional.ofNullable(outboxes.remove(start)).ifPresent(source -> source.outbox.close());
-    }
-
-    /// A dead-letter topic can be purged, or undeleted under another name.
-    private void followTopic(LetterId start) {
-        if (node.partitions()
-                .apply(start)
-                .equals(Optional.ofNullable(outboxes.get(start)).map(Source::storedIn))) return;
-        closeOutbox(start);
-        List.copyOf(copying.subMap(start, start.at(Long.MAX_VALUE)).values()).forEach(this::copy);
+        if (evenIfBusy) repeated.forget(start);
     }
 
     // ---- The ledger ----
@@ -532,34 +508,7 @@ public final class RedriveQueue {
 
     /// Writes new dead letters for jobs that have failed again.
     public void copy(DeadLetterRange failed) {
-        for (long position = failed.firstOffset(); position <= failed.lastOffset(); position++) {
-            LetterId letter = jobs.letterAt(position).orElse(null);
-            if (letter == null) continue;
-            copying.put(letter, new DeadLetterRange(position, position, failed.deliveryCount(), failed.cause()));
-            Outbox.Listener listener = (first, last) -> onCopied(letter.at(first), letter.at(last));
-            TopicIdPartition storedIn = node.partitions().apply(letter).orElse(null);
-            if (storedIn == null) {
-                node.report().onRedrivenLost(target.groupId, target.source);
-                lane.execute(() -> onCopied(letter, letter));
-                continue;
-            }
-            outboxes.computeIfAbsent(
-                            letter.at(0),
-                            _ -> new Source(
-                                    storedIn,
-                                    node.deadLetters()
-                                            .openForRedriven(target.groupId, target.source, storedIn, lane, listener)))
-                    .outbox
-                    .add(new DeadLetterRange(letter.offset(), letter.offset(), failed.deliveryCount(), failed.cause()));
-        }
-    }
-
-    private void onCopied(LetterId first, LetterId last) {
-        Map<LetterId, DeadLetterRange> copied = copying.subMap(first, true, last, true);
-        for (DeadLetterRange job : copied.values())
-            partition.onDeadLettered(job.firstOffset(), job.lastOffset(), nowMs());
-        copied.clear();
-        onChange();
+        repeated.copy(failed);
     }
 
     /// The letters that are not finished, apart from those that the share partition's status counts.
@@ -574,9 +523,7 @@ public final class RedriveQueue {
 
     /// Why new dead letters cannot be written.
     public Optional<String> stall() {
-        return outboxes.values().stream()
-                .flatMap(source -> source.outbox.stall().stream())
-                .findFirst();
+        return repeated.stall();
     }
 
     /// What redriven jobs wait for, other than consumers.
@@ -599,14 +546,8 @@ public final class RedriveQueue {
         isClosed = true;
         poll.cancel();
         dropReads();
-        closeOutboxes();
+        repeated.close();
         onClosed.accept(this);
-    }
-
-    private void closeOutboxes() {
-        outboxes.values().forEach(source -> source.outbox.close());
-        outboxes.clear();
-        copying.clear();
     }
 
     private void onChange() {

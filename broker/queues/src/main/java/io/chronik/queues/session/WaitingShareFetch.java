@@ -48,8 +48,8 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
     private final List<SharePartitionLeader> awaited = new ArrayList<>();
 
     private Stage stage = Stage.ACKNOWLEDGING;
-    /// When it first waited for redriven jobs, and whether its last attempt has.
-    private long heldSinceMs = Long.MAX_VALUE;
+    /// How long after its arrival it first waited for redriven jobs, and whether its last attempt has.
+    private long heldAfterMs = Long.MAX_VALUE;
 
     private boolean isHeld;
     private Map<PartitionId, PartitionResult> results = new LinkedHashMap<>();
@@ -109,21 +109,14 @@ final class WaitingShareFetch implements SharePartitionLeader.Waiter {
         }
         boolean isOver = waitedMs >= longestWaitMs();
         isHeld = false;
-        boolean acquired = throttleMs == 0
-                && (isOver || hasMinBytes())
-                && acquire(!isOver && heldSinceMs > shard.lane().nowMs() - REDRIVEN_MS);
-        if (isHeld) heldSinceMs = Math.min(heldSinceMs, shard.lane().nowMs());
+        long holdMs = Math.min(heldAfterMs, waitedMs) + REDRIVEN_MS - waitedMs;
+        boolean acquired = throttleMs == 0 && (isOver || hasMinBytes()) && acquire(!isOver && holdMs > 0);
+        if (isHeld) heldAfterMs = Math.min(heldAfterMs, waitedMs);
         long leftMs = acquired ? 0 : longestWaitMs() - waitedMs;
         if (leftMs <= 0) respond();
         // Nothing is read for a fetch that could not take it.
         else if (throttleMs > 0) session.wakeFetchWithin(Math.min(leftMs, throttleMs));
-        else
-            await(
-                    isHeld
-                            ? Math.min(
-                                    leftMs,
-                                    heldSinceMs + REDRIVEN_MS - shard.lane().nowMs())
-                            : leftMs);
+        else await(isHeld ? Math.min(leftMs, holdMs) : leftMs);
     }
 
     private long longestWaitMs() {
