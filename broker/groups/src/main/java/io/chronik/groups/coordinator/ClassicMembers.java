@@ -1,6 +1,7 @@
 package io.chronik.groups.coordinator;
 
 import io.chronik.groups.coordinator.PendingResponses.Asker;
+import io.chronik.groups.coordinator.request.JoinProtocols;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.message.JoinGroupRequestData;
 import org.apache.kafka.common.message.JoinGroupResponseData;

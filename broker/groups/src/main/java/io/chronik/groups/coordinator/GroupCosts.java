@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.groups.coordinator.request.RequestTexts;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
 

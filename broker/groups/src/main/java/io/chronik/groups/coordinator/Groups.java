@@ -6,6 +6,7 @@ import io.chronik.coordinators.Coordinator;
 import io.chronik.coordinators.CoordinatorLog;
 import io.chronik.coordinators.CoordinatorThreads;
 import io.chronik.coordinators.ShardPorts;
+import io.chronik.groups.coordinator.request.RequestTexts;
 import io.chronik.groups.sharestate.SharePorts;
 import io.chronik.metadata.ClusterImage;
 import java.util.ArrayList;

@@ -2,6 +2,7 @@ package io.chronik.groups.coordinator;
 
 import io.chronik.groups.coordinator.coverage.CoveredPartitions.Gap;
 import io.chronik.groups.coordinator.coverage.ShareCoverage;
+import io.chronik.groups.coordinator.request.RequestTexts;
 import io.chronik.metadata.ClusterImage;
 import io.chronik.metadata.TopicImage;
 import io.chronik.partitions.coordinator.ShareStateAdmin;

@@ -1,5 +1,6 @@
 package io.chronik.groups.coordinator;
 
+import io.chronik.groups.coordinator.request.RequestTexts;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;

@@ -66,6 +66,7 @@ public final class GroupServer implements AutoCloseable {
         settings.putAll(properties);
         groups = UnrestrictedGroups.on(InMemoryMetadata.NODE_ID, GroupSettings.of(settings), log, memory, shares);
         coordinators = new Coordinators(InMemoryMetadata.NODE_ID, metadata, _ -> log, _ -> {}, lanes.lane("groups"));
+        coordinators.storeShareStatesWith(() -> shares);
         ApiRegistry apis = new ApiRegistry(new AuthorizationTable());
         GroupsFeature.register(
                 apis,

@@ -21,6 +21,9 @@ public final class InMemoryShareStates implements ShareStateAdmin {
     /// A creation takes effect when this completes, and fails with it.
     public volatile CompletableFuture<Void> available = CompletableFuture.completedFuture(null);
 
+    public volatile CompletableFuture<Map<SharePartitionKey, Long>> redriven =
+            CompletableFuture.completedFuture(Map.of());
+
     public SharePorts ports() {
         return new SharePorts(new SharePersister(() -> this), new PartitionMetadataClient() {
             @Override
@@ -37,7 +40,7 @@ public final class InMemoryShareStates implements ShareStateAdmin {
 
     @Override
     public CompletableFuture<Map<SharePartitionKey, Long>> redrivenCounts(String groupId) {
-        return CompletableFuture.completedFuture(Map.of());
+        return redriven;
     }
 
     @Override

@@ -4,6 +4,7 @@ import static io.chronik.groups.coordinator.GroupNode.await;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.chronik.groups.coordinator.request.RequestTexts;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;

@@ -39,6 +39,7 @@ import org.apache.kafka.common.message.ShareGroupHeartbeatRequestData;
 import org.apache.kafka.common.message.ShareGroupHeartbeatResponseData;
 import org.apache.kafka.common.protocol.ApiKeys;
 import org.apache.kafka.common.protocol.Errors;
+import org.apache.kafka.server.share.SharePartitionKey;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -362,6 +363,20 @@ class ShareGroupApisTest {
         assertThat(reset(1, 30).errorCode()).isZero();
         // Then
         assertThat(lags()).isEqualTo(Map.of(0, -1L, 1, InMemoryShareStates.END_OFFSET - 30));
+    }
+
+    @Test
+    void theLagIncludesRedrivenJobsAndIsUnknownWithoutTheirCount() {
+        // Given
+        reset(1, 30);
+        // When
+        server.shares.redriven =
+                CompletableFuture.completedFuture(Map.of(SharePartitionKey.getInstance(GROUP, orders, 1), 5L));
+        var counted = lags();
+        server.shares.redriven = CompletableFuture.failedFuture(Errors.COORDINATOR_NOT_AVAILABLE.exception());
+        // Then
+        assertThat(counted).containsEntry(1, InMemoryShareStates.END_OFFSET - 30 + 5);
+        assertThat(lags()).containsEntry(1, -1L);
     }
 
     @Test

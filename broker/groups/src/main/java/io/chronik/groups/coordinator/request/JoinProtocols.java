@@ -1,4 +1,4 @@
-package io.chronik.groups.coordinator;
+package io.chronik.groups.coordinator.request;
 
 import java.util.HashSet;
 import java.util.Set;
@@ -9,10 +9,10 @@ import org.apache.kafka.common.message.JoinGroupRequestData.JoinGroupRequestProt
 /// Removes duplicates from the protocols of a JoinGroup request. Kafka's coordinator counts a protocol as often as
 /// a member lists it. With a duplicate, no protocol appears to be supported by all members, every rebalance throws
 /// in its timer, and no member ever gets a response.
-final class JoinProtocols {
+public final class JoinProtocols {
     private JoinProtocols() {}
 
-    static JoinGroupRequestData once(JoinGroupRequestData request) {
+    public static JoinGroupRequestData once(JoinGroupRequestData request) {
         Set<String> names = new HashSet<>();
         JoinGroupRequestProtocolCollection first = new JoinGroupRequestProtocolCollection();
         for (JoinGroupRequestProtocol protocol : request.protocols()) {

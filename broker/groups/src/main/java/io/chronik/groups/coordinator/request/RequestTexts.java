@@ -1,4 +1,4 @@
-package io.chronik.groups.coordinator;
+package io.chronik.groups.coordinator.request;
 
 import java.nio.charset.StandardCharsets;
 import java.util.UUID;
@@ -11,16 +11,16 @@ import org.jspecify.annotations.Nullable;
 /// Rejects strings that would not fit into a response or a record, before they enter a group, which could then no
 /// longer be described. A request holds at most [#MAX_BYTES] for each string, but a string grows when the
 /// coordinator appends to it, or when invalid UTF-8 is replaced.
-final class RequestTexts {
-    static final int MAX_BYTES = Short.MAX_VALUE;
+public final class RequestTexts {
+    public static final int MAX_BYTES = Short.MAX_VALUE;
 
     /// What the library makes a member's id with: a dash and a UUID behind another name.
-    static final int ID_BYTES = 1 + new UUID(0, 0).toString().length();
+    public static final int ID_BYTES = 1 + new UUID(0, 0).toString().length();
 
     private RequestTexts() {}
 
     /// Whoever has no id yet is given one that begins with the instance's, or else the client's.
-    static void check(JoinGroupRequestData request, @Nullable String clientId) {
+    public static void check(JoinGroupRequestData request, @Nullable String clientId) {
         check(request);
         String instanceId = request.groupInstanceId();
         boolean needsId = request.memberId().isEmpty();
@@ -29,7 +29,7 @@ final class RequestTexts {
     }
 
     /// All texts of `request`, whose latest version has all fields.
-    static void check(ApiMessage request) {
+    public static void check(ApiMessage request) {
         try {
             request.size(new ObjectSerializationCache(), request.highestSupportedVersion());
         } catch (RuntimeException e) {
@@ -38,7 +38,7 @@ final class RequestTexts {
     }
 
     /// `text` has room for `more` bytes.
-    static void check(String what, @Nullable String text, int more) {
+    public static void check(String what, @Nullable String text, int more) {
         int most = MAX_BYTES - more;
         if (text != null && text.length() > most / 3 && text.getBytes(StandardCharsets.UTF_8).length > most) {
             throw new InvalidRequestException("The " + what + " is longer than " + most + " bytes.");
