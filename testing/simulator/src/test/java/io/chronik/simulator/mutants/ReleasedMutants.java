@@ -28,8 +28,7 @@ final class ReleasedMutants {
                     "ObjectCheck",
                     "cached.isPresent() || !context.log().mode().isServed()",
                     "true",
-                    157L,
-                    169L));
+                    182L));
 
     static final List<Mutant> OF_QUEUES = List.of(
             mutant(
@@ -61,7 +60,7 @@ final class ReleasedMutants {
                     "CoveredPartitions",
                     "isOriginal ? BY_SETTING : 0",
                     "BY_SETTING",
-                    16L));
+                    18L));
 
     static final List<Mutant> ALL = List.of(
             mutant(
@@ -93,7 +92,7 @@ final class ReleasedMutants {
                     "NodeLifecycle",
                     "before.get().epoch() == process.cleanEpoch()",
                     "true",
-                    96L),
+                    112L),
             mutant(
                     "released: a wrong clock expires records",
                     "ClusterClock",
