@@ -73,6 +73,9 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
     int failedEpoch;
     boolean copies = true;
     boolean hasLedger = true;
+    /// What the ledger says of its last change.
+    Optional<Long> changedMs = Optional.empty();
+
     final KeptReads reads = new KeptReads(memory);
 
     private final Lane lane = lanes.lane();
@@ -176,6 +179,8 @@ final class RedriveFixture implements RedriveCluster, LedgerClient {
         Fault fault = faults.get();
         if (fault != Fault.LOSE_REQUEST) {
             LedgerResponse response = commit(ledger.decide((LedgerRequest.Exchange) request));
+            if (response instanceof LedgerResponse.Exchanged(var taken, long count, var _))
+                response = new LedgerResponse.Exchanged(taken, count, changedMs);
             if (fault == Fault.NONE) return CompletableFuture.completedFuture(response);
         }
         return CompletableFuture.failedFuture(Errors.REQUEST_TIMED_OUT.exception());

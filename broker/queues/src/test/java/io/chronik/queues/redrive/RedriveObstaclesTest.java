@@ -101,6 +101,24 @@ class RedriveObstaclesTest {
     }
 
     @Test
+    void aNewLeaderDoesNotStartABackOffAgain() {
+        var settings = RedriveFixture.settings(100, new Backoff(60_000, 60_000), false);
+        fixture.produce(1);
+        fixture.fail(GROUP, 0, 0);
+        Leader former = fixture.lead(GROUP, 0, settings);
+        redrive();
+        assertThat(fetch(former)).containsExactly(0L);
+        fixture.acknowledge(former, "m", 0, RELEASE);
+        fixture.changedMs = Optional.of(fixture.lanes.nowMs());
+        fixture.lanes.advance(40_000);
+
+        Leader next = fixture.lead(GROUP, 1, settings);
+
+        assertThat(acceptFor(next, 15_000)).isEmpty();
+        assertThat(acceptFor(next, 10_000)).containsExactly(0L);
+    }
+
+    @Test
     void aFailedJobWhoseLetterIsInTheTrashIsNotReadAgainAndAgain() {
         Leader leader = leadWithFailed(1, false);
         redrive();

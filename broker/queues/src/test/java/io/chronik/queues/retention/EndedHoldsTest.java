@@ -32,6 +32,7 @@ class EndedHoldsTest {
         errors.deadletterqueue.topic.name         | ''          | failed_jobs redriven_jobs
         errors.deadletterqueue.topic.name         | dlq.b       | redriven_jobs
         errors.deadletterqueue.copy.record.enable |             | redriven_jobs
+        errors.deadletterqueue.copy.record.enable | true        | ''
         """)
     void aSettingEndsTheHoldsThatRestOnIt(String name, String value, String ended) {
         Map<String, String> after = new HashMap<>(ALL);

@@ -158,15 +158,20 @@ class ThrottledClientTest {
 
         try (TestServer server = new TestServer(EventLoops.start(1), NetworkSettings.defaults(), security, delivering);
                 RawClient client = server.client()) {
-            for (int i = 0; i < 4; i++) {
+            for (int i = 0; i < 6; i++) {
                 if (i == 2) set(limits, "consumer_byte_rate", 1e9);
+                if (i == 4) set(limits, "consumer_byte_rate", 1);
                 client.send(fetch, i);
                 client.receive();
             }
         }
 
         assertThat(throttleTimes.remove()).isZero();
-        assertThat(throttleTimes.remove()).isGreaterThan(3_600_000);
-        assertThat(throttleTimes).containsExactly(0L, 0L);
+        long ofOneFetchMs = throttleTimes.remove();
+        assertThat(ofOneFetchMs).isGreaterThan(3_600_000);
+        assertThat(throttleTimes).startsWith(0L, 0L, 0L);
+        assertThat(List.copyOf(throttleTimes).getLast())
+                .as("a quota that is set back has no old debt")
+                .isBetween(ofOneFetchMs / 2, ofOneFetchMs * 3 / 2);
     }
 }

@@ -55,6 +55,7 @@ class UnusedFeaturesTest {
                             "io.chronik.queues.QueuesFeature",
                             "io.chronik.queues.DeadLetterService",
                             "io.chronik.queues.retention.QueueUses",
+                            "io.chronik.queues.state.Redriven",
                             "io.chronik.queues.state.ShareStates",
                             "io.chronik.queues.state.StateStore",
                             "io.chronik.queues.status.QueueStatusWiring",
