@@ -22,9 +22,12 @@ export function background(args, other = program) {
   return children.at(-1);
 }
 
+// On a slow machine that runs other tests, a start takes longer than the default timeout.
+const DEV_OPTIONS = ["--any-port", "--timeout", "240", "-o", "json"];
+
 export function startCluster(count, ...settings) {
   const nodes = JSON.parse(
-    chronik(["dev", "cluster", count, "--any-port", "-o", "json", ...settings.flatMap((each) => ["--set", each])]),
+    chronik(["dev", "cluster", count, ...DEV_OPTIONS, ...settings.flatMap((each) => ["--set", each])]),
   );
   process.env.CHRONIK_BOOTSTRAP = nodes.map((node) => node.kafka).join(",");
   return nodes;

@@ -14,7 +14,10 @@ export async function manageUsers(page, look) {
   await submit("Add an ACL", { User: `Group:${member.Group}`, Name: "ops" }, "Add");
   await cell("Principal", /^Group:\/team\/<b>ops$/).waitFor();
   await submit("Add a member", member, "Add");
-  await submit("Remove member", {}, "Remove");
+  await click("Remove member");
+  // A click before the cost is shown only shows it.
+  await dialog.getByText("loses").first().waitFor();
+  await click("Remove", dialog);
   await cell("Member", member.User).waitFor({ state: "detached" });
   await submit("Add a member", member, "Add");
   await cell("Group", member.Group).waitFor();

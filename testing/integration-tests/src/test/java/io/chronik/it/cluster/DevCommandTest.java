@@ -36,9 +36,7 @@ class DevCommandTest {
     @Test
     void clusterIsStartedUsedGrownAndStopped() throws IOException {
         String dir = directory.toString();
-        String started = chronik("", "dev", "cluster", "3", "--any-port", "--dir", dir)
-                .expectSuccess()
-                .out();
+        String started = start(3);
         assertThat(started).contains("CHRONIK_BOOTSTRAP=");
         String bootstrap = bootstrap();
         assertThat(bootstrap.split(",", -1)).hasSize(3);
@@ -48,7 +46,7 @@ class DevCommandTest {
 
         chronik("", "dev", "stop", "--dir", dir).expectSuccess();
         assertThat(pids()).containsOnly(0L);
-        chronik("", "dev", "cluster", "4", "--any-port", "--dir", dir).expectSuccess();
+        start(4);
         assertThat(bootstrap()).startsWith(bootstrap);
         assertThat(chronik("", "consume", "tried", "-e", "-o", "text", "-b", bootstrap())
                         .expectSuccess()
@@ -62,6 +60,13 @@ class DevCommandTest {
                 .hasSize(5);
         chronik("", "dev", "stop", "--delete", "--dir", dir).expectSuccess();
         assertThat(directory.resolve("node-1")).doesNotExist();
+    }
+
+    private String start(int nodeCount) {
+        String timeout = "--timeout=" + Deadline.get().toSeconds();
+        return chronik("", "dev", "cluster", "" + nodeCount, "--any-port", timeout, "--dir", directory.toString())
+                .expectSuccess()
+                .out();
     }
 
     private JsonNode file() throws IOException {
