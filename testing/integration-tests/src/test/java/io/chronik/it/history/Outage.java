@@ -27,9 +27,7 @@ enum Outage {
         @Override
         void stage(Site site, List<Row> rows, Runnable leadUp) {
             site.cluster().node(2).terminate();
-            leadUp.run();
-            killFollowers(site);
-            site.cluster().start(List.of(2));
+            swapFollowersForNode2(site, leadUp);
         }
     },
 
@@ -37,8 +35,14 @@ enum Outage {
     ONLY_INTERNAL_REPLICA {
         @Override
         void stage(Site site, List<Row> rows, Runnable leadUp) {
-            placeInternalTopics(site, Replicas.WITHOUT_NODE_1);
-            ONLY_REPLICA.stage(site, rows, leadUp);
+            // Until node 2 has stopped, the controller may give these topics their third replica back.
+            Site.await("the internal topics without node 1").until(() -> {
+                site.cluster().start();
+                placeInternalTopics(site, Replicas.WITHOUT_NODE_1);
+                site.cluster().node(2).terminate();
+                return INTERNAL_TOPICS.stream().allMatch(topic -> Replicas.areOn(site, topic, Replicas.WITHOUT_NODE_1));
+            });
+            swapFollowersForNode2(site, leadUp);
             INTERNAL_TOPICS.forEach(topic -> Replicas.electUncleanly(site, topic));
         }
 
@@ -196,6 +200,13 @@ enum Outage {
                     topic,
                     Map.of("min.insync.replicas", Integer.toString(replicas.size() - 1)));
         });
+    }
+
+    /// Node 2 is down, and so misses the records of `leadUp`.
+    private static void swapFollowersForNode2(Site site, Runnable leadUp) {
+        leadUp.run();
+        killFollowers(site);
+        site.cluster().start(List.of(2));
     }
 
     private static void killFollowers(Site site) {

@@ -44,6 +44,11 @@ final class Replicas {
                     .partitions());
     }
 
+    static boolean areOn(Site site, String topic, List<Integer> replicas) {
+        return site.cluster().describe(topic).partitions().stream()
+                .allMatch(info -> ids(info.replicas()).equals(replicas));
+    }
+
     /// Returns when node 2 leads.
     static void electUncleanly(Site site, String topic) {
         Site.await("the election in " + topic).untilAsserted(() -> {
