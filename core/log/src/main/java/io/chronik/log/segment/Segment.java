@@ -186,10 +186,7 @@ public final class Segment implements SegmentInfo {
         boolean pins = growing != null
                 && BatchHeader.baseOffset(buffer, at) > nextOffset
                 && growing.offsets().count() < MAX_GAP_ENTRIES;
-        if (growing != null && pins && unindexedPosition >= 0) {
-            growing.offsets().append(nextOffset - 1, unindexedPosition);
-            growing.times().append(maxTimestamp, maxTimestampOffset);
-        }
+        if (pins) indexLastBatch();
         if (timestamp > maxTimestamp) {
             maxTimestamp = timestamp;
             maxTimestampOffset = lastOffset;
@@ -211,6 +208,13 @@ public final class Segment implements SegmentInfo {
         nextOffset = lastOffset + 1;
     }
 
+    private void indexLastBatch() {
+        SegmentIndex growing = index;
+        if (growing == null || unindexedPosition < 0) return;
+        growing.offsets().append(nextOffset - 1, unindexedPosition);
+        growing.times().append(maxTimestamp, maxTimestampOffset);
+    }
+
     /// An active segment over the same file, which ends before the batch at `cursor` and expects that one next. The
     /// batch must be the first, or be in `known`, this segment's index.
     public Segment before(BatchCursor cursor, SegmentIndex known) {
@@ -226,7 +230,6 @@ public final class Segment implements SegmentInfo {
         prefix.firstTimestamp = firstTimestamp;
         prefix.maxTimestamp = times.lastTimestamp();
         prefix.maxTimestampOffset = times.floorOffset(prefix.maxTimestamp);
-        prefix.bytesSinceIndexed = Integer.MAX_VALUE;
         return prefix;
     }
 
@@ -254,8 +257,11 @@ public final class Segment implements SegmentInfo {
         if (!isOpen()) indexSeal = seal;
     }
 
-    /// Extends the segment over damaged bytes at its end, up to `position`.
+    /// Extends the segment over damaged bytes at its end, up to `position`. The index pins the batches on both sides,
+    /// as at a gap.
     public void skipTo(int position, long offset) {
+        indexLastBatch();
+        bytesSinceIndexed = Integer.MAX_VALUE;
         sizeBytes = position;
         nextOffset = offset;
         unindexedPosition = -1;

@@ -106,10 +106,18 @@ class SegmentRepairTest {
         }
 
         void flipAt(long offset) {
+            flip(offset, 40, 1);
+        }
+
+        void flipBaseOffset(long offset, int bits) {
+            flip(offset, Long.BYTES - 1, bits);
+        }
+
+        private void flip(long offset, int at, int bits) {
             LogState state = (LogState) log.view();
+            Path file = state.segments().get(state.indexOf(offset)).file().path();
             try (LogSlice slice = state.read(offset, Long.MAX_VALUE, 0, true)) {
-                disk.corrupt(
-                        state.segments().get(state.indexOf(offset)).file().path(), (int) slice.filePosition() + 40, 1);
+                disk.corrupt(file, (int) slice.filePosition() + at, bits);
             }
         }
 
@@ -683,6 +691,45 @@ class SegmentRepairTest {
         own.assertServesOnly(peer);
         own.repairFrom(peer, NOW_MS);
         assertThat(own.values()).isEqualTo(peer.values());
+    }
+
+    @Test
+    void aFlippedBaseOffsetDoesNotHideABatchInDamageBelowTheLogStart() throws IOException {
+        // Given a repair that has left the deleted offsets 2 to 5 damaged
+        Replica own = new Replica(PLAIN).filled();
+        Replica peer = new Replica(PLAIN).filled();
+        for (long offset : List.of(12L, 4L, 2L)) own.flipAt(offset);
+        own.scrub();
+        own.log.advanceStartOffset(6);
+        own.repairFrom(peer, NOW_MS);
+
+        // When offset 6 becomes 4
+        own.flipBaseOffset(6, 2);
+        own.scrub();
+
+        // Then
+        assertThat(own.log.view().damage()).anyMatch(range -> range.contains(6));
+    }
+
+    @Test
+    void aFlippedBaseOffsetDoesNotMoveABatchIntoDamageThatARepairHasLeft() throws IOException {
+        // Given no intact copy of the offsets 6 and 7
+        Replica own = new Replica(PLAIN).filled();
+        Replica peer = new Replica(PLAIN).filled();
+        own.flipAt(6);
+        own.flipAt(12);
+        own.scrub();
+        try (SegmentRepair repair = own.prepare()) {
+            repair.add(Patch.read(peer.log.view(), 12, 14, 1_000), peer.asSource());
+            own.complete(repair, NOW_MS);
+        }
+
+        // When offset 4 becomes 6
+        own.flipBaseOffset(4, 2);
+        own.scrub();
+
+        // Then
+        assertThat(own.log.view().damage()).anyMatch(range -> range.contains(4));
     }
 
     @Test
