@@ -125,13 +125,8 @@ final class ActivePartition {
         return redriven.readiness();
     }
 
-    /// A group is reset while it has no members. If the notice was lost, only a write that is fenced shows that.
-    void onMemberJoined() {
-        partition.requestWrite();
-        writer.flush();
-    }
-
     void onFetch(long throttleMs) {
+        writer.confirm();
         throttledUntilMs = throttleMs == 0 ? Long.MIN_VALUE : leadership.lane().nowMs() + throttleMs;
     }
 

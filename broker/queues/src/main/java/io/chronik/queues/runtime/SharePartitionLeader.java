@@ -103,10 +103,6 @@ public final class SharePartitionLeader {
         return bytes;
     }
 
-    public void onMemberJoined() {
-        if (stage instanceof Stage.Active(ActivePartition partition)) partition.onMemberJoined();
-    }
-
     /// A member would acquire, after the wait that its quota demands.
     public void onFetch(long throttleMs) {
         usedMs = leadership.lane().nowMs();

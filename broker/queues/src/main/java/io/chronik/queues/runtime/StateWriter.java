@@ -25,6 +25,7 @@ final class StateWriter {
             new RateLimitedLogger(LoggerFactory.getLogger(StateWriter.class), Level.WARN);
     private static final long RETRY_MS = 100;
     private static final long RETRY_REJECTED_MS = 1_000;
+    private static final long CONFIRM_MS = 10_000;
 
     private record Ticket(Applied change, Consumer<ApiError> onDurable) {}
 
@@ -39,6 +40,7 @@ final class StateWriter {
     private @Nullable StateWrite inFlight;
     private boolean paused;
     private boolean hasWritten;
+    private long confirmedMs;
     private @Nullable ApiError failure;
     private boolean closed;
 
@@ -53,6 +55,7 @@ final class StateWriter {
         this.stateEpoch = stateEpoch;
         this.partition = partition;
         this.owner = owner;
+        this.confirmedMs = leadership.lane().nowMs();
     }
 
     /// Calls `onDurable` in a later event, when the writes that cover `change` have succeeded, or one has failed.
@@ -73,6 +76,22 @@ final class StateWriter {
                 .store()
                 .write(leadership.key(), leadership.leaderEpoch(), stateEpoch, write)
                 .whenComplete((_, thrown) -> leadership.lane().execute(() -> onEnded(write, thrown)));
+    }
+
+    /// The notice of a reset can be lost, and an idle leader has no write that could be fenced. So it asks from time to
+    /// time, which appends nothing, and writes if the state may be another.
+    void confirm() {
+        long nowMs = leadership.lane().nowMs();
+        if (nowMs - confirmedMs < CONFIRM_MS) return;
+        confirmedMs = nowMs;
+        var _ = leadership
+                .context()
+                .store()
+                .isCurrent(leadership.key(), leadership.leaderEpoch(), stateEpoch)
+                .thenAccept(isCurrent -> leadership.lane().execute(() -> {
+                    if (!isCurrent) partition.requestWrite();
+                    flush();
+                }));
     }
 
     /// A write fails only after many attempts, so the next one needs no pause.
@@ -125,6 +144,7 @@ final class StateWriter {
 
     private void onWritten() {
         hasWritten = true;
+        confirmedMs = leadership.lane().nowMs();
         failure = null;
         partition.onWritten(leadership.wallClockMs());
         owner.onChange();

@@ -24,7 +24,6 @@ final class FetchedShare {
 
     private ApiError error = ApiError.NONE;
     private @Nullable Object permissionBasis;
-    private boolean hasJoined;
     /// Null before the first response.
     private @Nullable Errors told;
 
@@ -40,11 +39,7 @@ final class FetchedShare {
         permissionBasis = basis;
         if (!isAccessible(image, permissions) || !load) return;
         switch (shard.open(groupId, id)) {
-            case ShareShard.Opened.Leading(SharePartitionLeader opened) -> {
-                leader = opened;
-                if (!hasJoined) opened.onMemberJoined();
-                hasJoined = true;
-            }
+            case ShareShard.Opened.Leading(SharePartitionLeader opened) -> leader = opened;
             case ShareShard.Opened.Rejected rejected -> error = rejected.error();
         }
     }

@@ -50,6 +50,13 @@ record LeaderStore(StateClient client, ResetNotices notices, AtomicLong sequence
                 });
     }
 
+    @Override
+    public CompletableFuture<Boolean> isCurrent(SharePartitionKey key, int leaderEpoch, int stateEpoch) {
+        var request = new ReadShareGroupStateSummaryRequestData.PartitionData().setPartition(key.partition());
+        return client.call(StateApi.SUMMARY, key, PEEK_PATIENCE_MS, _ -> request)
+                .thenApply(summary -> summary.leaderEpoch() == leaderEpoch && summary.stateEpoch() == stateEpoch);
+    }
+
     private static Read readOf(ReadShareGroupStateResponseData.PartitionResult result) {
         List<StoredRange> ranges = result.stateBatches().stream()
                 .map(range -> new StoredRange(

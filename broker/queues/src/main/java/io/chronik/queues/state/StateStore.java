@@ -49,6 +49,9 @@ public interface StateStore {
     /// Completes when `write` is committed, whole. The epochs are those of the last [#read].
     CompletableFuture<Void> write(SharePartitionKey key, int leaderEpoch, int stateEpoch, StateWrite write);
 
+    /// Whether the stored state has these epochs. If not, a write with them is either fenced or stores them.
+    CompletableFuture<Boolean> isCurrent(SharePartitionKey key, int leaderEpoch, int stateEpoch);
+
     /// Tells `listener`, on any thread, of each share partition of this node whose offsets an operator has reset or
     /// deleted. A node that cannot be reached misses that, and is fenced at its next write.
     void onReset(Consumer<SharePartitionKey> listener);

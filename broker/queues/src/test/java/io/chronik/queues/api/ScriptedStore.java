@@ -84,6 +84,11 @@ final class ScriptedStore implements StateStore {
     }
 
     @Override
+    public CompletableFuture<Boolean> isCurrent(SharePartitionKey key, int leaderEpoch, int epoch) {
+        return call(() -> epoch == stateEpoch);
+    }
+
+    @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
         resetListener = listener;
     }

@@ -134,15 +134,30 @@ class StoredProgressTest extends OnQueueNode {
     }
 
     @Test
-    void anIdleLeaderThatMissedAResetFindsOutWhenAMemberJoins() {
+    void anIdleLeaderThatMissedAResetFindsOutWithinTenSeconds() {
         node.produce(0, 2, 1);
         ann.fetch(0);
         ann.acknowledge(0, 1, ACCEPT);
         node.store.initialize(key(0), 1);
+        node.time.advance(10_000);
 
+        ann.fetch();
+
+        assertThat(ann.fetch()).isEqualTo("p0 1-1x1");
+    }
+
+    @Test
+    void anIdleLeaderWritesNothing() {
+        node.produce(0, 2, 1);
+        ann.fetch(0);
+        ann.acknowledge(0, 1, ACCEPT);
+        node.store.writes.clear();
+        node.time.advance(10_000);
+
+        ann.fetch();
         bob.fetch(0);
 
-        assertThat(bob.fetch()).isEqualTo("p0 1-1x1");
+        assertThat(node.store.writes).isEmpty();
     }
 
     @Test

@@ -19,6 +19,8 @@ import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.coordinator.share.ShareCoordinatorRecordSerde;
 import org.apache.kafka.server.share.SharePartitionKey;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Node 2 leads the topic, and node 1 is the share coordinator.
 class StateStoreTest {
@@ -140,6 +142,23 @@ class StateStoreTest {
         var write = store.write(key(0), LEADER_EPOCH, epoch, Writes.of(99));
         // Then
         assertThat(errorOf(write)).isEqualTo(Errors.FENCED_STATE_EPOCH);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaderCanAskWhetherItHasMissedAResetOrADeletion(boolean isDeleted) {
+        // Given
+        int epoch = open(0);
+        assertThat(store.isCurrent(key(0), LEADER_EPOCH, epoch).resultNow()).isTrue();
+        // When
+        if (isDeleted) admin.delete(key(0)).resultNow();
+        (isDeleted ? admin.create(key(0), epoch, 0) : admin.reset(key(0), epoch, 0)).resultNow();
+        // Then
+        assertThat(store.isCurrent(key(0), LEADER_EPOCH, epoch).resultNow()).isFalse();
+        int next =
+                store.read(key(0), LEADER_EPOCH, Optional.empty()).resultNow().stateEpoch();
+        store.write(key(0), LEADER_EPOCH, next, Writes.of(0)).resultNow();
+        assertThat(store.isCurrent(key(0), LEADER_EPOCH, next).resultNow()).isTrue();
     }
 
     @Test

@@ -21,10 +21,5 @@ final class ResetMutants {
                     "return redriven.withdraw(key)",
                     "return CompletableFuture.completedFuture(key)",
                     6L),
-            mutant(
-                    "a leader that has missed a reset stays idle",
-                    "FetchedShare",
-                    "if (!hasJoined) opened.onMemberJoined();",
-                    "",
-                    133L));
+            mutant("a leader that has missed a reset stays idle", "ActivePartition", "writer.confirm();", "", 133L));
 }

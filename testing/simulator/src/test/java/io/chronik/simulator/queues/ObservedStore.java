@@ -75,6 +75,11 @@ record ObservedStore(
     }
 
     @Override
+    public CompletableFuture<Boolean> isCurrent(SharePartitionKey key, int leaderEpoch, int stateEpoch) {
+        return store.isCurrent(key, leaderEpoch, stateEpoch);
+    }
+
+    @Override
     public void onReset(Consumer<SharePartitionKey> listener) {
         store.onReset(key -> {
             if (chance.percent(NOTICE_PERCENT)) listener.accept(key);
