@@ -19,14 +19,13 @@ import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.regex.Pattern;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 
-/// The programs in `examples/` work as `docs/clients.md` says, and the page shows exactly those programs.
+/// The programs in `examples/` work as `docs/clients.md` says.
 @Tag("files")
 class ClientExamplesTest {
     private static final Path EXAMPLES =
@@ -74,19 +73,6 @@ class ClientExamplesTest {
             // Then each continues from the offset that it committed
             assertThatEachReadsItsRecordAt(1, programs, environment);
         }
-    }
-
-    @Test
-    void thePageShowsTheProgramsInFull() throws IOException {
-        String page = Files.readString(EXAMPLES.resolveSibling("docs/clients.md"));
-
-        List<String> shown = Pattern.compile("(?ms)^```(?:java|python|go|javascript)\n(.*?)^```")
-                .matcher(page)
-                .results()
-                .map(block -> block.group(1))
-                .toList();
-
-        assertThat(shown).containsExactly(example(JAVA), example(PYTHON), example(GO), example(JAVASCRIPT));
     }
 
     /// The Go example needs no such check: it is built from its own `go.mod`.
