@@ -109,7 +109,15 @@ public final class ManualPage implements AutoCloseable {
     }
 
     public Command.Result runAsShown(String text, int exitCode) {
-        ShownCommand command = select(text);
+        return runAsShown(select(text), exitCode);
+    }
+
+    /// Runs the commands that are left, in order, and expects success and the output that the page shows.
+    public void runRestAsShown() {
+        for (ShownCommand command : commands) if (covered.add(command)) runAsShown(command, 0);
+    }
+
+    private Command.Result runAsShown(ShownCommand command, int exitCode) {
         Command.Result result = run(command, exitCode);
         String printed = new String((result.out() + "\n" + result.err()).getBytes(ISO_8859_1), UTF_8);
         assertThat(command.output())
