@@ -32,7 +32,6 @@ class ClientExamplesTest {
             Path.of("../..", "examples").toAbsolutePath().normalize();
     private static final String JAVA = "java/example/ProduceAndConsume.java";
     private static final String PYTHON = "python/produce_and_consume.py";
-    private static final String GO = "go/main.go";
     private static final String JAVASCRIPT = "javascript/produce-and-consume.js";
 
     private final Path directory = TempDirs.create("chronik-it-examples");
