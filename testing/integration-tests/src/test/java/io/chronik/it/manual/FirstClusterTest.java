@@ -40,9 +40,6 @@ class FirstClusterTest {
             page.runAsShown("security finish");
             page.run("export");
             page.environment("CHRONIK_COMMAND_CONFIG", directory + "/chronik-security/admin.properties");
-            for (String step : List.of("topic create", "user set", "acl add", "echo first", "dev kill", "echo second"))
-                page.runAsShown(step);
-            page.runAsShown("health", 1);
 
             page.runRestAsShown();
 
