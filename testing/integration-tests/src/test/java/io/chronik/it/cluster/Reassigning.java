@@ -28,10 +28,10 @@ final class Reassigning {
                     .containsExactlyElementsOf(replicas);
             assertThat(cluster.inSync(topic, partition)).containsExactlyInAnyOrderElementsOf(replicas);
         });
-        if (cluster.leaderOf(topic, partition) != replicas.getFirst()) {
-            prefer(cluster, id);
-        }
-        assertThat(cluster.leaderOf(topic, partition)).isEqualTo(replicas.getFirst());
+        if (cluster.leaderOf(topic, partition) != replicas.getFirst()) prefer(cluster, id);
+        // Any node may respond, also one that has not applied the change yet.
+        ClusterProcess.await("preferred leader of " + id)
+                .until(() -> cluster.leaderOf(topic, partition) == replicas.getFirst());
     }
 
     private static void prefer(ClusterProcess cluster, TopicPartition id) {
@@ -42,11 +42,5 @@ final class Reassigning {
         } catch (ElectionNotNeededException ledAlready) {
             // The cluster's own balancing was first.
         }
-        ClusterProcess.await("preferred leader of " + id)
-                .until(() -> cluster.leaderOf(id.topic(), id.partition())
-                        == cluster.partition(id.topic(), id.partition())
-                                .replicas()
-                                .getFirst()
-                                .id());
     }
 }

@@ -2,6 +2,7 @@ package io.chronik.it.fault;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.cluster.ClusterProcess;
 import io.chronik.it.cluster.network.LoopbackNetwork;
 import io.chronik.it.node.Cli;
@@ -46,9 +47,11 @@ class LargeBatchRepairTest {
             file.write(ByteBuffer.allocate(1), VALUE_BYTES / 2);
         }
 
-        var _ = Cli.run(cluster, "scrub", "start");
+        // It exits with 1 if it has found the damage already.
+        var scrub =
+                Cli.run(cluster, "scrub", "start", "--timeout=" + Deadline.get().toSeconds());
 
-        ClusterProcess.await("the repair")
+        ClusterProcess.await("the repair after " + scrub)
                 .ignoreExceptions()
                 .until(() -> Files.mismatch(damaged, segment(leader, topic)) < 0);
         cluster.awaitInSync(topic);

@@ -1,5 +1,6 @@
 package io.chronik.it.security;
 
+import io.chronik.harness.Deadline;
 import io.chronik.it.node.Cli;
 import io.chronik.it.node.Clients;
 import io.chronik.it.node.Command;
@@ -22,8 +23,9 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 public record SecurityCommands(Path files, Node node) {
     /// TLS only, for clients and between nodes. Returns what the administrator comes with.
     public Map<String, Object> secure() throws IOException {
-        security("init").expectSuccess();
-        security("finish").expectSuccess();
+        String timeout = " --timeout " + Deadline.get().toSeconds();
+        security("init" + timeout).expectSuccess();
+        security("finish" + timeout).expectSuccess();
         // Tests read the nodes' pages without a name.
         security("acl add * describe cluster").expectSuccess();
         Map<String, Object> settings = new HashMap<>();
