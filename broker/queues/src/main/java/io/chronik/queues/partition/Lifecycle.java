@@ -10,6 +10,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.function.Predicate;
 
 /// The transitions of a record. Each takes a run that is not in the table, and puts it back unless it is finished.
 ///
@@ -115,6 +116,8 @@ final class Lifecycle {
 
     /// A redriven job enters the window. The end of its back-off is not stored, only a time after its failure.
     void resume(Run run, boolean hasFailed, long sinceMs) {
+        // An earlier letter of the same record may still be its key's head, and the job must not inherit that turn.
+        freeKeysOf(finished -> finished.offset() == run.firstOffset());
         if (hasFailed && settings.deadLetters()) resumeArchiving(run);
         else if (run.deliveryCount() > 0 && settings.backoff().firstMs() > 0)
             table.add(run.in(State.BACKING_OFF, backoffEndMs(run, sinceMs)));
@@ -218,9 +221,13 @@ final class Lifecycle {
 
     /// Frees the keys of the records whose end has been stored.
     void freeKeys() {
+        freeKeysOf(finished -> journal.isDurable(finished.ticket(), finished.offset() < 0));
+    }
+
+    private void freeKeysOf(Predicate<FinishedKey> hasEnded) {
         for (var waiting = finishedKeys.iterator(); waiting.hasNext(); ) {
             FinishedKey finished = waiting.next();
-            if (!journal.isDurable(finished.ticket(), finished.offset() < 0)) continue;
+            if (!hasEnded.test(finished)) continue;
             waiting.remove();
             keys.deactivate(finished.keyHash(), finished.offset());
             reconsider(keys.head(finished.keyHash()));

@@ -12,6 +12,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.base.Backoff;
 import io.chronik.queues.partition.QueueSettings.Limits;
 import io.chronik.queues.partition.QueueStatus.Stall;
+import io.chronik.queues.partition.scan.LogRead;
+import io.chronik.queues.partition.stored.LetterId;
+import io.chronik.queues.partition.stored.LetterState;
+import io.chronik.queues.partition.stored.StoredLetter;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.function.LongFunction;
+import org.apache.kafka.common.Uuid;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.internal.MemoryRecords;
 import org.junit.jupiter.api.Test;
 
 class OrderPerKeyTest {
@@ -23,6 +33,45 @@ class OrderPerKeyTest {
 
         assertThat(queue.fetch()).isEqualTo("0x1 2-5x1");
         assertThat(queue.status().records().blockedByKey()).isEqualTo(2);
+    }
+
+    @Test
+    void aJobThatIsRedrivenAgainDoesNotInheritItsTurnAtTheKey() {
+        // Given the redriven job 5, whose end is only in the ledger so far, and the job 0 that waits for its key
+        redrive(0, 5);
+        assertThat(fetchRedriven()).isEqualTo("5x1");
+        queue.send(MEMBER, Acknowledgement.of(5, 5, ACCEPT));
+        assertThat(queue.partition.nextLedgerWrite()).isPresent();
+        queue.partition.onLedgerWriteEnded(true, queue.nowMs);
+        redrive(1, 0);
+        assertThat(fetchRedriven()).isEmpty();
+
+        // When
+        redrive(2, 5);
+
+        // Then
+        assertThat(fetchRedriven()).isEqualTo("0x1");
+        queue.flush();
+        assertThat(fetchRedriven()).isEmpty();
+    }
+
+    private void redrive(long letterOffset, long jobOffset) {
+        var letter = new StoredLetter(new LetterId(Uuid.ONE_UUID, 0, letterOffset), LetterState.RETURNED);
+        queue.partition.redriven().add(letter, jobOffset, queue.nowMs);
+    }
+
+    /// All jobs have the same key.
+    private String fetchRedriven() {
+        ByteBuffer batch =
+                MemoryRecords.withRecords(Compression.NONE, keyed("x")).buffer();
+        LongFunction<LogRead> read =
+                at -> new LogRead(at, at + 1, List.of(new LogRead.Batch(at, at, 0, batch.remaining(), true, batch, 0)));
+        for (long at; (at = queue.partition.nextRedrivenToInspect(queue.nowMs)) != -1; )
+            queue.partition.inspect(read.apply(at), queue.nowMs);
+        Acquisition acquisition = Acquisition.ofRedriven(MEMBER, 10);
+        for (long at; (at = queue.partition.nextReadOffset(acquisition, queue.nowMs)) != -1; )
+            queue.partition.acquire(acquisition, read.apply(at), queue.nowMs);
+        return DrivenPartition.text(acquisition.ranges());
     }
 
     @Test
