@@ -8,6 +8,7 @@ import io.chronik.metadata.TopicImage;
 import io.chronik.partitions.coordinator.ShareStateAdmin;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -76,7 +77,8 @@ public final class ShareGroups {
                 .thenCompose(gaps -> group.topics() == null
                         ? shards.library()
                                 .describeShareGroupAllOffsets(context, group)
-                                .thenApply(described -> withGaps(described, gaps))
+                                .thenApply(described ->
+                                        gaps.isPresent() ? withGaps(described, gaps.get()) : withUnknownGaps(described))
                         : shards.library().describeShareGroupOffsets(context, group))
                 .thenCompose(this::withRedriven));
     }
@@ -98,13 +100,22 @@ public final class ShareGroups {
         });
     }
 
-    /// Empty on another node than the coordinator, where Kafka's description decides what fails.
-    private static CompletableFuture<List<Gap>> remainingGaps(ShareCoverage coverage, String groupId) {
+    /// Empty on another node than the coordinator, and while that is loading.
+    private static CompletableFuture<Optional<List<Gap>>> remainingGaps(ShareCoverage coverage, String groupId) {
         return coverage.gaps(groupId)
                 .thenCompose(gaps -> gaps.isEmpty()
                         ? CompletableFuture.completedFuture(gaps)
                         : coverage.cover(groupId, PATIENCE_MS).thenApply(covered -> covered ? List.<Gap>of() : gaps))
-                .exceptionally(_ -> List.of());
+                .handle((gaps, _) -> Optional.ofNullable(gaps));
+    }
+
+    /// Kafka's description decides what fails. If it succeeds, this node has only just become the coordinator.
+    private static DescribeShareGroupOffsetsResponseGroup withUnknownGaps(
+            DescribeShareGroupOffsetsResponseGroup described) {
+        if (described.errorCode() != Errors.NONE.code()) return described;
+        return new DescribeShareGroupOffsetsResponseGroup()
+                .setGroupId(described.groupId())
+                .setErrorCode(Errors.COORDINATOR_LOAD_IN_PROGRESS.code());
     }
 
     /// Kafka leaves out a partition without a state, so that the group's lag would seem complete.
