@@ -60,6 +60,9 @@ public final class FileLogStore implements LogStore {
     private static final Logger LOG = LoggerFactory.getLogger(FileLogStore.class);
     private static final String DIRECTORY_METADATA = "directory.metadata";
 
+    /// From this number on, examining each partition's device takes noticeable time.
+    private static final int MANY_PARTITIONS = 1_000;
+
     private final Disk disk;
     private final Path dataDir;
     private final AutoCloseable lock;
@@ -154,7 +157,10 @@ public final class FileLogStore implements LogStore {
                         services.pacer(),
                         System::nanoTime),
                 listener);
-        removeDeleted(partitions);
+        List<String> names = disk.list(partitions);
+        if (cleanShutdown.wasFound() && names.size() >= MANY_PARTITIONS)
+            background.execute(() -> examineDevices(partitions));
+        removeDeleted(partitions, names);
     }
 
     /// Locks the directory for this process, and creates it if it is missing. Throws [LogFailure], without having
@@ -216,8 +222,18 @@ public final class FileLogStore implements LogStore {
         return created;
     }
 
-    private void removeDeleted(Path partitions) throws IOException {
-        for (String name : disk.list(partitions)) {
+    /// Without a recovery, the first large group commit would have to wait for this.
+    private void examineDevices(Path partitions) {
+        try {
+            Optional<Disk.FileSystemSync> fileSystem = disk.fileSystemSync(partitions);
+            if (fileSystem.isPresent()) fileSystem.get().close();
+        } catch (IOException e) {
+            LOG.atDebug().setCause(e).log("could not examine the devices of the partitions");
+        }
+    }
+
+    private void removeDeleted(Path partitions, List<String> names) {
+        for (String name : names) {
             if (!name.endsWith(PartitionDirectory.DELETED_SUFFIX)) continue;
             background.execute(() -> deleteTree(partitions.resolve(name)));
         }

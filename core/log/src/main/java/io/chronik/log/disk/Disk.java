@@ -90,7 +90,7 @@ public interface Disk {
     long totalBytes(Path path) throws IOException;
 
     /// `syncfs` for the file system that holds `directory`. Empty where it is unavailable, or if an entry of
-    /// `directory` is on another file system.
+    /// `directory` is on another file system. A disk may examine the entries only once.
     default Optional<FileSystemSync> fileSystemSync(Path directory) throws IOException {
         return Optional.empty();
     }

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -26,6 +27,9 @@ public final class FileDisk implements Disk {
     private static final Set<OpenOption> OPEN = Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE);
     private static final Set<OpenOption> CREATE =
             Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
+
+    /// Shared by a store's recovery and its syncers. Guarded by itself.
+    private final Set<Path> suitableForSyncfs = new HashSet<>();
 
     @Override
     public DiskFile open(Path path, boolean create) throws IOException {
@@ -196,7 +200,7 @@ public final class FileDisk implements Disk {
 
     @Override
     public Optional<FileSystemSync> fileSystemSync(Path directory) {
-        return LinuxSyncFs.of(directory);
+        return LinuxSyncFs.of(directory, suitableForSyncfs);
     }
 
     @Override

@@ -34,9 +34,15 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
     }
 
     /// Empty where `syncfs` is unavailable or forbidden, would not report failed writes, or would miss an entry.
-    static Optional<Disk.FileSystemSync> of(Path directory) {
+    ///
+    /// @param suitable the directories that were examined before, which takes a system call for each entry
+    static Optional<Disk.FileSystemSync> of(Path directory, Set<Path> suitable) {
         try {
-            Optional<String> unreliable = whyNot(directory);
+            Optional<String> unreliable;
+            synchronized (suitable) {
+                unreliable = suitable.contains(directory) ? Optional.empty() : whyNot(directory);
+                if (unreliable.isEmpty()) suitable.add(directory);
+            }
             if (unreliable.isPresent()) return none(directory, unreliable.get());
             Optional<LinuxCalls> calls = LinuxCalls.here();
             if (calls.isEmpty()) return none(directory, "the process may not call syncfs");

@@ -14,11 +14,13 @@ import io.chronik.log.disk.Disk;
 import io.chronik.log.disk.FileDisk;
 import io.chronik.log.disk.LogFailure;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -127,6 +129,25 @@ class AdaptiveSyncTest {
         Disk.FileSystemSync real = realSync(directory);
         real.close();
         assertThatThrownBy(real::sync).isInstanceOf(IOException.class).hasMessageContaining("errno 9");
+    }
+
+    @Test
+    void aDiskExaminesTheEntriesOfADirectoryOnlyOnce(@TempDir Path directory) throws IOException {
+        // Given an entry that appears after the first examination, and may be on another file system
+        FileDisk first = new FileDisk();
+        first.fileSystemSync(directory)
+                .orElseGet(() -> abort("needs a syncfs that reports errors"))
+                .close();
+        Files.createSymbolicLink(directory.resolve("link"), directory.resolve("not-mounted"));
+
+        // When
+        Optional<Disk.FileSystemSync> again = first.fileSystemSync(directory);
+
+        // Then
+        again.orElseThrow().close();
+        FileDisk restarted = new FileDisk();
+        assertThat(restarted.fileSystemSync(directory)).isEmpty();
+        assertThat(restarted.fileSystemSync(directory)).isEmpty();
     }
 
     private static Disk.FileSystemSync realSync(Path directory) {
