@@ -81,6 +81,7 @@ public final class RecordBytes implements AutoCloseable {
         if (compressionId > CompressionType.ZSTD.id) throw new MalformedRecords("unknown compression " + compressionId);
         CompressionType type = CompressionType.forId(compressionId);
         ByteBuffer stored = stored(buffer, at);
+        if (type == CompressionType.ZSTD) return ZstdInput.of(stored);
         if (type == CompressionType.SNAPPY) SnappyFraming.check(stored, caps.snappyBlockBytes());
         try {
             return Compression.of(type).build().wrapForInput(stored, RecordBatch.MAGIC_VALUE_V2, BUFFERS.get());
