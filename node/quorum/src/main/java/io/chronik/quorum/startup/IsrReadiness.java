@@ -7,7 +7,7 @@ import java.util.function.Supplier;
 
 /// The readiness that a rolling restart waits for: the node serves clients, and has rejoined the ISRs of its
 /// partitions. After that, it stays ready for as long as it serves. Otherwise a few lagging replicas could take all
-/// nodes out of their load balancer at once (`docs/design/membership.md`). Thread-safe.
+/// nodes out of their load balancer at once (`docs/design/kubernetes.md`). Thread-safe.
 public final class IsrReadiness {
     private final int nodeId;
     private final Readiness readiness;
