@@ -13,6 +13,7 @@ import io.chronik.schemas.json.graph.JsonTreeReader.MalformedJsonException;
 import io.chronik.schemas.json.graph.SchemaGraph;
 import io.chronik.schemas.json.graph.Subschema;
 import io.chronik.schemas.json.graph.WorkBudget;
+import io.chronik.schemas.json.scan.ScanValidator;
 import io.chronik.schemas.json.validation.GraphValidator;
 import io.chronik.schemas.json.validation.Violation;
 import java.nio.ByteBuffer;
@@ -23,18 +24,24 @@ import java.util.Optional;
 /// The payload of a JSON Schema is JSON text in UTF-8.
 final class JsonPayloadCodec implements PayloadCodec {
     private final Subschema root;
-    private final GraphValidator validator;
+    private final ScanValidator scan;
+    private final Lazy<GraphValidator> validator;
     private final Lazy<DataType> type;
 
     JsonPayloadCodec(SchemaGraph graph) {
         this.root = graph.root();
-        this.validator = GraphValidator.forRoot(graph);
+        this.scan = new ScanValidator(graph);
+        this.validator = new Lazy<>(() -> GraphValidator.forRoot(graph));
         this.type = new Lazy<>(() -> JsonDataTypes.of(graph.root()));
     }
 
     @Override
     public void validate(ByteBuffer payload) throws InvalidPayloadException {
-        validate(decode(payload));
+        int sizeBytes = payload.remaining();
+        // The budget depends on the characters, each of which has at most three bytes.
+        boolean isValid = sizeBytes <= SchemaLimits.MAX_DECODED_CHARS
+                && scan.accepts(payload, WorkBudget.forValidating(sizeBytes / 3));
+        if (!isValid) validate(decode(payload));
     }
 
     /// Does not apply the schema: serializers do not validate by default, and their records must stay readable.
@@ -55,7 +62,8 @@ final class JsonPayloadCodec implements PayloadCodec {
     /// A property that occurs twice is rejected, because consumers differ in which value they take.
     private void validate(String json) throws InvalidPayloadException {
         JsonNode value = read(json, DuplicateNames.REJECT);
-        Optional<Violation> violation = validator.firstViolation(root, value, WorkBudget.forValidating(json.length()));
+        Optional<Violation> violation =
+                validator.get().firstViolation(root, value, WorkBudget.forValidating(json.length()));
         if (violation.isPresent())
             throw new InvalidPayloadException(violation.get().message());
     }

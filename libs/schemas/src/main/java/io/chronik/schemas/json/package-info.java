@@ -2,9 +2,9 @@
 ///
 /// Start reading at [JsonSchemas][io.chronik.schemas.json.JsonSchemas]. `SchemaLinker` turns a document and its
 /// references into a graph of `Subschema`s that uses the keywords of draft 2020-12 only. Everything else works on
-/// that graph: `SchemaComparison` decides compatibility, and `GraphValidator` runs networknt's validator. The
-/// library never sees a URI, so it cannot fetch one. A `WorkBudget` bounds each validation and each
-/// comparison (`docs/design/schema-registry.md`).
+/// that graph: `SchemaComparison` decides compatibility, `ScanValidator` accepts most valid payloads, and
+/// `GraphValidator` runs networknt's validator on the others. The library never sees a URI, so it cannot fetch one. A
+/// `WorkBudget` bounds each validation and each comparison (`docs/design/schema-registry.md`).
 @NullMarked
 package io.chronik.schemas.json;
 

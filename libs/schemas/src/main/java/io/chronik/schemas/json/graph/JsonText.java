@@ -51,6 +51,13 @@ public final class JsonText {
         return escapeLoneSurrogates(text.toString());
     }
 
+    /// Like [#sorted(JsonNode)], for a part of a payload.
+    public static String sorted(JsonNode value, WorkBudget budget) {
+        String text = sorted(value);
+        budget.spend(5 + (value.isTextual() ? 1L : 10L) * text.length());
+        return text;
+    }
+
     /// Whether no object has a name twice.
     public static boolean hasUniqueNames(ByteBuffer json) {
         byte[] bytes = new byte[json.remaining()];

@@ -1,5 +1,7 @@
 package io.chronik.schemas.json.graph;
 
+import com.fasterxml.jackson.databind.JsonNode;
+
 /// Bounds the time and the stack of one validation or comparison. A few lines of JSON Schema can demand exponential
 /// work, and no check of the schema alone finds all such cases. The budget counts steps of roughly 10 ns rather than
 /// time, so that every node decides alike. One thread uses it.
@@ -12,7 +14,7 @@ public final class WorkBudget {
     private static final long MAX_MATCH_WORK = 100_000_000;
 
     /// Six keywords for each level of the deepest payload.
-    private static final int MAX_DEPTH = 600;
+    public static final int MAX_DEPTH = 600;
 
     private long steps;
     private long matchWork = MAX_MATCH_WORK;
@@ -28,6 +30,17 @@ public final class WorkBudget {
 
     public static WorkBudget forComparing() {
         return new WorkBudget(MAX_STEPS);
+    }
+
+    /// Arithmetic on a long number, or one with a large exponent, is slow.
+    public static long stepsFor(JsonNode value) {
+        if (!value.isBigDecimal()) return 0;
+        return stepsForDigits((long) value.decimalValue().precision()
+                + Math.abs(value.decimalValue().scale()));
+    }
+
+    public static long stepsForDigits(long digits) {
+        return digits + digits * digits / 64;
     }
 
     public void spend(long count) {

@@ -111,7 +111,7 @@ public final class BoundedDialect {
                     : argument.valueStream()
                             .mapToLong(member -> member.isArray() ? 1 + member.size() : 1)
                             .sum();
-            this.steps = STEPS_PER_KEYWORD + 3 * members + stepsFor(argument);
+            this.steps = STEPS_PER_KEYWORD + 3 * members + WorkBudget.stepsFor(argument);
             this.isUnion = keyword.equals("anyOf") || keyword.equals("oneOf");
             this.readsText = keyword.endsWith("Length");
         }
@@ -126,7 +126,7 @@ public final class BoundedDialect {
                 return;
             }
             run.onVisit(at);
-            budget.spend(steps + stepsFor(value) + 3L * value.size() + annotationSteps(context, at));
+            budget.spend(steps + WorkBudget.stepsFor(value) + 3L * value.size() + annotationSteps(context, at));
             if (readsText && value.isTextual()) budget.spend(value.textValue().length() / 8);
             budget.enter();
             check.run(context, value, root, at);
@@ -164,14 +164,6 @@ public final class BoundedDialect {
                     context.getAnnotations().asMap().getOrDefault(at, List.of()).size();
             return 30 + annotations * (5L + context.getEvaluationSchema().size());
         }
-    }
-
-    /// Arithmetic on a long number, or one with a large exponent, is slow.
-    private static long stepsFor(JsonNode value) {
-        if (!value.isBigDecimal()) return 0;
-        long digits = (long) value.decimalValue().precision()
-                + Math.abs(value.decimalValue().scale());
-        return digits + digits * digits / 64;
     }
 
     private static Error error(String keyword, JsonNode argument, NodePath at, Map<String, Object> details) {
@@ -213,9 +205,7 @@ public final class BoundedDialect {
     }
 
     private static String sortedText(JsonNode value) {
-        String text = JsonText.sorted(value);
-        ValidationRun.current().budget().spend(5 + (value.isTextual() ? 1L : 10L) * text.length());
-        return text;
+        return JsonText.sorted(value, ValidationRun.current().budget());
     }
 
     private static boolean isMultipleOf(JsonNode value, BigDecimal divisor) {
