@@ -154,22 +154,25 @@ final class SegmentScan {
         return next;
     }
 
-    /// Steps over the batch at `at` if the two after it show that its base offset is too low.
+    /// Steps over the batch at `at` if the next one shows that its base offset is too low, and is itself confirmed by
+    /// what follows it.
     private int withoutMisplaced(int at) throws IOException {
         if (rules.compacted || !scanner.headerAt(at)) return at;
         long nextOffset = scanner.nextOffset();
         int second = at + scanner.sizeBytes();
         if (!continuesAt(second) || scanner.baseOffset() <= nextOffset) return at;
         nextOffset = scanner.nextOffset();
+        if (nextOffset == rules.limitOffset) return second;
         return continuesAt(second + scanner.sizeBytes()) && scanner.baseOffset() == nextOffset ? second : at;
     }
 
-    /// Nothing confirms the base offset of a single batch between invalid regions. It counts as damaged, unless that
-    /// would make it a part of a torn tail.
+    /// Only the next segment can confirm the base offset of a single batch after an invalid region. Otherwise it counts
+    /// as damaged, unless that would make it a part of a torn tail.
     private boolean isUnconfirmed(int from, int end) throws IOException {
-        if (end == scanner.end() || rules.limitOffset == Long.MAX_VALUE || expectedOffset >= rules.unsyncedOffset)
-            return false;
-        return scanner.headerAt(from) && from + scanner.sizeBytes() == end;
+        if (rules.limitOffset == Long.MAX_VALUE || expectedOffset >= rules.unsyncedOffset) return false;
+        return scanner.headerAt(from)
+                && from + scanner.sizeBytes() == end
+                && (end < scanner.end() || scanner.nextOffset() != rules.limitOffset);
     }
 
     private int findAfter(int from) throws IOException {

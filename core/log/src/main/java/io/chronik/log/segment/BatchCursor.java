@@ -51,7 +51,7 @@ public final class BatchCursor implements AutoCloseable {
         this.damage = damage;
         this.known = damage.of(segment);
         this.scanner = new BatchScanner(file, expected.sizeBytes);
-        this.verifier = new BatchVerifier(scanner, index, expected.epochs, endOffset);
+        this.verifier = new BatchVerifier(scanner, index, expected.index != null, expected.epochs, endOffset);
         this.nextOffset = segment.baseOffset();
     }
 

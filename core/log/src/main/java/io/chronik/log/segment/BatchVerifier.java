@@ -12,6 +12,10 @@ final class BatchVerifier {
 
     private final BatchScanner scanner;
     private final OffsetIndex index;
+
+    /// False while the index is being rebuilt. It is then empty.
+    private final boolean hasIndex;
+
     private final LeaderEpochHistory epochs;
     private final long endOffset;
 
@@ -31,9 +35,11 @@ final class BatchVerifier {
 
     private int runTo;
 
-    BatchVerifier(BatchScanner scanner, OffsetIndex index, LeaderEpochHistory epochs, long endOffset) {
+    BatchVerifier(
+            BatchScanner scanner, OffsetIndex index, boolean hasIndex, LeaderEpochHistory epochs, long endOffset) {
         this.scanner = scanner;
         this.index = index;
+        this.hasIndex = hasIndex;
         this.epochs = epochs;
         this.endOffset = endOffset;
     }
@@ -94,7 +100,19 @@ final class BatchVerifier {
         }
         scanner.readAheadTo(limit);
         int found = scanner.findBatch(position + 1, limit, offset + 1);
-        while (found >= 0 && !isIntact(found, offset, limit)) found = scanner.findBatch(found + 1, limit, offset + 1);
+        while (found >= 0 && !(isIntact(found, offset, limit) && meetsWhatFollows(found, limit)))
+            found = scanner.findBatch(found + 1, limit, offset + 1);
         return found < 0 ? limit : found;
+    }
+
+    /// After damage, a base offset that is too low shows only as a gap behind the batch. The index has the batch before
+    /// a real gap, and a segment ends with its last batch.
+    private boolean meetsWhatFollows(int position, int limit) throws IOException {
+        if (isIndexed(position)) return true;
+        int behind = position + scanner.sizeBytes();
+        long nextOffset = scanner.nextOffset();
+        if (behind == scanner.end()) return nextOffset == endOffset;
+        if (behind >= limit || !hasIndex) return true;
+        return scanner.headerAt(behind) && scanner.baseOffset() == nextOffset && scanner.headerAt(position);
     }
 }

@@ -693,6 +693,31 @@ class SegmentRepairTest {
         assertThat(own.values()).isEqualTo(peer.values());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFlippedBaseOffsetBehindLostHeadersIsNotBelievedAnywhereInASegment(boolean restarts) throws IOException {
+        Replica peer = new Replica(PLAIN).filled();
+        long endOffset = ((LogState) peer.log.view()).segments().getFirst().nextOffset();
+        for (long offset = 4; offset < endOffset; offset += 2) {
+            // Given a batch that claims the offsets of the one before it, behind two destroyed headers
+            Replica own = new Replica(PLAIN).filled();
+            int sizeBytes = batch(0).sizeInBytes();
+            int position = (int) (offset / 2 * sizeBytes);
+            own.disk.corrupt(own.logs.segment(0), position + Long.BYTES - 1, (int) (offset ^ (offset - 2)));
+            for (int before = 1; before <= 2; before++)
+                own.disk.corrupt(own.logs.segment(0), position - before * sizeBytes + BatchHeader.MAGIC_AT, 0x40);
+
+            // When
+            if (restarts) own.restart();
+
+            // Then
+            own.assertServesOnly(peer);
+            own.scrub();
+            own.repairFrom(peer, NOW_MS);
+            assertThat(own.values()).as("offset %d", offset).isEqualTo(peer.values());
+        }
+    }
+
     @Test
     void aFlippedBaseOffsetDoesNotHideABatchInDamageBelowTheLogStart() throws IOException {
         // Given a repair that has left the deleted offsets 2 to 5 damaged
