@@ -77,15 +77,19 @@ final class Fleet implements AutoCloseable {
             if (load.secured()) rounds += new WarmUp(target.by(SecuredAccess.TLS)).runJavaClients();
             System.out.println(name + ": warmed up in " + rounds + " rounds");
         }
-        return cleanly(brokers, () -> load.run().on(target, seconds));
+        return cleanly(brokers, () -> {
+            if (load.needs() == Case.Load.Needs.COLD_CACHE) brokers.forgetPages();
+            return load.run().on(target, seconds);
+        });
     }
 
     /// The same for an application, which warms the broker up with its own load. `round` counts from 0.
     Measured application(String name, Case.App app, ApplicationOptions options, int round) {
         ApplicationRun first = options.run(app, true);
         Volume.Profile volume = app.volume();
-        Brokers brokers =
-                runOnly(name, new Setup(app.nodes(), false, volume, volume == null ? 0 : first.sizeGib(volume)));
+        Brokers brokers = runOnly(
+                name,
+                new Setup(app.nodes(), app.workload().isSecured(), volume, volume == null ? 0 : first.sizeGib(volume)));
         first.prepare(brokers.target());
         boolean cold = warmForApplications.add(brokers);
         if (cold) warmUp(name, brokers, first, options.coldWarmUpSeconds(app));
@@ -138,7 +142,7 @@ final class Fleet implements AutoCloseable {
         started.forEach((other, brokers) -> {
             if (!other.equals(name)) brokers.pause();
         });
-        Brokers brokers = started.computeIfAbsent(name, _ -> start(name, needed.secured));
+        Brokers brokers = started.computeIfAbsent(name, _ -> start(name, needed));
         brokers.resume();
         return brokers;
     }
@@ -152,9 +156,9 @@ final class Fleet implements AutoCloseable {
         setup = needed;
     }
 
-    private Brokers start(String name, boolean secured) {
+    private Brokers start(String name, Setup needed) {
         Recipe recipe = Objects.requireNonNull(recipes.get(name), name).withoutRebalanceDelay();
-        return secured ? SecuredBroker.start(recipe, work) : disks.start(recipe);
+        return needed.secured ? SecuredBroker.start(recipe, work, needed.nodes) : disks.start(recipe);
     }
 
     /// Kills all brokers, and frees their disks. Later runs start new ones.
@@ -171,6 +175,8 @@ final class Fleet implements AutoCloseable {
     private static void awaitService(Brokers brokers) {
         switch (brokers) {
             case BrokerCluster cluster -> Clusters.awaitService(cluster);
+            case SecuredBroker secured
+            when secured.cluster().nodes().size() > 1 -> Clusters.awaitService(secured.cluster());
             default -> awaitService(brokers.target());
         }
     }

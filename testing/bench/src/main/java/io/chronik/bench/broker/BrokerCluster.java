@@ -34,6 +34,15 @@ public final class BrokerCluster implements Brokers {
         return onLoopback(recipes, Collections.nCopies(count, work));
     }
 
+    /// The same, with one node for each list of additional listeners.
+    static BrokerCluster startListening(Recipe recipe, Path work, List<List<String>> listeners) {
+        List<Integer> ports = BrokerProcess.freePorts(listeners.size());
+        List<NodePlacement> seats = new ArrayList<>();
+        for (int id = 1; id <= ports.size(); id++)
+            seats.add(NodePlacement.onLoopback(id, ports).with(listeners.get(id - 1)));
+        return new BrokerCluster(launch(_ -> recipe, Collections.nCopies(seats.size(), work), seats), null);
+    }
+
     private static BrokerCluster onLoopback(IntFunction<Recipe> recipes, List<Path> directories) {
         List<Integer> ports = BrokerProcess.freePorts(directories.size());
         List<NodePlacement> seats = new ArrayList<>();

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /// Apache Kafka in KRaft mode, with broker and controller in one process. It has the heap and garbage collector of
 /// Kafka's start script, and the same Java as Chronik. `settings` are added to its defaults.
@@ -106,15 +106,16 @@ public record KafkaRecipe(String name, Path java, Path classPathFile, Map<String
                 "advertised.listeners",
                 seat.allListeners(),
                 "listener.security.protocol.map",
-                "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT",
+                "CONTROLLER:PLAINTEXT,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL",
                 "controller.listener.names",
                 "CONTROLLER",
                 "log.dirs",
                 directory.resolve("data").toString());
-        return Stream.of(own, seat.isAlone() ? SINGLE_NODE : CLUSTER, settings)
-                .flatMap(map -> map.entrySet().stream())
+        Map<String, String> all = new TreeMap<>(own);
+        all.putAll(seat.isAlone() ? SINGLE_NODE : CLUSTER);
+        all.putAll(settings);
+        return all.entrySet().stream()
                 .map(setting -> setting.getKey() + "=" + setting.getValue() + "\n")
-                .sorted()
                 .collect(Collectors.joining());
     }
 

@@ -5,11 +5,13 @@ import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
 import io.chronik.bench.load.UsersAndAcls;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
-/// A single broker with an authorizer and three listeners: plaintext, whose clients may do everything, TLS, and
-/// SASL without TLS.
+/// A broker or a cluster with an authorizer and four listeners: plaintext, whose clients may do everything, TLS, SASL,
+/// and both. Nodes use TLS between them.
 public final class SecuredBroker implements Brokers {
     private static final String MECHANISM = "SCRAM-SHA-256";
     private static final String MASTER = "master";
@@ -25,43 +27,64 @@ public final class SecuredBroker implements Brokers {
     /// encrypt in the same way.
     private static final String CIPHERS = "TLS_AES_256_GCM_SHA384";
 
-    private final BrokerProcess process;
+    private final BrokerCluster cluster;
     private final Target target;
 
-    private SecuredBroker(BrokerProcess process, Target target) {
-        this.process = process;
+    private SecuredBroker(BrokerCluster cluster, Target target) {
+        this.cluster = cluster;
         this.target = target;
     }
 
-    /// Starts one in an empty directory below `work`, and waits until it knows its users.
-    public static SecuredBroker start(Recipe recipe, Path work) {
+    /// Starts the nodes in empty directories below `work`, and waits until they know their users.
+    public static SecuredBroker start(Recipe recipe, Path work, int nodes) {
         Certificate certificate = Certificate.make(work);
-        List<Integer> ports = BrokerProcess.freePorts(2);
-        String tls = "127.0.0.1:" + ports.get(1);
-        String login = "127.0.0.1:" + (ports.get(1) + 1);
-        BrokerProcess process = BrokerProcess.start(
-                recipe.with(settings(certificate)),
-                work,
-                NodePlacement.alone(ports.getFirst()).with(List.of("SSL://" + tls, "SASL_PLAINTEXT://" + login)));
-        List<Long> pids = List.of(process.pid());
+        List<List<String>> listeners =
+                Stream.generate(SecuredBroker::listeners).limit(nodes).toList();
+        Recipe secured = recipe.with(settings(certificate));
+        if (nodes > 1) secured = secured.with(betweenNodes(certificate));
+        BrokerCluster cluster = BrokerCluster.startListening(secured, work, listeners);
+        List<String> first = listeners.getFirst().stream()
+                .map(listener -> listener.replaceFirst(".*://", ""))
+                .toList();
+        List<Long> pids = cluster.target().pids();
+        String login = first.get(1);
+        Map<String, String> application = new HashMap<>(tlsClient(certificate));
+        application.putAll(client(UsersAndAcls.APPLICATION));
+        application.put("security.protocol", "SASL_SSL");
         Target open = new Target(
-                process.bootstrap(),
+                cluster.target().bootstrap(),
                 pids,
                 Map.of(),
                 Map.of(
                         SecuredAccess.TLS,
-                        new Target(tls, pids, tlsClient(certificate), Map.of()),
+                        new Target(first.get(0), pids, tlsClient(certificate), Map.of()),
                         SecuredAccess.LOGIN,
                         new Target(login, pids, client(MASTER), Map.of()),
                         SecuredAccess.LOGIN_UNDER_RULES,
                         new Target(login, pids, client(USER), Map.of()),
                         SecuredAccess.LOGIN_OF_MEMBER,
-                        new Target(login, pids, client(MEMBER), Map.of())));
-        Topics.await(() -> addUsers(open));
-        return new SecuredBroker(process, open);
+                        new Target(login, pids, client(MEMBER), Map.of()),
+                        SecuredAccess.APPLICATION,
+                        new Target(first.get(2), pids, application, Map.of())));
+        try {
+            Topics.await(() -> addUsers(open));
+        } catch (RuntimeException e) {
+            cluster.close();
+            throw e;
+        }
+        return new SecuredBroker(cluster, open);
+    }
+
+    private static List<String> listeners() {
+        List<Integer> pairs = BrokerProcess.freePorts(2);
+        return List.of(
+                "SSL://127.0.0.1:" + pairs.get(0),
+                "SASL_PLAINTEXT://127.0.0.1:" + (pairs.get(0) + 1),
+                "SASL_SSL://127.0.0.1:" + pairs.get(1));
     }
 
     private static Map<String, String> settings(Certificate certificate) {
+        String scram = "org.apache.kafka.common.security.scram.ScramLoginModule required;";
         return Map.of(
                 "ssl.keystore.location",
                 certificate.store().toString(),
@@ -74,11 +97,30 @@ public final class SecuredBroker implements Brokers {
                 "sasl.enabled.mechanisms",
                 MECHANISM,
                 "listener.name.sasl_plaintext.scram-sha-256.sasl.jaas.config",
-                "org.apache.kafka.common.security.scram.ScramLoginModule required;",
+                scram,
+                "listener.name.sasl_ssl.scram-sha-256.sasl.jaas.config",
+                scram,
                 "authorizer.class.name",
                 "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
                 "super.users",
                 "User:ANONYMOUS;User:" + MASTER);
+    }
+
+    /// Kafka replicates over the listener SSL, and Chronik over the controller listener.
+    private static Map<String, String> betweenNodes(Certificate certificate) {
+        return Map.of(
+                "listener.security.protocol.map",
+                "CONTROLLER:SSL,PLAINTEXT:PLAINTEXT,SSL:SSL,SASL_PLAINTEXT:SASL_PLAINTEXT,SASL_SSL:SASL_SSL",
+                "inter.broker.listener.name",
+                "SSL",
+                "ssl.truststore.type",
+                "PEM",
+                "ssl.truststore.location",
+                certificate.trusted().toString());
+    }
+
+    public BrokerCluster cluster() {
+        return cluster;
     }
 
     private static Map<String, String> tlsClient(Certificate certificate) {
@@ -111,6 +153,7 @@ public final class SecuredBroker implements Brokers {
             rules.addUser(MASTER, PASSWORD);
             rules.addUser(USER, PASSWORD);
             rules.addUser(MEMBER, PASSWORD);
+            rules.addUser(UsersAndAcls.APPLICATION, PASSWORD);
             return true;
         } catch (IllegalStateException notYet) {
             return false;
@@ -124,26 +167,26 @@ public final class SecuredBroker implements Brokers {
 
     @Override
     public void forgetPages() {
-        process.forgetPages();
+        cluster.forgetPages();
     }
 
     @Override
     public void pause() {
-        process.pause();
+        cluster.pause();
     }
 
     @Override
     public void resume() {
-        process.resume();
+        cluster.resume();
     }
 
     @Override
     public long sizeBytes() {
-        return process.sizeBytes();
+        return cluster.sizeBytes();
     }
 
     @Override
     public void close() {
-        process.close();
+        cluster.close();
     }
 }

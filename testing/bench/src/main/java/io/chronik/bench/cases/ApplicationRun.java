@@ -2,8 +2,10 @@ package io.chronik.bench.cases;
 
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Metric;
+import io.chronik.bench.load.SecuredAccess;
 import io.chronik.bench.load.Target;
 import io.chronik.bench.load.Topics;
+import io.chronik.bench.load.UsersAndAcls;
 import io.chronik.bench.load.app.Application;
 import io.chronik.bench.load.app.Backlog;
 import io.chronik.bench.load.app.CompactedBacklog;
@@ -77,11 +79,19 @@ public record ApplicationRun(Case.App app, double seconds, WarmUpLimits warmUp, 
             String topic = workload.replicas() == 1
                     ? topics.create(workload.partitions())
                     : topics.createReplicated(workload.partitions(), workload.replicas(), Clusters.TWO_IN_SYNC);
-            try (Application application = new Application(target, topic, workload)) {
-                return run.apply(application);
+            try {
+                if (!workload.isSecured()) return onTopic(target, topic, run);
+                return UsersAndAcls.withApplication(
+                        target, () -> onTopic(target.by(SecuredAccess.APPLICATION), topic, run));
             } finally {
                 topics.delete(topic);
             }
+        }
+    }
+
+    private <T> T onTopic(Target target, String topic, Function<Application, T> run) {
+        try (Application application = new Application(target, topic, app.workload())) {
+            return run.apply(application);
         }
     }
 

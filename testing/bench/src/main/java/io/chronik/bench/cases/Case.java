@@ -20,18 +20,34 @@ public sealed interface Case {
 
     List<String> brokers();
 
-    /// A load on one broker that runs already. `secured` ones need a broker with TLS, SASL and an authorizer.
-    record Load(String name, List<String> brokers, boolean secured, LoadRun run) implements Case {
+    /// A load on one broker that runs already.
+    record Load(String name, List<String> brokers, Needs needs, LoadRun run) implements Case {
+        public enum Needs {
+            NOTHING,
+            /// A broker with TLS, SASL and an authorizer.
+            SECURITY,
+            /// None of the broker's files in the page cache.
+            COLD_CACHE
+        }
+
         public Load {
             brokers = List.copyOf(brokers);
         }
 
         public Load(String name, List<String> brokers, LoadRun run) {
-            this(name, brokers, false, run);
+            this(name, brokers, Needs.NOTHING, run);
         }
 
         static Load secured(String name, List<String> brokers, LoadRun run) {
-            return new Load(name, brokers, true, run);
+            return new Load(name, brokers, Needs.SECURITY, run);
+        }
+
+        static Load cold(String name, List<String> brokers, LoadRun run) {
+            return new Load(name, brokers, Needs.COLD_CACHE, run);
+        }
+
+        public boolean secured() {
+            return needs == Needs.SECURITY;
         }
     }
 

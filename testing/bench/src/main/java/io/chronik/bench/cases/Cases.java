@@ -38,6 +38,7 @@ public final class Cases {
         cases.add(waitingProducers(SYNC_MANY, BROKERS, 64));
         TransactionLoads.addTo(cases, BOTH);
         SecuredLoads.addTo(cases, BOTH);
+        ProductionLoads.addTo(cases, BOTH, ALONE);
         QuotaLoads.addTo(cases, BOTH);
         Queues.addTo(cases, BOTH, ALONE);
         cases.add(new Case.Lifecycle("first-start", ALONE, 3, Lifecycles::firstStart));

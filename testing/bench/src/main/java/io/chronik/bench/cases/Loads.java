@@ -84,7 +84,7 @@ final class Loads {
         }
     }
 
-    private static void checkCount(long found, long acknowledged) {
+    static void checkCount(long found, long acknowledged) {
         if (found != acknowledged)
             throw new IllegalStateException(found + " records in the log, " + acknowledged + " acknowledged");
     }

@@ -31,7 +31,7 @@ public final class RegistryCases {
         cases.add(new Case.Lifecycle(PAYLOAD_CHECK, brokers, 5, onNode(new ValidatedProduce("payload")::measure)));
     }
 
-    private static Case.LifecycleRun onNode(BiFunction<BrokerProcess, HttpCalls, Measured> run) {
+    static Case.LifecycleRun onNode(BiFunction<BrokerProcess, HttpCalls, Measured> run) {
         return (Recipe recipe, Path work) -> {
             try (ReservedPort port = ReservedPort.onLoopback()) {
                 String address = "127.0.0.1:" + port.handOver().getPort();

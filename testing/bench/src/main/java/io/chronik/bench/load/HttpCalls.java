@@ -26,9 +26,14 @@ public record HttpCalls(String address) {
 
     /// Registers an Avro schema, and returns its id.
     public int register(String subject, String schema) {
+        return register(subject, "AVRO", schema);
+    }
+
+    public int register(String subject, String type, String schema) {
         return post(
                         "/subjects/" + subject + "/versions",
-                        JSON.valueToTree(Map.of("schema", schema)).toString())
+                        JSON.valueToTree(Map.of("schemaType", type, "schema", schema))
+                                .toString())
                 .required("id")
                 .asInt();
     }

@@ -9,5 +9,7 @@ public enum SecuredAccess {
     /// The same as a user who may do what rules allow.
     LOGIN_UNDER_RULES,
     /// The same as another user, who is for groups.
-    LOGIN_OF_MEMBER
+    LOGIN_OF_MEMBER,
+    /// With TLS and a password, as a user who may do what [UsersAndAcls#withApplication] allows.
+    APPLICATION
 }

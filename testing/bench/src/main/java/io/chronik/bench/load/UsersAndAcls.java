@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -26,6 +27,10 @@ import org.apache.kafka.common.resource.ResourceType;
 
 /// Creates users and ACLs on a broker.
 public final class UsersAndAcls implements AutoCloseable {
+    public static final String APPLICATION = "application";
+
+    private static final String PREFIX = "bench-";
+    private static final int OTHER_RULES = 1_000;
     private static final int TIMEOUT_SECONDS = 60;
     private static final int HASH_ROUNDS = 4096;
 
@@ -36,6 +41,27 @@ public final class UsersAndAcls implements AutoCloseable {
     public UsersAndAcls(Target target) {
         this.target = target;
         this.admin = admin(target);
+    }
+
+    /// Runs `work` while [#APPLICATION] may use the benchmark's topics and groups, among many ACLs of other users.
+    public static <T> T withApplication(Target target, Supplier<T> work) {
+        String user = "User:" + APPLICATION;
+        List<AclBinding> rules = new ArrayList<>();
+        for (int i = 0; i < OTHER_RULES; i++)
+            rules.add(rule("User:team-" + i, AclOperation.READ, "team-" + i + "-", PatternType.PREFIXED));
+        rules.add(rule(user, AclOperation.WRITE, PREFIX, PatternType.PREFIXED));
+        rules.add(rule(user, AclOperation.READ, PREFIX, PatternType.PREFIXED));
+        rules.add(new AclBinding(
+                new ResourcePattern(ResourceType.GROUP, PREFIX, PatternType.PREFIXED),
+                new AccessControlEntry(user, "*", AclOperation.READ, AclPermissionType.ALLOW)));
+        try (UsersAndAcls acls = new UsersAndAcls(target)) {
+            acls.add(rules);
+            try {
+                return work.get();
+            } finally {
+                acls.remove(rules);
+            }
+        }
     }
 
     private static Admin admin(Target target) {

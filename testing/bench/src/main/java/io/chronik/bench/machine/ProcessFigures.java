@@ -63,6 +63,10 @@ public record ProcessFigures(double cpuSeconds, long residentBytes, int threads)
         }
     }
 
+    public static double compilerCpuSeconds(List<Long> pids) {
+        return pids.stream().mapToDouble(ProcessFigures::compilerCpuSeconds).sum();
+    }
+
     /// The CPU time of a JVM's JIT compiler threads.
     public static double compilerCpuSeconds(long pid) {
         try (Stream<Path> threads = Files.list(Path.of("/proc", Long.toString(pid), "task"))) {

@@ -26,6 +26,7 @@ public final class TargetRows {
         waitingProducers(bars);
         TransactionTargets.addTo(bars);
         SecurityTargets.addTo(bars);
+        ProductionTargets.addTo(bars);
         QuotaTargets.addTo(bars);
         RegistryTargets.addTo(bars);
         LinkTargets.addTo(bars);

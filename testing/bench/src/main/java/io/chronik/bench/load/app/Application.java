@@ -1,10 +1,11 @@
 package io.chronik.bench.load.app;
 
+import static io.chronik.bench.machine.ProcessFigures.compilerCpuSeconds;
+
 import io.chronik.bench.load.CpuSeconds;
 import io.chronik.bench.load.Measured;
 import io.chronik.bench.load.Metric;
 import io.chronik.bench.load.Target;
-import io.chronik.bench.machine.ProcessFigures;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
@@ -99,10 +100,6 @@ public final class Application implements AutoCloseable {
             group.member.awaitConsumed(producer.sent());
             group.check.verifyComplete(producer.sent());
         }
-    }
-
-    private static double compilerCpuSeconds(List<Long> pids) {
-        return pids.stream().mapToDouble(ProcessFigures::compilerCpuSeconds).sum();
     }
 
     /// The keys and values of all records so far, including the warm-up.

@@ -1,6 +1,8 @@
 package io.chronik.bench.load.app;
 
+import io.chronik.bench.load.JsonEvents;
 import io.chronik.bench.load.Target;
+import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -13,6 +15,7 @@ import org.apache.kafka.clients.producer.Callback;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerConfig;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.record.internal.CompressionType;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,8 @@ final class KeyedProducer implements AutoCloseable {
     /// So many records are sent between two checks of whether to go on.
     private static final int BURST = 32;
 
+    private static final int TEXT_BYTES = 1 << 20;
+
     private final String topic;
     private final Workload workload;
     private final KafkaProducer<byte[], byte[]> producer;
@@ -32,6 +37,9 @@ final class KeyedProducer implements AutoCloseable {
     // The producer has copied both when `send` returns.
     private final byte[] key = new byte[Long.BYTES];
     private final byte[] value = new byte[VALUE_BYTES];
+    /// With compression, each value is another part of this.
+    private final byte[] text;
+
     private final Recorder ackLatenciesNs = new Recorder(3);
     private volatile @Nullable Exception failure;
     private long sent;
@@ -42,8 +50,17 @@ final class KeyedProducer implements AutoCloseable {
         Map<String, Object> settings = new HashMap<>();
         settings.put(ProducerConfig.BOOTSTRAP_SERVERS_CONFIG, target.bootstrap());
         if (!workload.isFullSpeed()) settings.put(ProducerConfig.LINGER_MS_CONFIG, 1);
+        settings.put(ProducerConfig.COMPRESSION_TYPE_CONFIG, workload.compression().name);
         producer = new KafkaProducer<>(target.settings(settings), new ByteArraySerializer(), new ByteArraySerializer());
         random.nextBytes(value);
+        text = workload.compression() == CompressionType.NONE ? new byte[0] : text();
+    }
+
+    private static byte[] text() {
+        JsonEvents events = new JsonEvents();
+        var text = new ByteArrayOutputStream();
+        while (text.size() < TEXT_BYTES) text.writeBytes(events.next());
+        return text.toByteArray();
     }
 
     static long sequence(byte[] key) {
@@ -84,6 +101,9 @@ final class KeyedProducer implements AutoCloseable {
 
     private void send(Callback callback) {
         ByteBuffer.wrap(key).putLong(sent++);
+        if (text.length > 0)
+            System.arraycopy(
+                    text, random.nextInt(TEXT_BYTES - VALUE_BYTES), value, Long.BYTES, VALUE_BYTES - Long.BYTES);
         // The hash of the key would use every partition. A random choice spreads the records in the same way.
         Integer partition = workload.activePartitions() == workload.partitions()
                 ? null
