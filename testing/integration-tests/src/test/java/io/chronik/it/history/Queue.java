@@ -115,6 +115,8 @@ final class Queue {
         work();
         List<Entry> delayed = unfinished().toList();
         Site.await("the holds").untilAsserted(() -> {
+            // A worker that expects no job can leave before its group has taken up a recreated topic.
+            if (delayedCount() < 0) work();
             JsonNode holds = row.site()
                     .http()
                     .get("/v1/topics/" + row.topic() + "/holds")
@@ -126,15 +128,18 @@ final class Queue {
                         .anyMatch(hold -> hold.path("holder").asText().equals(group)
                                 && hold.path("partition").asInt() == job.partition()
                                 && hold.path("fromOffset").asLong() <= job.offset());
-            assertThat(row.site()
-                            .http()
-                            .get("/v1/groups/" + group + "/queue")
-                            .ok()
-                            .findPath("delayed")
-                            .asInt(-1))
-                    .as("the delayed jobs")
-                    .isEqualTo(delayed.size());
+            assertThat(delayedCount()).as("the delayed jobs").isEqualTo(delayed.size());
         });
+    }
+
+    /// -1 if the group has no partition.
+    private int delayedCount() {
+        return row.site()
+                .http()
+                .get("/v1/groups/" + group + "/queue")
+                .ok()
+                .findPath("delayed")
+                .asInt(-1);
     }
 
     private void receive(List<Long> expected) {
