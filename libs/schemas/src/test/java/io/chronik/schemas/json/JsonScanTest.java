@@ -21,6 +21,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.Test;
 
 /// A scan may accept only what the library accepts. `-Dtest.scale=100` runs a hundred times as many seeds.
@@ -208,6 +209,22 @@ class JsonScanTest {
                 .isFalse();
         assertThat(List.of("1e501", "1".repeat(501), "{'" + "n".repeat(50_001) + "':1}"))
                 .noneMatch(any::scans);
+    }
+
+    @Test
+    void justBeyondACapOfTheScanTheLibraryDecides() throws Exception {
+        assertCap(2, _ -> "true", digits -> "1e" + "1".repeat(digits));
+        assertCap(64, _ -> "true", "1"::repeat);
+        assertCap(1024, _ -> "true", bytes -> "{'" + "n".repeat(bytes - 2) + "':1}");
+        assertCap(1024, _ -> "true", count -> "{" + joined(count, i -> "'p" + i + "':1") + "}");
+        assertCap(32, count -> "{'allOf':[" + joined(count - 1, _ -> "{'minimum':0}") + "]}", _ -> "1");
+    }
+
+    private static void assertCap(int cap, IntFunction<String> schema, IntFunction<String> payload) throws Exception {
+        assertThat(Both.of(schema.apply(cap)).scans(payload.apply(cap))).isTrue();
+        assertThat(Both.of(schema.apply(cap + 1)).scans(payload.apply(cap + 1))).isFalse();
+        assertThat(TestSchemas.verdict(TestSchemas.parse(schema.apply(cap + 1)), payload.apply(cap + 1)))
+                .isEqualTo(TestSchemas.VALID);
     }
 
     private static byte[] damaged(byte[] payload, Random random) {

@@ -11,8 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /// Makes a [ScanPlan] by collecting the subschemas that a value of one kind must match. A branch of `anyOf` or `oneOf`
-/// is
-/// chosen by that kind alone, which covers the usual way to make a property nullable.
+/// is chosen by that kind alone, which covers the usual way to make a property nullable.
 final class ScanPlanner {
     private static final Set<String> FOR_OBJECTS =
             Set.of("properties", "additionalProperties", "required", "minProperties", "maxProperties");
