@@ -1,12 +1,10 @@
 package io.chronik.log.producer;
 
 import io.chronik.log.producer.ProducerEntry.Batch;
-import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.RandomAccess;
-import org.apache.kafka.common.utils.internals.ByteUtils;
 
 /// An immutable list of producer entries, each packed into about a fifth of the heap that its objects take. The numbers
 /// are varints, and those of a batch are relative to the batch before it. This form is never stored.
@@ -39,43 +37,43 @@ final class PackedProducers extends AbstractList<ProducerEntry> implements Rando
     }
 
     static byte[] pack(ProducerEntry entry) {
-        ByteBuffer out = ByteBuffer.allocate(HEAD_BYTES + entry.batches().size() * BATCH_BYTES);
-        ByteUtils.writeVarlong(entry.updatedMs(), out);
-        ByteUtils.writeVarlong(entry.producerId(), out);
-        ByteUtils.writeVarint(entry.epoch(), out);
-        ByteUtils.writeVarint(entry.transactions().coordinatorEpoch(), out);
-        ByteUtils.writeVarlong(entry.transactions().endedAt(), out);
+        Varints out = new Varints(new byte[HEAD_BYTES + entry.batches().size() * BATCH_BYTES]);
+        out.put(entry.updatedMs());
+        out.put(entry.producerId());
+        out.put(entry.epoch());
+        out.put(entry.transactions().coordinatorEpoch());
+        out.put(entry.transactions().endedAt());
         ProducerEntry.Open open = entry.open();
-        ByteUtils.writeVarlong(open == null ? -1 : open.firstOffset(), out);
-        if (open != null) ByteUtils.writeVarlong(open.sinceMs(), out);
-        ByteUtils.writeVarint(entry.batches().size(), out);
+        out.put(open == null ? -1 : open.firstOffset());
+        if (open != null) out.put(open.sinceMs());
+        out.put(entry.batches().size());
         Batch before = ORIGIN;
         for (Batch batch : entry.batches()) {
             int span = batch.lastSequence() - batch.firstSequence();
-            ByteUtils.writeVarint(batch.firstSequence() - before.lastSequence(), out);
-            ByteUtils.writeVarint(span, out);
-            ByteUtils.writeVarlong(batch.baseOffset() - before.lastOffset(), out);
-            ByteUtils.writeVarlong(batch.lastOffset() - batch.baseOffset() - span, out);
-            ByteUtils.writeVarlong(batch.timestampMs() - before.timestampMs(), out);
+            out.put(batch.firstSequence() - before.lastSequence());
+            out.put(span);
+            out.put(batch.baseOffset() - before.lastOffset());
+            out.put(batch.lastOffset() - batch.baseOffset() - span);
+            out.put(batch.timestampMs() - before.timestampMs());
             before = batch;
         }
-        return Arrays.copyOf(out.array(), out.position());
+        return Arrays.copyOf(out.bytes, out.at);
     }
 
     static long updatedMs(byte[] packed) {
-        return ByteUtils.readVarlong(ByteBuffer.wrap(packed));
+        return new Varints(packed).get();
     }
 
     static ProducerEntry unpack(byte[] packed) {
-        ByteBuffer in = ByteBuffer.wrap(packed);
-        long updatedMs = ByteUtils.readVarlong(in);
-        long producerId = ByteUtils.readVarlong(in);
-        short epoch = (short) ByteUtils.readVarint(in);
-        int coordinatorEpoch = ByteUtils.readVarint(in);
-        long endedAt = ByteUtils.readVarlong(in);
-        long openOffset = ByteUtils.readVarlong(in);
-        var open = openOffset < 0 ? null : new ProducerEntry.Open(openOffset, ByteUtils.readVarlong(in));
-        Batch[] batches = new Batch[ByteUtils.readVarint(in)];
+        Varints in = new Varints(packed);
+        long updatedMs = in.get();
+        long producerId = in.get();
+        short epoch = (short) in.get();
+        int coordinatorEpoch = (int) in.get();
+        long endedAt = in.get();
+        long openOffset = in.get();
+        var open = openOffset < 0 ? null : new ProducerEntry.Open(openOffset, in.get());
+        Batch[] batches = new Batch[(int) in.get()];
         for (int i = 0; i < batches.length; i++) batches[i] = readBatch(in, i == 0 ? ORIGIN : batches[i - 1]);
         return new ProducerEntry(
                 producerId,
@@ -85,16 +83,40 @@ final class PackedProducers extends AbstractList<ProducerEntry> implements Rando
                 new ProducerEntry.Transactions(coordinatorEpoch, endedAt, open));
     }
 
-    private static Batch readBatch(ByteBuffer in, Batch before) {
-        int firstSequence = before.lastSequence() + ByteUtils.readVarint(in);
-        int span = ByteUtils.readVarint(in);
-        long baseOffset = before.lastOffset() + ByteUtils.readVarlong(in);
-        long lastOffset = baseOffset + span + ByteUtils.readVarlong(in);
-        return new Batch(
-                firstSequence,
-                firstSequence + span,
-                baseOffset,
-                lastOffset,
-                before.timestampMs() + ByteUtils.readVarlong(in));
+    private static Batch readBatch(Varints in, Batch before) {
+        int firstSequence = before.lastSequence() + (int) in.get();
+        int span = (int) in.get();
+        long baseOffset = before.lastOffset() + in.get();
+        long lastOffset = baseOffset + span + in.get();
+        return new Batch(firstSequence, firstSequence + span, baseOffset, lastOffset, before.timestampMs() + in.get());
+    }
+
+    /// Zigzag varints in an array. With many producers, each append packs and unpacks an entry, and a `ByteBuffer`
+    /// would take most of that time.
+    private static final class Varints {
+        final byte[] bytes;
+        int at;
+
+        Varints(byte[] bytes) {
+            this.bytes = bytes;
+        }
+
+        void put(long value) {
+            long rest = value << 1 ^ value >> 63;
+            for (; (rest & ~0x7fL) != 0; rest >>>= 7) bytes[at++] = (byte) (rest | 0x80);
+            bytes[at++] = (byte) rest;
+        }
+
+        long get() {
+            long raw = 0;
+            int shift = 0;
+            byte next;
+            do {
+                next = bytes[at++];
+                raw |= (next & 0x7fL) << shift;
+                shift += 7;
+            } while (next < 0);
+            return raw >>> 1 ^ -(raw & 1);
+        }
     }
 }
