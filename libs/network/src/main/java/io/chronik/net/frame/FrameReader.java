@@ -18,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 public final class FrameReader {
     private static final int GROWTH = 8;
     private static final int SIZE_UNKNOWN = -1;
+    private static final int MIN_ROUNDED_BYTES = 32 << 10;
+    private static final int MAX_POOLED_BYTES = 1 << 20;
 
     /// A complete frame without its size prefix. The receiver releases both the bytes and the grant.
     public record Frame(ByteBuf bytes, MemoryBudget.Grant grant) {
@@ -201,7 +203,7 @@ public final class FrameReader {
         blocked = !share.grow(capacity);
         if (blocked) return false;
         grant = share;
-        partial = allocator.directBuffer(capacity, size);
+        partial = allocate(capacity);
         return true;
     }
 
@@ -218,9 +220,17 @@ public final class FrameReader {
         MemoryBudget.Grant share = grant;
         blocked = share == null || !share.grow(capacity - full.capacity());
         if (blocked) return false;
-        partial = allocator.directBuffer(capacity, size).writeBytes(full);
+        partial = allocate(capacity).writeBytes(full);
         full.release();
         return true;
+    }
+
+    /// Netty's pool rounds a large buffer up to a power of two, but picks a chunk by the size that was asked for. If
+    /// that
+    /// chunk is too small, each frame gets new memory, which has to be zeroed.
+    private ByteBuf allocate(int capacity) {
+        if (capacity < MIN_ROUNDED_BYTES || capacity > MAX_POOLED_BYTES) return allocator.directBuffer(capacity, size);
+        return allocator.directBuffer(Integer.highestOneBit(2 * capacity - 1)).capacity(capacity);
     }
 
     private int capacityFor(int arrived) {
