@@ -1,6 +1,7 @@
 package io.chronik.log.read;
 
 import io.chronik.log.disk.Disk.DiskFile;
+import io.chronik.log.file.Tail;
 import io.chronik.log.segment.BatchCursor;
 import io.chronik.log.segment.Segment;
 import io.chronik.log.segment.SegmentIndex;
@@ -10,8 +11,20 @@ import java.nio.channels.FileChannel;
 import java.util.Optional;
 
 /// A range of a local segment file, which stays open until the slice is closed.
-record FileSlice(LogState state, Segment segment, DiskFile file, long baseOffset, long filePosition, int sizeBytes)
+record FileSlice(
+        LogState state,
+        Segment segment,
+        DiskFile file,
+        long baseOffset,
+        long endOffset,
+        long filePosition,
+        int sizeBytes)
         implements LogSlice {
+    /// This range, as a [TailSlice] if its file has a tail.
+    LogSlice withTail() {
+        return file instanceof Tail tail ? new TailSlice(this, tail) : this;
+    }
+
     @Override
     public Optional<FileChannel> channel() {
         return file.channel();
@@ -32,7 +45,13 @@ record FileSlice(LogState state, Segment segment, DiskFile file, long baseOffset
     @Override
     public FileSlice part(int from, int partBytes, long partOffset) {
         segment.file().retain();
-        return new FileSlice(state, segment, file, partOffset, filePosition + from, partBytes);
+        return new FileSlice(state, segment, file, partOffset, UNKNOWN_END, filePosition + from, partBytes);
+    }
+
+    @Override
+    public LogSlice reopened() throws IOException {
+        return new FileSlice(state, segment, segment.file().acquire(), baseOffset, endOffset, filePosition, sizeBytes)
+                .withTail();
     }
 
     @Override

@@ -9,10 +9,18 @@ import java.util.Optional;
 /// Consecutive complete batches in one file. The slice keeps the file open until [#close()], even if retention
 /// deletes it meanwhile. Close it exactly once, from any thread.
 public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
+    long UNKNOWN_END = -1;
+
     int sizeBytes();
 
     /// Base offset of the first batch, or the fetch offset when the slice is empty.
     long baseOffset();
+
+    /// The offset after the last batch. Known only if the batches were verified in a local file, and otherwise
+    /// [#UNKNOWN_END].
+    default long endOffset() {
+        return UNKNOWN_END;
+    }
 
     /// Position of the first byte in the segment file.
     long filePosition();
@@ -49,9 +57,13 @@ public non-sealed interface LogSlice extends ReadResult, AutoCloseable {
     /// the file open by itself, and must be closed too.
     LogSlice part(int from, int sizeBytes, long baseOffset);
 
+    /// Another slice of the same bytes, also after this one was closed. Throws if they are in no local file.
+    default LogSlice reopened() throws IOException {
+        throw new IOException("the records at offset " + baseOffset() + " are in no local file");
+    }
+
     /// Takes over this slice for a peer that may read it much later, or never. The result need not keep downloaded
-    /// bytes
-    /// in memory: its `copyTo` may copy only some, and then throw [NotLoaded].
+    /// bytes in memory: its `copyTo` may copy only some, and then throw [NotLoaded].
     default LogSlice forSlowPeer() {
         return this;
     }

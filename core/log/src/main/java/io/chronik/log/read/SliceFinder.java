@@ -1,6 +1,5 @@
 package io.chronik.log.read;
 
-import io.chronik.log.disk.Disk;
 import io.chronik.log.file.RecentBatches;
 import io.chronik.log.file.Tail;
 import io.chronik.log.segment.BatchCursor;
@@ -74,7 +73,9 @@ final class SliceFinder {
         long baseOffset = cursor.baseOffset();
         int start = cursor.position();
         int sizeBytes;
+        long endOffset;
         do {
+            endOffset = cursor.nextOffset();
             sizeBytes = cursor.nextPosition() - start;
             if (copy != null && sizeBytes <= maxBytes) copy.position(copy.limit() - maxBytes + sizeBytes);
         } while (cursor.nextOffset() < limitOffset
@@ -82,12 +83,8 @@ final class SliceFinder {
                 && cursor.next()
                 && cursor.hole() == null
                 && cursor.nextOffset() <= limitOffset);
-        return slice(segment.file().acquire(), baseOffset, start, sizeBytes);
-    }
-
-    private LogSlice slice(Disk.DiskFile file, long baseOffset, int start, int sizeBytes) {
-        FileSlice slice = new FileSlice(state, segment, file, baseOffset, start, sizeBytes);
-        return file instanceof Tail tail ? new TailSlice(slice, tail) : slice;
+        return new FileSlice(state, segment, segment.file().acquire(), baseOffset, endOffset, start, sizeBytes)
+                .withTail();
     }
 
     /// Like [#find], but it trusts the headers, and does not read the batches.
@@ -105,7 +102,15 @@ final class SliceFinder {
             if (sliceEnd <= start) return Optional.of(new FileSlice.Empty(fromOffset));
             long baseOffset = recent >= 0 ? segment.baseOffset() + (recent >>> 32) : reader.baseOffsetAt(start);
             keepOpen = true;
-            return Optional.of(slice(reader.detachFile(), baseOffset, start, sliceEnd - start));
+            return Optional.of(new FileSlice(
+                            state,
+                            segment,
+                            reader.detachFile(),
+                            baseOffset,
+                            LogSlice.UNKNOWN_END,
+                            start,
+                            sliceEnd - start)
+                    .withTail());
         } finally {
             if (!keepOpen) reader.close();
         }

@@ -33,6 +33,11 @@ final class TailSlice implements LogSlice {
     }
 
     @Override
+    public long endOffset() {
+        return range.endOffset();
+    }
+
+    @Override
     public long filePosition() {
         return range.filePosition();
     }
@@ -70,6 +75,11 @@ final class TailSlice implements LogSlice {
     @Override
     public LogSlice part(int from, int sizeBytes, long baseOffset) {
         return new TailSlice(range.part(from, sizeBytes, baseOffset), tail);
+    }
+
+    @Override
+    public LogSlice reopened() throws IOException {
+        return range.reopened();
     }
 
     @Override

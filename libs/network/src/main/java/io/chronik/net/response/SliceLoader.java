@@ -18,14 +18,13 @@ public final class SliceLoader {
 
     private SliceLoader() {}
 
-    /// Loads `slice` from its byte `from` on. A failure is only logged: if the disk is at fault, sending the slice
-    /// fails too.
-    public static void load(LogSlice slice, int from) {
+    /// A failure is only logged: if the disk is at fault, sending the slice fails too.
+    public static void load(LogSlice slice) {
         if (slice.isInMemory()) return;
         try {
             FileChannel file = slice.channel().orElse(null);
-            if (file == null) read(slice, from);
-            else send(file, slice.filePosition() + from, slice.filePosition() + slice.sizeBytes());
+            if (file == null) read(slice);
+            else send(file, slice.filePosition(), slice.filePosition() + slice.sizeBytes());
         } catch (IOException failure) {
             LOG.atDebug().setCause(failure).log("could not load a fetch response into the page cache");
         }
@@ -42,8 +41,8 @@ public final class SliceLoader {
     }
 
     /// For a slice that begins in the file and ends in memory.
-    private static void read(LogSlice slice, int from) throws IOException {
+    private static void read(LogSlice slice) throws IOException {
         ByteBuffer scratch = ByteBuffer.allocate(Math.min(SCRATCH_BYTES, slice.sizeBytes()));
-        for (int at = from; at < slice.sizeBytes(); at += scratch.capacity()) slice.copyTo(at, scratch.clear());
+        for (int at = 0; at < slice.sizeBytes(); at += scratch.capacity()) slice.copyTo(at, scratch.clear());
     }
 }

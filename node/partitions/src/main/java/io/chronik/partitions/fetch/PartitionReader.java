@@ -20,6 +20,7 @@ import org.apache.kafka.common.message.FetchResponseData.AbortedTransaction;
 import org.apache.kafka.common.message.FetchResponseData.PartitionData;
 import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.jspecify.annotations.Nullable;
 
 /// Adds the records to the partitions of a response, up to the offset that the consumer may see.
 final class PartitionReader {
@@ -57,10 +58,13 @@ final class PartitionReader {
                 long limit = terms.client().limit(view);
                 do {
                     long offset = partition.source().readOffset(target, view.leaderEpoch(), limit);
-                    if (!mayBlock && needsDisk(partition, offset, log, view.log(), maxBytes, bytes))
-                        return Outcome.NEEDS_DISK;
                     if (mayBlock) log.awaitReadTurn(offset, maxBytes);
-                    partition = read(partition, offset, log, maxBytes, bytes == 0, terms.client());
+                    checkVisible(offset, limit, partition.data(), terms.client().readsCommitted());
+                    LogSlice verified = verifiedAhead(partition, offset, limit, maxBytes, bytes == 0, mayBlock);
+                    if (verified == null && !mayBlock && needsDisk(partition, offset, log, view.log(), maxBytes, bytes))
+                        return Outcome.NEEDS_DISK;
+                    if (verified == null && !mayBlock) partition.source().readAhead = null;
+                    partition = read(partition, verified, offset, log, maxBytes, bytes == 0, terms.client());
                     partitions.set(i, partition);
                 } while (skipEmptyBatch(partition, view.leaderEpoch(), limit));
                 if (partition.sizeBytes() > 0) partition.source().onRead();
@@ -91,6 +95,16 @@ final class PartitionReader {
         return true;
     }
 
+    private static @Nullable LogSlice verifiedAhead(
+            FetchedPartition partition, long offset, long limit, int maxBytes, boolean atLeastOne, boolean mayBlock) {
+        ReadAhead ahead = partition.source().readAhead;
+        if (ahead == null) return null;
+        PartitionView view = Objects.requireNonNull(partition.readable());
+        return mayBlock
+                ? ahead.take(view, offset, limit, maxBytes, atLeastOne)
+                : ahead.takeOnLoop(view, offset, limit, maxBytes);
+    }
+
     private static boolean needsDisk(
             FetchedPartition partition, long offset, LogView log, LogView local, int maxBytes, long readBytes) {
         if (log.isInMemory(offset)) return false;
@@ -105,12 +119,15 @@ final class PartitionReader {
     }
 
     private static FetchedPartition read(
-            FetchedPartition partition, long offset, LogView log, int maxBytes, boolean atLeastOne, Client client) {
+            FetchedPartition partition,
+            @Nullable LogSlice verified,
+            long offset,
+            LogView log,
+            int maxBytes,
+            boolean atLeastOne,
+            Client client) {
         PartitionView view = Objects.requireNonNull(partition.readable());
         long limit = client.limit(view);
-        checkVisible(offset, limit, partition.data(), client.readsCommitted());
-        ReadAhead ahead = partition.source().readAhead;
-        LogSlice verified = ahead == null ? null : ahead.take(view, offset, limit, maxBytes, atLeastOne);
         try {
             return switch (verified != null ? verified : log.tryRead(offset, limit, maxBytes, atLeastOne)) {
                 case LogSlice slice -> {

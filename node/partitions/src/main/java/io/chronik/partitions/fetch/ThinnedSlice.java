@@ -80,6 +80,11 @@ record ThinnedSlice(LogSlice whole, List<Range> ranges, int sizeBytes) implement
     }
 
     @Override
+    public long endOffset() {
+        return whole.endOffset();
+    }
+
+    @Override
     public long filePosition() {
         return whole.filePosition();
     }

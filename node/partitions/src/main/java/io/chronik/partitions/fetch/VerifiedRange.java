@@ -1,6 +1,5 @@
 package io.chronik.partitions.fetch;
 
-import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.LogFailure;
 import io.chronik.log.read.LogSlice;
 import io.chronik.log.read.LogView;
@@ -8,7 +7,6 @@ import io.chronik.log.read.OffsetOutOfRange;
 import io.chronik.log.segment.LogDamaged;
 import io.chronik.replication.PartitionView;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,14 +18,16 @@ public final class VerifiedRange {
     private final PartitionView view;
     private final long offset;
     private final long limitOffset;
-    private final int sizeBytes;
+    /// Closed.
+    private final LogSlice batches;
+
     private final long verifiedMs;
 
-    private VerifiedRange(PartitionView view, long offset, long limitOffset, int sizeBytes, long verifiedMs) {
+    private VerifiedRange(PartitionView view, long offset, long limitOffset, LogSlice batches, long verifiedMs) {
         this.view = view;
         this.offset = offset;
         this.limitOffset = limitOffset;
-        this.sizeBytes = sizeBytes;
+        this.batches = batches;
         this.verifiedMs = verifiedMs;
     }
 
@@ -37,28 +37,19 @@ public final class VerifiedRange {
             PartitionView view, long offset, long limitOffset, int maxBytes, LongSupplier clock) {
         try (LogSlice slice = view.log().read(offset, limitOffset, maxBytes, true)) {
             if (slice.sizeBytes() == 0) return null;
-            return new VerifiedRange(view, offset, limitOffset, slice.sizeBytes(), clock.getAsLong());
+            return new VerifiedRange(view, offset, limitOffset, slice, clock.getAsLong());
         } catch (OffsetOutOfRange | LogDamaged | LogFailure _) {
             return null;
         }
     }
 
-    /// Like [#at], for what follows the `sentBytes` from `offset` in the same segment.
-    public static @Nullable VerifiedRange after(
-            PartitionView view, long offset, int sentBytes, long limitOffset, int maxBytes, LongSupplier clock) {
-        // Without limits, finding the end takes no read.
-        try (LogSlice rest = view.log().locate(offset, Long.MAX_VALUE, Integer.MAX_VALUE, false)) {
-            if (rest.sizeBytes() <= sentBytes) return null;
-            ByteBuffer header = ByteBuffer.allocate(Long.BYTES);
-            rest.copyTo(sentBytes, header);
-            return at(view, BatchHeader.baseOffset(header, 0), limitOffset, maxBytes, clock);
-        } catch (IOException | LogDamaged | LogFailure _) {
-            return null;
-        }
+    public int sizeBytes() {
+        return batches.sizeBytes();
     }
 
-    public int sizeBytes() {
-        return sizeBytes;
+    /// See [LogSlice#endOffset].
+    public long endOffset() {
+        return batches.endOffset();
     }
 
     public boolean isExpired(long nowMs) {
@@ -78,14 +69,16 @@ public final class VerifiedRange {
                 && log.hasCurrentFiles();
     }
 
-    /// The first `maxBytes` of a valid range. Null if the fetch has to read the log itself.
+    /// The first `maxBytes` of a valid range. Null if the fetch has to read the log itself. Only a part of the range
+    /// takes a read of the file.
     public @Nullable LogSlice slice(int maxBytes, boolean atLeastOne) {
         try {
-            LogSlice slice = view.log().locate(offset, limitOffset, Math.min(maxBytes, sizeBytes), atLeastOne);
-            if (slice.sizeBytes() > 0 && slice.sizeBytes() <= sizeBytes) return slice;
+            if (sizeBytes() <= maxBytes) return batches.reopened();
+            LogSlice slice = view.log().locate(offset, limitOffset, maxBytes, atLeastOne);
+            if (slice.sizeBytes() > 0 && slice.sizeBytes() <= sizeBytes()) return slice;
             slice.close();
             return null;
-        } catch (LogDamaged | LogFailure changedMeanwhile) {
+        } catch (IOException | LogDamaged | LogFailure changedMeanwhile) {
             return null;
         }
     }

@@ -80,12 +80,12 @@ final class WaitingFetch {
             throw broken;
         }
         if (due) {
-            List<ReadAhead> next =
-                    onDiskReader ? ReadAhead.after(results, terms.client(), context.timers::nowMs) : List.of();
+            List<ReadAhead> next = ReadAhead.after(results, onDiskReader, terms.client(), context.timers::nowMs);
             List<FetchedPartition> partitions = session.complete(turn, results, terms);
             onEnd.run();
             context.responder.respond(request, session.id(), partitions);
-            next.forEach(ReadAhead::load);
+            if (onDiskReader) next.forEach(ReadAhead::load);
+            else if (!next.isEmpty()) context.diskReaders.execute(request.guarded(() -> next.forEach(ReadAhead::load)));
         } else {
             results.forEach(FetchedPartition::release);
             session.await(turn, untilMs, this::wakeUp);

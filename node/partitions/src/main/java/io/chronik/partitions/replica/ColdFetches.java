@@ -1,6 +1,7 @@
 package io.chronik.partitions.replica;
 
 import io.chronik.base.Wakeups;
+import io.chronik.log.read.LogSlice;
 import io.chronik.partitions.fetch.VerifiedRange;
 import io.chronik.replication.PartitionView;
 import java.util.ArrayList;
@@ -91,14 +92,12 @@ final class ColdFetches {
 
     private void readAhead(PartitionFetch fetch, int responseBytes) {
         VerifiedRange sent = fetch.verified;
-        if (sent == null) return;
+        if (sent == null || sent.endOffset() == LogSlice.UNKNOWN_END) return;
         PartitionView view = fetch.watched.partition().view();
-        long offset = fetch.position.fetchOffset();
         int maxBytes = Math.min(responseBytes, fetch.maxBytes());
         if (sent.sizeBytes() < maxBytes / 4) return; // Most likely the end of the log.
-        if (isPaced) view.log().awaitReadTurn(offset, (long) sent.sizeBytes() + maxBytes);
-        VerifiedRange next =
-                VerifiedRange.after(view, offset, sent.sizeBytes(), view.log().endOffset(), maxBytes, clock);
+        if (isPaced) view.log().awaitReadTurn(sent.endOffset(), maxBytes);
+        VerifiedRange next = VerifiedRange.at(view, sent.endOffset(), view.log().endOffset(), maxBytes, clock);
         if (next != null) ahead.put(fetch.watched, next);
     }
 }

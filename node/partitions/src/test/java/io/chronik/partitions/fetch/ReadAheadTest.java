@@ -76,7 +76,7 @@ class ReadAheadTest {
             var sent = new FetchedPartition(
                     source, target(offset), new PartitionData().setRecords(new SliceRecords(slice)), view);
             ReadAhead ahead =
-                    ReadAhead.after(List.of(sent), CLIENT, () -> nowMs).getFirst();
+                    ReadAhead.after(List.of(sent), true, CLIENT, () -> nowMs).getFirst();
             ahead.load();
             return ahead;
         }
@@ -104,6 +104,31 @@ class ReadAheadTest {
     @Test
     void itsCheckStandsForNoOtherOffset() {
         assertThat(afterTwoFetches().take(view, 3, END, MAX_BYTES, true)).isNull();
+    }
+
+    @Test
+    void theEventLoopTakesOnlyAWholeRangeAndOnlyOnce() {
+        ReadAhead ahead = afterTwoFetches();
+
+        assertThat(ahead.takeOnLoop(view, 2, END, 1_000)).isNull();
+        assertThat(ahead.takeOnLoop(view, 2, END, MAX_BYTES))
+                .returns(2L, LogSlice::baseOffset)
+                .returns(3L, LogSlice::endOffset);
+        assertThat(ahead.takeOnLoop(view, 2, END, MAX_BYTES)).isNull();
+    }
+
+    @Test
+    void theEventLoopTakesNothingThatWasOnlyLoaded() {
+        assertThat(send(0).takeOnLoop(view, 1, END, MAX_BYTES)).isNull();
+    }
+
+    @Test
+    void theEventLoopTakesNoExpiredCheck() {
+        ReadAhead ahead = afterTwoFetches();
+
+        nowMs += 101;
+
+        assertThat(ahead.takeOnLoop(view, 2, END, MAX_BYTES)).isNull();
     }
 
     @Test
