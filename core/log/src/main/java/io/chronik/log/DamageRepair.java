@@ -88,6 +88,7 @@ public final class DamageRepair {
     public boolean correctUnconfirmedEnd(int uncleanEpoch) {
         DamagedRange last = unconfirmed.orElse(null);
         if (last == null || last.toOffset() != log.extent.end() || log.view().lastEpoch() < uncleanEpoch) return false;
+        if (log.view().damage().stream().anyMatch(range -> range.toOffset() == last.fromOffset())) return false;
         CleanerState cleaner = log.compaction().state();
         // The checkpoint that confirmed the gap may be lost.
         if (last.fromOffset() < cleaner.cleanEndOffset() || cleaner.level().reachesBeyond(last.fromOffset()))

@@ -40,8 +40,7 @@ final class LogOpener {
             throws IOException {
 
         IndexFiles indexFiles = new IndexFiles(services.disk(), directory);
-        SegmentIndexes indexes = new SegmentIndexes(
-                services.indexes(), indexFiles, damage, settings.segment().indexIntervalBytes());
+        SegmentIndexes indexes = new SegmentIndexes(services.indexes(), indexFiles, damage, settings);
         LogFiles files = new LogFiles(
                 services.disk(),
                 directory,

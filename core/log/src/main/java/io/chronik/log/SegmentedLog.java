@@ -434,7 +434,7 @@ final class SegmentedLog implements PartitionLog {
         if (changed.durability() != settings.durability()) segments.endTail();
         if (changed.compaction().enabled()) segments.reserveForCompaction();
         settings = changed;
-        context.indexes().configure(changed.segment().indexIntervalBytes());
+        context.indexes().configure(changed);
         publish();
     }
 

@@ -33,6 +33,9 @@ final class SegmentScan {
     private boolean lostWrites;
     private @Nullable DamagedRange lastAfterGap;
 
+    /// The last batch that was found behind destroyed headers, so that nothing before it confirms its base offset.
+    private int searchedPosition = -1;
+
     SegmentScan(Segment segment, BatchScanner scanner, Start start, Rules rules) {
         this.segment = segment;
         this.scanner = scanner;
@@ -77,7 +80,7 @@ final class SegmentScan {
         return damage;
     }
 
-    /// The last batch and the gap before it, if there is one.
+    /// The last batch and the gap before it, if there is one, or if the batch follows destroyed headers.
     Optional<DamagedRange> lastAfterGap() {
         return Optional.ofNullable(lastAfterGap);
     }
@@ -106,7 +109,7 @@ final class SegmentScan {
     private void accept(Sink sink) throws IOException {
         scanner.headerAt(position);
         sink.onBatch(scanner.header(), 0, position);
-        lastAfterGap = scanner.baseOffset() == expectedOffset
+        lastAfterGap = scanner.baseOffset() == expectedOffset && position != searchedPosition
                 ? null
                 : new DamagedRange(
                         segment.baseOffset(),
@@ -148,7 +151,10 @@ final class SegmentScan {
         while (next >= 0) {
             int end = runEnd(next);
             int later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1);
-            if (later < 0) return isUnconfirmed(next, end) ? -1 : withoutMisplaced(next);
+            if (later < 0) {
+                searchedPosition = isUnconfirmed(next, end) ? -1 : withoutMisplaced(next);
+                return searchedPosition;
+            }
             next = later;
         }
         return next;

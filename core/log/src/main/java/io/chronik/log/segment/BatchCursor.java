@@ -73,6 +73,11 @@ public final class BatchCursor implements AutoCloseable {
         known = List.of();
     }
 
+    /// The log is compacted, so that without an index, a gap is no sign of a corrupt base offset.
+    void expectGaps() {
+        verifier.expectGaps();
+    }
+
     /// Call it before the cursor moves. Whenever the cursor is at a batch that fits into `target`, the bytes that it
     /// verified are at the target's position. The caller keeps them by advancing that position.
     public void copyInto(ByteBuffer target) {

@@ -16,6 +16,8 @@ final class BatchVerifier {
     /// False while the index is being rebuilt. It is then empty.
     private final boolean hasIndex;
 
+    private boolean expectsGaps;
+
     private final LeaderEpochHistory epochs;
     private final long endOffset;
 
@@ -42,6 +44,11 @@ final class BatchVerifier {
         this.hasIndex = hasIndex;
         this.epochs = epochs;
         this.endOffset = endOffset;
+    }
+
+    /// See [BatchCursor#expectGaps].
+    void expectGaps() {
+        expectsGaps = true;
     }
 
     /// Whether the batch at `position` can follow one that ends at `offset`. Known damage begins at `limit`. If so,
@@ -112,7 +119,15 @@ final class BatchVerifier {
         int behind = position + scanner.sizeBytes();
         long nextOffset = scanner.nextOffset();
         if (behind == scanner.end()) return nextOffset == endOffset;
-        if (behind >= limit || !hasIndex) return true;
-        return scanner.headerAt(behind) && scanner.baseOffset() == nextOffset && scanner.headerAt(position);
+        if (behind >= limit || (!hasIndex && expectsGaps)) return true;
+        boolean meets = scanner.headerAt(behind) && scanner.baseOffset() == nextOffset;
+        return (meets || (!hasIndex && isFollowedByGap(behind))) && scanner.headerAt(position);
+    }
+
+    /// A second gap is a sign of an earlier compaction.
+    private boolean isFollowedByGap(int position) throws IOException {
+        if (!scanner.headerAt(position)) return false;
+        long nextOffset = scanner.nextOffset();
+        return scanner.headerAt(position + scanner.sizeBytes()) && scanner.baseOffset() > nextOffset;
     }
 }

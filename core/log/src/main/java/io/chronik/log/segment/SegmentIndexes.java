@@ -1,5 +1,6 @@
 package io.chronik.log.segment;
 
+import io.chronik.log.config.LogSettings;
 import io.chronik.log.epoch.LeaderEpochHistory;
 import io.chronik.log.segment.SegmentIndex.Seal;
 import java.io.IOException;
@@ -16,16 +17,18 @@ public final class SegmentIndexes {
     private final IndexFiles files;
     private final DamagedRanges damage;
     private volatile int indexIntervalBytes;
+    private volatile boolean isCompacted;
 
-    public SegmentIndexes(IndexCache cache, IndexFiles files, DamagedRanges damage, int indexIntervalBytes) {
+    public SegmentIndexes(IndexCache cache, IndexFiles files, DamagedRanges damage, LogSettings settings) {
         this.cache = cache;
         this.files = files;
         this.damage = damage;
-        this.indexIntervalBytes = indexIntervalBytes;
+        configure(settings);
     }
 
-    public void configure(int newIndexIntervalBytes) {
-        indexIntervalBytes = newIndexIntervalBytes;
+    public void configure(LogSettings settings) {
+        indexIntervalBytes = settings.segment().indexIntervalBytes();
+        isCompacted = settings.compaction().enabled();
     }
 
     public IndexFiles files() {
@@ -117,6 +120,7 @@ public final class SegmentIndexes {
         copy.open(new SegmentIndex(segment.baseOffset()));
         try (BatchCursor cursor =
                 BatchCursor.open(BatchCursor.Expected.of(segment, null, LeaderEpochHistory.EMPTY), damage)) {
+            if (isCompacted) cursor.expectGaps();
             while (cursor.nextToReplay(0)) copy.onAppended(cursor.header(), 0, cursor.position(), indexIntervalBytes);
         }
         return copy.seal();

@@ -113,6 +113,16 @@ class SegmentRepairTest {
             flip(offset, Long.BYTES - 1, bits);
         }
 
+        /// The batch at `offset` of the first segment claims the offsets of the one before it, behind two destroyed
+        /// headers.
+        void lowerBaseOffsetBehindLostHeaders(long offset) {
+            int sizeBytes = batch(0).sizeInBytes();
+            int position = (int) (offset / 2 * sizeBytes);
+            disk.corrupt(logs.segment(0), position + Long.BYTES - 1, (int) (offset ^ (offset - 2)));
+            for (int before = 1; before <= 2; before++)
+                disk.corrupt(logs.segment(0), position - before * sizeBytes + BatchHeader.MAGIC_AT, 0x40);
+        }
+
         private void flip(long offset, int at, int bits) {
             LogState state = (LogState) log.view();
             Path file = state.segments().get(state.indexOf(offset)).file().path();
@@ -699,13 +709,9 @@ class SegmentRepairTest {
         Replica peer = new Replica(PLAIN).filled();
         long endOffset = ((LogState) peer.log.view()).segments().getFirst().nextOffset();
         for (long offset = 4; offset < endOffset; offset += 2) {
-            // Given a batch that claims the offsets of the one before it, behind two destroyed headers
+            // Given
             Replica own = new Replica(PLAIN).filled();
-            int sizeBytes = batch(0).sizeInBytes();
-            int position = (int) (offset / 2 * sizeBytes);
-            own.disk.corrupt(own.logs.segment(0), position + Long.BYTES - 1, (int) (offset ^ (offset - 2)));
-            for (int before = 1; before <= 2; before++)
-                own.disk.corrupt(own.logs.segment(0), position - before * sizeBytes + BatchHeader.MAGIC_AT, 0x40);
+            own.lowerBaseOffsetBehindLostHeaders(offset);
 
             // When
             if (restarts) own.restart();
@@ -716,6 +722,48 @@ class SegmentRepairTest {
             own.repairFrom(peer, NOW_MS);
             assertThat(own.values()).as("offset %d", offset).isEqualTo(peer.values());
         }
+    }
+
+    @Test
+    void aFlippedBaseOffsetBehindLostHeadersIsNotBelievedWhileAnIndexIsRebuilt() throws IOException {
+        Replica peer = new Replica(PLAIN).filled();
+        long endOffset = ((LogState) peer.log.view()).segments().getFirst().nextOffset();
+        for (long offset = 4; offset < endOffset; offset += 2) {
+            // Given
+            Replica own = new Replica(PLAIN).filled();
+            own.checkpoint();
+            own.log.close();
+            own.lowerBaseOffsetBehindLostHeaders(offset);
+            for (Path index : own.files(".index")) own.disk.delete(index);
+
+            // When
+            own.restart();
+
+            // Then
+            own.assertServesOnly(peer);
+            own.repairFrom(peer, NOW_MS);
+            assertThat(own.values()).as("offset %d", offset).isEqualTo(peer.values());
+        }
+    }
+
+    @Test
+    void aLastBatchBehindLostHeadersIsCopiedAgainAfterACrash() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        Replica peer = new Replica(PLAIN);
+        for (int i = 0; i < 6; i++) for (Replica each : List.of(own, peer)) each.append(batch(i));
+        TestLogs.sync(own.log);
+        own.lowerBaseOffsetBehindLostHeaders(10);
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.repair().correctUnconfirmedEnd(-1)).isFalse();
+        own.log.repair().doubtUnconfirmedEnd();
+        own.assertServesOnly(peer);
+        own.repairFrom(peer, NOW_MS);
+        assertThat(own.values()).isEqualTo(peer.values().subList(0, 10));
     }
 
     @Test
