@@ -13,11 +13,15 @@ import io.chronik.log.disk.LogFailure;
 import io.chronik.log.file.StoredPartition;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.kafka.common.TopicIdPartition;
 import org.apache.kafka.common.TopicPartition;
@@ -75,6 +79,32 @@ class FileLogStoreTest {
             store.closed().rename(topicId, restoredId, List.of(2));
 
             assertThat(store.stored()).containsExactly(new StoredPartition(restoredId, 2));
+        }
+    }
+
+    @Test
+    void aCleanStartWithManyPartitionsExaminesTheirDevicesBeforeAnyCommit() throws IOException {
+        // Given
+        try (var _ = open()) {
+            for (int partition = 0; partition < 1_000; partition++)
+                Files.createDirectory(dataDir.resolve("partitions/" + TestLogs.ID.topicId() + "-" + partition));
+        }
+        Disk real = new FileDisk();
+        Set<String> calls = ConcurrentHashMap.newKeySet();
+        Disk watched = (Disk) Proxy.newProxyInstance(
+                Disk.class.getClassLoader(), new Class<?>[] {Disk.class}, (_, method, arguments) -> {
+                    calls.add(method.getName());
+                    try {
+                        return method.invoke(real, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+
+        // When
+        try (var _ = open(watched, LogStoreOptions.defaults())) {
+            // Then
+            await().until(() -> calls.contains("fileSystemSync"));
         }
     }
 

@@ -218,6 +218,14 @@ class JsonScanTest {
         assertCap(1024, _ -> "true", bytes -> "{'" + "n".repeat(bytes - 2) + "':1}");
         assertCap(1024, _ -> "true", count -> "{" + joined(count, i -> "'p" + i + "':1") + "}");
         assertCap(32, count -> "{'allOf':[" + joined(count - 1, _ -> "{'minimum':0}") + "]}", _ -> "1");
+        // Their hashes have the same slot in a table of properties.
+        String[] colliding =
+                "p51 p323 p378 p610 p665 p952 p1113 p1482 p1663 p1844 p2009 p2100 p2197 p2378 p2559 p2650 p2831"
+                        .split(" ", -1);
+        assertCap(
+                16,
+                count -> "{'properties':{" + joined(count, i -> "'" + colliding[i] + "':{'minimum':0}") + "}}",
+                _ -> "{'" + colliding[0] + "':1}");
     }
 
     private static void assertCap(int cap, IntFunction<String> schema, IntFunction<String> payload) throws Exception {
