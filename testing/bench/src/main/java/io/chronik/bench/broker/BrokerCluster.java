@@ -26,27 +26,25 @@ public final class BrokerCluster implements Brokers {
 
     /// The same, with one node below each directory.
     static BrokerCluster start(Recipe recipe, List<Path> directories) {
-        return onLoopback(_ -> recipe, directories);
+        return onLoopback(_ -> recipe, directories, _ -> List.of());
     }
 
     /// The same, with a recipe for each node id.
     public static BrokerCluster startEach(IntFunction<Recipe> recipes, Path work, int count) {
-        return onLoopback(recipes, Collections.nCopies(count, work));
+        return onLoopback(recipes, Collections.nCopies(count, work), _ -> List.of());
     }
 
     /// The same, with one node for each list of additional listeners.
     static BrokerCluster startListening(Recipe recipe, Path work, List<List<String>> listeners) {
-        List<Integer> ports = BrokerProcess.freePorts(listeners.size());
-        List<NodePlacement> seats = new ArrayList<>();
-        for (int id = 1; id <= ports.size(); id++)
-            seats.add(NodePlacement.onLoopback(id, ports).with(listeners.get(id - 1)));
-        return new BrokerCluster(launch(_ -> recipe, Collections.nCopies(seats.size(), work), seats), null);
+        return onLoopback(_ -> recipe, Collections.nCopies(listeners.size(), work), id -> listeners.get(id - 1));
     }
 
-    private static BrokerCluster onLoopback(IntFunction<Recipe> recipes, List<Path> directories) {
+    private static BrokerCluster onLoopback(
+            IntFunction<Recipe> recipes, List<Path> directories, IntFunction<List<String>> listeners) {
         List<Integer> ports = BrokerProcess.freePorts(directories.size());
         List<NodePlacement> seats = new ArrayList<>();
-        for (int id = 1; id <= ports.size(); id++) seats.add(NodePlacement.onLoopback(id, ports));
+        for (int id = 1; id <= ports.size(); id++)
+            seats.add(NodePlacement.onLoopback(id, ports).with(listeners.apply(id)));
         return new BrokerCluster(launch(recipes, directories, seats), null);
     }
 

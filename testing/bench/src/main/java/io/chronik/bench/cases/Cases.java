@@ -44,6 +44,7 @@ public final class Cases {
         cases.add(new Case.Lifecycle("first-start", ALONE, 3, Lifecycles::firstStart));
         cases.add(new Case.Lifecycle("commands", ALONE, 5, Commands::measure));
         cases.add(new Case.Lifecycle("partitions-10000", ALONE, 3, ManyPartitions.oneTopic(MANY_PARTITIONS)));
+        cases.add(new Case.Lifecycle("partitions-20000", ALONE, 5, ManyPartitions.oneTopic(2 * MANY_PARTITIONS)));
         cases.add(new Case.Lifecycle("partitions-1000", BOTH, 1, ManyPartitions.oneTopic(1000)));
         cases.add(new Case.Lifecycle("topics-1000", BOTH, 2, ManyPartitions.topics(1000)));
         cases.add(new Case.Lifecycle("idle-partitions", ALONE, 1, ManyPartitions.idle(2000)));

@@ -31,7 +31,7 @@ final class ManyPartitions {
     private ManyPartitions() {}
 
     /// One topic of `partitions` partitions, all of them written: created; served again after kill -9, and then
-    /// written and read again; stopped.
+    /// written and read again; stopped, and served again.
     static Case.LifecycleRun oneTopic(int partitions) {
         return (recipe, work) -> {
             try (BrokerProcess broker = BrokerProcess.start(recipe, work)) {
@@ -48,22 +48,28 @@ final class ManyPartitions {
                 produceOnce(target, name, partitions);
                 long records = countOf(target, name, partitions);
                 broker.kill();
-                broker.restart();
-                double again = secondsSince(broker.startedNs(), () -> {
-                    awaitMetadata(broker);
-                    Target restarted = targetOf(broker);
-                    try (Topics topics = new Topics(restarted)) {
-                        topics.awaitLeaders(name, partitions);
-                        Topics.await(() -> topics.count(name, partitions) == records);
-                    }
-                });
+                double again = restartSeconds(broker, name, partitions, records);
                 new JavaConsumer(targetOf(broker), name, partitions).readAll(records);
                 produceOnce(targetOf(broker), name, partitions);
+                long allRecords = countOf(targetOf(broker), name, partitions);
                 return Measured.of(CREATE_SECONDS, create)
                         .with(Recoveries.SERVED_AGAIN_SECONDS, again)
-                        .with(Lifecycles.STOP_SECONDS, broker.stop());
+                        .with(Lifecycles.STOP_SECONDS, broker.stop())
+                        .with("servedAfterStopSeconds", restartSeconds(broker, name, partitions, allRecords));
             }
         };
+    }
+
+    /// Until the topic has its leaders and its `records` again.
+    private static double restartSeconds(BrokerProcess broker, String topic, int partitions, long records) {
+        broker.restart();
+        return secondsSince(broker.startedNs(), () -> {
+            awaitMetadata(broker);
+            try (Topics topics = new Topics(targetOf(broker))) {
+                topics.awaitLeaders(topic, partitions);
+                Topics.await(() -> topics.count(topic, partitions) == records);
+            }
+        });
     }
 
     /// `count` topics of one partition, created by one call each, one after the other.

@@ -21,7 +21,10 @@ import io.chronik.bench.load.encoded.EncodedLoad;
 import io.chronik.bench.load.encoded.EncodedProducers;
 import io.chronik.bench.machine.Affinity;
 import io.chronik.bench.machine.ProcessFigures;
-import java.nio.ByteBuffer;
+import io.chronik.bench.machine.ReadFloor;
+import io.chronik.schemas.SchemaType;
+import io.chronik.schemas.wire.WireFormat;
+import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +50,8 @@ public final class ProductionLoads {
     public static final String CORE_TLS_BATCHES = "core-tls-batches";
     public static final String CORE_TLS_REQUESTS = "core-tls-requests";
 
+    public static final String FLOOR_CPU_PER_GIB = "floorCpuSecondsPerGib";
+
     private static final int FULL_BATCH_RECORDS = 300;
     private static final EncodedLoad LARGE = EncodedLoad.batches(FULL_BATCH_RECORDS, NONE);
     private static final EncodedLoad MANY = EncodedLoad.singleRecords(0);
@@ -68,8 +73,8 @@ public final class ProductionLoads {
         cases.add(new Case.Load(CORE_REQUESTS, both, onOneCore(plain(MANY))));
         cases.add(new Case.Load(CORE_BATCHES, both, onOneCore(plain(LARGE))));
         Case.LoadRun catchUp = Loads.consume(UnaryOperator.identity());
-        cases.add(new Case.Load(CATCH_UP, both, whenCompiled(catchUp)));
-        cases.add(Case.Load.cold(CATCH_UP_COLD, both, catchUp));
+        cases.add(new Case.Load(CATCH_UP, both, besideFloor(whenCompiled(catchUp), false)));
+        cases.add(Case.Load.cold(CATCH_UP_COLD, both, besideFloor(catchUp, true)));
 
         cases.add(Case.Load.secured(TLS_SMALL_FULL, both, secured(MANY)));
         cases.add(Case.Load.secured(CORE_TLS_REQUESTS, both, onOneCore(secured(MANY))));
@@ -110,6 +115,12 @@ public final class ProductionLoads {
 
     private static Case.LoadRun underAcls(Case.LoadRun run) {
         return (target, seconds) -> UsersAndAcls.withApplication(target, () -> run.on(target, seconds));
+    }
+
+    private static Case.LoadRun besideFloor(Case.LoadRun run, boolean isCold) {
+        Path directory = Path.of(System.getProperty("bench.home", ""), ".cache", "bench");
+        return (target, seconds) ->
+                run.on(target, seconds).with(FLOOR_CPU_PER_GIB, ReadFloor.cpuSecondsPerGib(directory, isCold));
     }
 
     private static Case.LoadRun onOneCore(Case.LoadRun run) {
@@ -153,7 +164,7 @@ public final class ProductionLoads {
         try {
             int id = registry.register(topic + "-value", "JSON", JsonEvents.SCHEMA);
             JsonEvents events = new JsonEvents();
-            Supplier<byte[]> values = () -> withSchemaId(id, events.next());
+            Supplier<byte[]> values = () -> WireFormat.withPrefix(id, SchemaType.JSON, List.of(), events.next());
             Loads.Produced produced = produce(target, topic, LARGE, values, seconds);
             Loads.checkCount(topics.count(topic, PARTITIONS), produced.acknowledged());
             byte[] cutOff = Arrays.copyOf(values.get(), 100);
@@ -163,13 +174,5 @@ public final class ProductionLoads {
         } finally {
             topics.delete(topic);
         }
-    }
-
-    private static byte[] withSchemaId(int id, byte[] payload) {
-        return ByteBuffer.allocate(1 + Integer.BYTES + payload.length)
-                .put((byte) 0)
-                .putInt(id)
-                .put(payload)
-                .array();
     }
 }

@@ -2,12 +2,16 @@ package io.chronik.bench.load;
 
 import io.chronik.protocol.extension.ExtensionClient;
 import io.chronik.protocol.identity.IdentityRequest;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AdminClientConfig;
@@ -15,12 +19,15 @@ import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.UserScramCredentialUpsertion;
 import org.apache.kafka.common.KafkaFuture;
+import org.apache.kafka.common.Node;
 import org.apache.kafka.common.acl.AccessControlEntry;
 import org.apache.kafka.common.acl.AclBinding;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.acl.AclOperation;
 import org.apache.kafka.common.acl.AclPermissionType;
 import org.apache.kafka.common.errors.TopicAuthorizationException;
+import org.apache.kafka.common.requests.DescribeAclsRequest;
+import org.apache.kafka.common.requests.DescribeAclsResponse;
 import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
@@ -140,17 +147,30 @@ public final class UsersAndAcls implements AutoCloseable {
     /// Returns when they are in force.
     public void add(Collection<AclBinding> rules) {
         get(admin.createAcls(rules).all());
-        Topics.await(() -> all().containsAll(rules));
+        awaitOnEveryNode(all -> all.containsAll(rules));
     }
 
     /// Returns when they are no longer in force.
     public void remove(Collection<AclBinding> rules) {
         get(admin.deleteAcls(rules.stream().map(AclBinding::toFilter).toList()).all());
-        Topics.await(() -> all().stream().noneMatch(rules::contains));
+        awaitOnEveryNode(all -> rules.stream().noneMatch(all::contains));
     }
 
-    private Collection<AclBinding> all() {
-        return get(admin.describeAcls(AclBindingFilter.ANY).values());
+    private void awaitOnEveryNode(Predicate<Set<AclBinding>> condition) {
+        for (Node node : get(admin.describeCluster().nodes()))
+            Topics.await(() -> aclsOf(node).filter(condition).isPresent());
+    }
+
+    /// The admin client would ask any node. Empty if this one is too busy to respond.
+    private static Optional<Set<AclBinding>> aclsOf(Node node) {
+        try {
+            var response = (DescribeAclsResponse) SingleRequest.send(
+                    node.host() + ":" + node.port(), new DescribeAclsRequest.Builder(AclBindingFilter.ANY).build());
+            response.error().error().maybeThrow();
+            return Optional.of(Set.copyOf(DescribeAclsResponse.aclBindings(response.acls())));
+        } catch (IOException _) {
+            return Optional.empty();
+        }
     }
 
     private static <T> T get(KafkaFuture<T> future) {

@@ -5,6 +5,7 @@ import static io.chronik.bench.report.Numbers.number;
 import io.chronik.bench.cases.Applications;
 import io.chronik.bench.cases.Case;
 import io.chronik.bench.cases.Cases;
+import io.chronik.bench.cases.ProductionLoads;
 import io.chronik.bench.cases.Volumes;
 import io.chronik.bench.load.Metric;
 import java.util.List;
@@ -21,26 +22,26 @@ public final class HeadlineTable {
 
     private static final Row FAILOVER = row(
             "three nodes, kill -9 of a leader: ms without an ack", "failover-kill-leader", Metric.UNAVAILABLE_MS, LESS);
-    private static final Row START = row("start to the first response: s", "start-stop", "startSeconds", LESS);
 
     private static final List<Row> README_ROWS = List.of(
+            row("three nodes, full speed: MiB/s", Applications.CLUSTER_FULL_16, Metric.MIB_PER_SECOND, MORE),
             row(
-                    "three nodes on cloud volumes, full speed: MiB/s",
-                    Volumes.CLUSTER_FULL_16,
-                    Metric.MIB_PER_SECOND,
-                    MORE),
-            row(
-                    "three nodes on the local disk, full speed: MiB/s",
-                    Applications.CLUSTER_FULL_16,
-                    Metric.MIB_PER_SECOND,
-                    MORE),
-            row("… at 10,000/s: broker CPU, s per GiB", Applications.CLUSTER_RATE_16, Metric.CPU_PER_GIB, LESS),
-            row("… at 10,000/s: end-to-end p99, ms", Applications.CLUSTER_RATE_16, Metric.P99_MS, LESS),
+                    "three nodes with TLS, SCRAM, ACLs and lz4, 20,000 records/s: broker CPU, s per GiB",
+                    ProductionLoads.TLS_CLUSTER,
+                    Metric.CPU_PER_GIB,
+                    LESS),
             FAILOVER,
-            row("one node on a cloud volume, 10,000/s: end-to-end p50, ms", Volumes.RATE_16, Metric.P50_MS, LESS),
-            row("one node on the local disk, full speed: MiB/s", Applications.FULL_16, Metric.MIB_PER_SECOND, MORE),
-            row("… one producer that waits for each ack: acks/s", Cases.SYNC_ONE, Metric.RECORDS_PER_SECOND, MORE),
-            START);
+            row("one node, full speed: broker CPU, s per GiB", Applications.FULL_16, Metric.CPU_PER_GIB, LESS),
+            row(
+                    "one node on a cloud volume, 10,000 records/s: end-to-end p50, ms",
+                    Volumes.RATE_16,
+                    Metric.P50_MS,
+                    LESS),
+            row(
+                    "one node, one producer that waits for each ack: acks/s",
+                    Cases.SYNC_ONE,
+                    Metric.RECORDS_PER_SECOND,
+                    MORE));
 
     /// What `quick` prints and `guard` judges.
     static final List<Row> ROWS = List.of(
@@ -65,7 +66,7 @@ public final class HeadlineTable {
                     LESS),
             row(P99, Applications.CLUSTER_RATE_100, Metric.P99_MS, LESS),
             FAILOVER,
-            START);
+            row("start to the first response: s", "start-stop", "startSeconds", LESS));
 
     private final Results results;
 
@@ -107,28 +108,26 @@ public final class HeadlineTable {
     }
 
     private String render(List<Row> rows) {
-        StringBuilder out =
-                new StringBuilder("| | Chronik, on disk | Kafka, in the page cache | Chronik / Kafka (range) |"
-                        + " better |\n|---|---|---|---|---|\n");
+        StringBuilder out = new StringBuilder("| | Chronik, on disk | Kafka, in the page cache | Chronik / Kafka |"
+                + " better |\n|---|---|---|---|---|\n");
         for (Row row : rows) cells(row).ifPresent(cells -> out.append("| " + row.title + " | " + cells + " |\n"));
         return out.toString();
     }
 
+    /// The ratio is that of the two medians as they are printed, so that a reader can check it.
     private Optional<String> cells(Row row) {
-        List<Double> own = results.values(row.caseName, Cases.CHRONIK, row.metric);
-        List<Double> others = results.values(row.caseName, Cases.KAFKA, row.metric);
-        return Statistics.of(own)
-                .flatMap(chronik -> Statistics.of(others)
-                        .flatMap(kafka -> ratio(own, others, chronik.median() / kafka.median())
-                                .map(ratio -> String.join(
-                                        " | ", number(chronik.median()), number(kafka.median()), ratio, row.better))));
+        return median(row, Cases.CHRONIK)
+                .flatMap(chronik -> median(row, Cases.KAFKA)
+                        .map(kafka -> String.join(
+                                " | ",
+                                number(chronik),
+                                number(kafka),
+                                "**" + number(chronik / kafka) + "**",
+                                row.better)));
     }
 
-    /// Pair by pair; of the medians where one has run more often than the other.
-    private static Optional<String> ratio(List<Double> own, List<Double> others, double ofMedians) {
-        if (own.size() != others.size()) return Optional.of("**" + number(ofMedians) + "**");
-        return Statistics.of(Statistics.ratios(own, others))
-                .map(ratio -> "**" + number(ratio.median()) + "** (" + number(ratio.least()) + "–"
-                        + number(ratio.most()) + ")");
+    private Optional<Double> median(Row row, String broker) {
+        return Statistics.of(results.values(row.caseName, broker, row.metric))
+                .map(runs -> Numbers.rounded(runs.median()));
     }
 }

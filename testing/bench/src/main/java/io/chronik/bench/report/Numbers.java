@@ -15,6 +15,11 @@ public final class Numbers {
         return String.format(Locale.ROOT, "%.3f", value);
     }
 
+    /// The value that [#number] prints.
+    static double rounded(double value) {
+        return Double.parseDouble(number(value).replace(",", ""));
+    }
+
     /// An agreed one: no more digits than it has.
     static String plain(double value) {
         return value == Math.rint(value)

@@ -26,10 +26,9 @@ final class ProductionTargets {
         perGib(rows, "lz4, 300 records a batch", ProductionLoads.LZ4_BATCHES, atMost(0.55, 0.4));
         perGib(rows, "zstd, 300 records a batch", ProductionLoads.ZSTD_BATCHES, atMost(0.65, 0.55));
         perGib(rows, "zstd, 5 records a batch", ProductionLoads.ZSTD_FEW, atMost(0.4, 0.25));
-        perGib(rows, "old records from the page cache", ProductionLoads.CATCH_UP, TOLD);
+        catchUp(rows, "old records from the page cache", ProductionLoads.CATCH_UP, atMost(1.25, 1.1));
+        catchUp(rows, "old records from the disk", ProductionLoads.CATCH_UP_COLD, atMost(1.6, 1.2));
         perGib(rows, "old records, secured", ProductionLoads.TLS_CATCH_UP, atMost(0.9, 0.8));
-        rows.add(TargetRow.kafka(
-                "old records from the disk: broker CPU s per GiB", ProductionLoads.CATCH_UP_COLD, CPU_PER_GIB, TOLD));
         rows.add(TargetRow.alone(
                 "JSON Schema validation: broker CPU, against none", ProductionLoads.SCHEMA, CPU_RATIO, atMost(6, 3)));
         core(rows, "one core, large batches", "MiB/s", ProductionLoads.CORE_BATCHES, MIB_PER_SECOND);
@@ -46,6 +45,12 @@ final class ProductionTargets {
     private static void perGib(List<TargetRow> rows, String what, String name, Goal goal) {
         rows.add(TargetRow.kafka(what + ": broker CPU s per GiB", name, CPU_PER_GIB, goal));
         rows.add(ApplicationTargets.compilers(what, name));
+    }
+
+    private static void catchUp(List<TargetRow> rows, String what, String name, Goal goal) {
+        var floor = new TargetRow.Against.OwnFigure("the floor", ProductionLoads.FLOOR_CPU_PER_GIB);
+        rows.add(TargetRow.kafka(what + ": broker CPU s per GiB", name, CPU_PER_GIB, TOLD));
+        rows.add(TargetRow.of(what + ": against the floor that verifies", name, CPU_PER_GIB, floor, goal));
     }
 
     private static void perRequest(List<TargetRow> rows, String what, String name, Goal goal) {

@@ -70,6 +70,16 @@ public final class TargetRows {
                 below(5, 1)));
         bars.add(TargetRow.alone(
                 "10,000 written partitions: clean stop, s", "partitions-10000", "stopSeconds", below(2)));
+        bars.add(TargetRow.alone(
+                "20,000 written partitions: served again after kill -9, s",
+                "partitions-20000",
+                "servedAgainSeconds",
+                TOLD));
+        bars.add(TargetRow.alone(
+                "20,000 written partitions: served again after a clean stop, s",
+                "partitions-20000",
+                "servedAfterStopSeconds",
+                TOLD));
         bars.add(TargetRow.alone("1,000 topics created one call each, s", "topics-1000", "createSeconds", below(5, 2)));
         bars.add(TargetRow.alone(
                 "idle partition: open files of 2,000", "idle-partitions", "openPartitionFiles", atMost(0)));

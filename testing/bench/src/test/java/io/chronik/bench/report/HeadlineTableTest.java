@@ -21,12 +21,23 @@ class HeadlineTableTest {
     }
 
     @Test
-    void comparesPairByPair() {
+    void comparesMediansAndNotPairs() {
         add(results, "app-full-16p", "chronik", Metric.MIB_PER_SECOND, 100, 300, 400);
         add(results, "app-full-16p", "kafka", Metric.MIB_PER_SECOND, 100, 100, 200);
 
         assertThat(rows(new HeadlineTable(results).renderMeasured()))
-                .containsExactly("| full speed, 16 partitions: MiB/s | 300 | 100 | **2.00** (1.00–3.00) | more |");
+                .containsExactly("| full speed, 16 partitions: MiB/s | 300 | 100 | **3.00** | more |");
+    }
+
+    @Test
+    void aRatioIsThatOfThePrintedFigures() {
+        add(results, "start-stop", "chronik", "startSeconds", 0.444);
+        add(results, "start-stop", "kafka", "startSeconds", 0.106);
+
+        assertThat(rows(new HeadlineTable(results).renderMeasured()))
+                .singleElement()
+                .asString()
+                .endsWith("| 0.44 | 0.11 | **4.00** | less |");
     }
 
     @Test
