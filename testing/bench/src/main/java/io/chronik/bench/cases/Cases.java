@@ -38,7 +38,6 @@ public final class Cases {
         cases.add(waitingProducers(SYNC_MANY, BROKERS, 64));
         TransactionLoads.addTo(cases, BOTH);
         SecuredLoads.addTo(cases, BOTH);
-        ProductionLoads.addTo(cases, BOTH, ALONE);
         QuotaLoads.addTo(cases, BOTH);
         Queues.addTo(cases, BOTH, ALONE);
         cases.add(new Case.Lifecycle("first-start", ALONE, 3, Lifecycles::firstStart));
@@ -74,6 +73,7 @@ public final class Cases {
         failover(cases, "kill-leader", Victim.LEADER, Fault.KILL);
         cases.add(new Case.Lifecycle("start-stop", BOTH, 5, Lifecycles::startAndStop));
         cases.add(waitingProducers(SYNC_ONE, BOTH, 1));
+        ProductionLoads.addTo(cases, BOTH, ALONE);
         return cases;
     }
 

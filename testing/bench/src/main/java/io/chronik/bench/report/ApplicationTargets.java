@@ -22,7 +22,7 @@ final class ApplicationTargets {
         rows.add(compilers("three nodes, full speed", Applications.CLUSTER_FULL_16));
         clusterRate(rows, "three nodes, 10,000/s, 16 partitions", Applications.CLUSTER_RATE_16);
         clusterRate(rows, "three nodes, 20,000/s, 100 partitions", Applications.CLUSTER_RATE_100);
-        fullSpeed(rows, "full speed, 16 partitions", Applications.FULL_16, atLeast(1, 1.2), atMost(0.5, 0.33));
+        fullSpeed(rows, "full speed, 16 partitions", Applications.FULL_16, atLeast(1, 1.2), atMost(0.45, 0.33));
         fullSpeed(rows, "full speed, 1,000 partitions", Applications.FULL_1000, atLeast(1, 1.2), atMost(0.6, 0.4));
         fullSpeed(rows, "full speed, three groups", Applications.THREE_GROUPS, atLeast(1.1), atMost(0.5));
         fixedRate(rows, "10,000/s, 16 partitions", Applications.RATE_16);

@@ -22,7 +22,9 @@ final class ProductionTargets {
         perRequest(rows, "200 producers, 2,000 requests/s", ProductionLoads.SMALL, atMost(0.55, 0.35));
         perRequest(rows, "200 secured producers, full speed", ProductionLoads.TLS_SMALL_FULL, atMost(0.5, 0.35));
         perGib(rows, "secured, full speed", ProductionLoads.TLS_STREAM, atMost(0.5, 0.4));
-        perGib(rows, "three secured nodes, lz4, 20,000/s", ProductionLoads.TLS_CLUSTER, atMost(0.45, 0.3));
+        String cluster = "three secured nodes, lz4, 20,000/s";
+        perGib(rows, cluster, ProductionLoads.TLS_CLUSTER, atMost(0.45, 0.3));
+        rows.add(ApplicationTargets.compilers(cluster, ProductionLoads.TLS_CLUSTER));
         perGib(rows, "lz4, 300 records a batch", ProductionLoads.LZ4_BATCHES, atMost(0.55, 0.4));
         perGib(rows, "zstd, 300 records a batch", ProductionLoads.ZSTD_BATCHES, atMost(0.65, 0.55));
         perGib(rows, "zstd, 5 records a batch", ProductionLoads.ZSTD_FEW, atMost(0.4, 0.25));
@@ -44,7 +46,6 @@ final class ProductionTargets {
 
     private static void perGib(List<TargetRow> rows, String what, String name, Goal goal) {
         rows.add(TargetRow.kafka(what + ": broker CPU s per GiB", name, CPU_PER_GIB, goal));
-        rows.add(ApplicationTargets.compilers(what, name));
     }
 
     private static void catchUp(List<TargetRow> rows, String what, String name, Goal goal) {
@@ -55,7 +56,6 @@ final class ProductionTargets {
 
     private static void perRequest(List<TargetRow> rows, String what, String name, Goal goal) {
         rows.add(TargetRow.kafka(what + ": broker CPU µs per request", name, CPU_PER_MILLION, goal));
-        rows.add(ApplicationTargets.compilers(what, name));
     }
 
     /// A broker that does not fill its core waits for the disk or the driver.
