@@ -50,7 +50,7 @@ class PagesTest {
     void savingRewritesAllPages() throws IOException {
         createPages();
 
-        save("abc", "app-full-16p", 110);
+        save("abc", "app-cluster-full-16p", 110);
         save("abc", "volume-10k-16p", 10);
 
         assertThat(directory.resolve("README.md")).content().startsWith("a\n").contains("full speed: MiB/s | 110 |");
