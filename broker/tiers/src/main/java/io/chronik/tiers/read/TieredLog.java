@@ -299,6 +299,11 @@ final class TieredLog implements LogView {
     }
 
     @Override
+    public boolean isOfSameLog(LogView other) {
+        return other instanceof TieredLog tiered && local.isOfSameLog(tiered.local);
+    }
+
+    @Override
     public boolean hasCurrentFiles() {
         return local.hasCurrentFiles();
     }

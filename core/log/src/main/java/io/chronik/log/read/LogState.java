@@ -114,6 +114,11 @@ public record LogState(
     }
 
     @Override
+    public boolean isOfSameLog(LogView other) {
+        return other instanceof LogState state && state.producerStates.equals(producerStates);
+    }
+
+    @Override
     public long damagedFromOffset() {
         return damaged() ? files.damage().ranges().getFirst().fromOffset() : Long.MAX_VALUE;
     }

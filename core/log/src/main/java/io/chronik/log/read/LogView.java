@@ -60,6 +60,9 @@ public interface LogView {
     /// may use different files.
     boolean hasCurrentFiles();
 
+    /// Whether `other` is a view of the same open log, and not of one that has replaced it.
+    boolean isOfSameLog(LogView other);
+
     /// The first damaged offset, or `Long.MAX_VALUE` if there is no damage.
     long damagedFromOffset();
 

@@ -62,6 +62,7 @@ public final class VerifiedRange {
         LogView log = view.log();
         return fetchOffset == offset
                 && !isExpired(nowMs)
+                && current.log().isOfSameLog(log)
                 && current.leaderEpoch() == view.leaderEpoch()
                 && current.log().cleanEndOffset() == log.cleanEndOffset()
                 && current.log().startOffset() <= offset

@@ -34,7 +34,7 @@ class ReadAheadTest {
     private final Lanes lanes = new Lanes((_, _) -> {});
     private final SessionPartition source = new SessionPartition(
             new SessionTopic("orders", Uuid.ZERO_UUID, false), target(0), new SessionChanges(lanes.lane("timers")));
-    private final PartitionView view = filled();
+    private final PartitionView view = filled(logs);
     private long nowMs;
 
     @AfterEach
@@ -47,7 +47,7 @@ class ReadAheadTest {
     }
 
     /// A fetch has room for one of these batches.
-    private PartitionView filled() {
+    private static PartitionView filled(TestLogs logs) {
         PartitionLog log = logs.open(LogSettings.defaults());
         for (int i = 0; i < END; i++)
             log.appendAsLeader(Batches.of(1, "x".repeat(150_000)), 1, PartitionLog.Origin.CLIENT, 1);
@@ -129,6 +129,15 @@ class ReadAheadTest {
         nowMs += 101;
 
         assertThat(ahead.takeOnLoop(view, 2, END, MAX_BYTES)).isNull();
+    }
+
+    @Test
+    void itsCheckStandsForNoTopicThatWasCreatedAgain() {
+        PartitionView created = filled(new TestLogs(new SimulatedDisk(), Path.of("/data")));
+        ReadAhead ahead = afterTwoFetches();
+
+        assertThat(ahead.takeOnLoop(created, 2, END, MAX_BYTES)).isNull();
+        assertThat(ahead.take(created, 2, END, MAX_BYTES, true)).isNull();
     }
 
     @Test
