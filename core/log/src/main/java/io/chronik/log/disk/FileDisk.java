@@ -16,8 +16,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ public final class FileDisk implements Disk {
             Set.of(StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
 
     /// Shared by a store's recovery and its syncers. Guarded by itself.
-    private final Set<Path> suitableForSyncfs = new HashSet<>();
+    private final Map<Path, Boolean> suitableForSyncfs = new HashMap<>();
 
     @Override
     public DiskFile open(Path path, boolean create) throws IOException {

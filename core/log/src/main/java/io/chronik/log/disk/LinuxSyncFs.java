@@ -8,6 +8,7 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,22 +36,25 @@ final class LinuxSyncFs implements Disk.FileSystemSync {
 
     /// Empty where `syncfs` is unavailable or forbidden, would not report failed writes, or would miss an entry.
     ///
-    /// @param suitable the directories that were examined before, which takes a system call for each entry
-    static Optional<Disk.FileSystemSync> of(Path directory, Set<Path> suitable) {
-        try {
-            Optional<String> unreliable;
-            synchronized (suitable) {
-                unreliable = suitable.contains(directory) ? Optional.empty() : whyNot(directory);
-                if (unreliable.isEmpty()) suitable.add(directory);
+    /// @param suitable the verdicts so far. Examining a directory takes a system call for each entry.
+    static Optional<Disk.FileSystemSync> of(Path directory, Map<Path, Boolean> suitable) {
+        synchronized (suitable) {
+            try {
+                Boolean verdict = suitable.get(directory);
+                if (Boolean.FALSE.equals(verdict)) return Optional.empty();
+                Optional<String> unreliable = verdict == null ? whyNot(directory) : Optional.empty();
+                if (unreliable.isPresent()) return none(directory, unreliable.get());
+                Optional<LinuxCalls> calls = LinuxCalls.here();
+                if (calls.isEmpty()) return none(directory, "the process may not call syncfs");
+                LinuxSyncFs opened = new LinuxSyncFs(calls.get(), directory);
+                // A failure of this call uses up the write-back error, so a later descriptor would not learn of it.
+                suitable.put(directory, false);
+                opened.sync();
+                suitable.put(directory, true);
+                return Optional.of(opened);
+            } catch (IOException | RuntimeException e) {
+                return none(directory, String.valueOf(e.getMessage()));
             }
-            if (unreliable.isPresent()) return none(directory, unreliable.get());
-            Optional<LinuxCalls> calls = LinuxCalls.here();
-            if (calls.isEmpty()) return none(directory, "the process may not call syncfs");
-            LinuxSyncFs opened = new LinuxSyncFs(calls.get(), directory);
-            opened.sync();
-            return Optional.of(opened);
-        } catch (IOException | RuntimeException e) {
-            return none(directory, String.valueOf(e.getMessage()));
         }
     }
 
