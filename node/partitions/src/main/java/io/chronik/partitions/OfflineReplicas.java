@@ -165,6 +165,10 @@ final class OfflineReplicas {
         return Set.copyOf(lost.keySet());
     }
 
+    List<TopicIdPartition> unreadable() {
+        return lost.entrySet().stream().filter(entry -> entry.getValue() == ReplicaLoss.UNREADABLE).map(Map.Entry::getKey).toList();
+    }
+
     int count() {
         return lost.size() + closing.size();
     }
@@ -180,10 +184,7 @@ final class OfflineReplicas {
     void tryUnreadable() {
         if (lost.containsValue(ReplicaLoss.UNREADABLE)) {
             forgetMoved();
-            registry.enqueue(() -> registry.open(lost.entrySet().stream()
-                    .filter(entry -> entry.getValue() == ReplicaLoss.UNREADABLE)
-                    .map(Map.Entry::getKey)
-                    .toList()));
+            registry.enqueue(() -> registry.open(unreadable()));
         }
     }
 

@@ -1,4 +1,5 @@
 package io.chronik.partitions;
+import java.util.List;
 
 import io.chronik.replication.ReadOnlyReplica;
 import java.util.Optional;
@@ -61,6 +62,14 @@ public final class ReplicaLosses {
     /// The number of replicas that are assigned to this node but offline.
     public int offlineCount() {
         return offline.count();
+    }
+
+    /// For health. The metadata does not show it if the last ISR member cannot open its log.
+    public List<String> findings() {
+        return offline.unreadable().stream()
+                .map(id -> "the log of " + id.topicPartition() + " cannot be opened; the node's log says why")
+                .sorted()
+                .toList();
     }
 
     public boolean isOffline(TopicIdPartition id) {

@@ -422,11 +422,14 @@ class LostReplicasTest {
         life.registry.settled().join();
         long whileUnreadable = end(FIRST);
         int offline = life.registry.lost().offlineCount();
+        List<String> findings = life.registry.lost().findings();
         readable(FIRST);
         life.registry.lost().search();
         life.registry.settled().join();
 
         // Then
+        assertThat(findings).singleElement().asString().contains(FIRST.topicPartition() + " cannot be opened");
+        assertThat(life.registry.lost().findings()).isEmpty();
         assertThat(reports).allSatisfy(replicas -> assertThat(replicas).containsExactly(FIRST));
         assertThat(early).isFalse();
         assertThat(whileUnreadable).isEqualTo(-1);
