@@ -166,7 +166,10 @@ final class OfflineReplicas {
     }
 
     List<TopicIdPartition> unreadable() {
-        return lost.entrySet().stream().filter(entry -> entry.getValue() == ReplicaLoss.UNREADABLE).map(Map.Entry::getKey).toList();
+        return lost.entrySet().stream()
+                .filter(entry -> entry.getValue() == ReplicaLoss.UNREADABLE)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     int count() {

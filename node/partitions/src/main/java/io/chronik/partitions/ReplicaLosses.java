@@ -1,7 +1,7 @@
 package io.chronik.partitions;
-import java.util.List;
 
 import io.chronik.replication.ReadOnlyReplica;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.apache.kafka.common.TopicIdPartition;

@@ -142,7 +142,11 @@ final class SegmentRecovery {
     Optional<DamagedRange> unconfirmed() {
         return lastAfterGap.filter(last -> last.toOffset() == expectedOffset
                 && last.segmentBaseOffset() == segments.getLast().baseOffset()
-                && expectedOffset > durableOffset);
+                && (expectedOffset > durableOffset || (expectedOffset < durableOffset && followsDamage(last))));
+    }
+
+    private boolean followsDamage(DamagedRange batch) {
+        return damage.ranges().stream().anyMatch(range -> range.toOffset() == batch.fromOffset());
     }
 
     private long firstKnown() {
@@ -291,6 +295,7 @@ final class SegmentRecovery {
             });
             scan.damage().forEach(damage::report);
             expectedOffset = scan.expectedOffset();
+            if (segment.sizeBytes() < scan.position()) segment.skipTo(scan.position(), expectedOffset);
             lastEpoch = scan.lastEpoch();
             lastAfterGap = scan.lastAfterGap();
             return settleTail(file, scanner, scan, segment, mayBeUnsynced && expectedOffset >= durableOffset, last);

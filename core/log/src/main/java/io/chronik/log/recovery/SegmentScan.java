@@ -1,5 +1,6 @@
 package io.chronik.log.recovery;
 
+import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.Disk;
 import io.chronik.log.segment.BatchScanner;
 import io.chronik.log.segment.DamagedRange;
@@ -22,6 +23,11 @@ final class SegmentScan {
 
     /// A shorter run of batches between two invalid regions may be a misplaced block.
     private static final int ISLAND_BYTES = Disk.PAGE_BYTES;
+
+    /// How many invalid batches in a row are stepped over by their headers.
+    private static final int MAX_FOLLOWED_HEADERS = 16;
+
+    private static final int EPOCH_WITNESSES = 4;
 
     private final Segment segment;
     private final BatchScanner scanner;
@@ -51,6 +57,8 @@ final class SegmentScan {
     /// @param limitEpoch the leader epoch of its first batch
     record Rules(boolean compacted, long unsyncedOffset, long limitOffset, int limitEpoch) {}
 
+    private record Boundary(int position, long offset) {}
+
     record Start(int position, long offset, int epoch) {}
 
     void run(Sink sink) throws IOException {
@@ -63,7 +71,7 @@ final class SegmentScan {
         }
     }
 
-    /// The end of the last valid batch that belongs to the log.
+    /// The end of the last valid batch or damaged range that belongs to the log.
     int position() {
         return position;
     }
@@ -99,11 +107,27 @@ final class SegmentScan {
         int epoch = scanner.leaderEpoch();
         if (!gap && epoch <= lastEpoch) return true;
         long nextOffset = scanner.nextOffset();
-        if (!continuesAt(at + scanner.sizeBytes()) || scanner.baseOffset() == expectedOffset) {
+        int behind = at + scanner.sizeBytes();
+        if (gap && !rules.compacted && resumption(at) != null) return false;
+        if (epoch > lastEpoch && isOutvoted(epoch, new Boundary(behind, nextOffset))) return false;
+        if (!continuesAt(behind) || scanner.baseOffset() == expectedOffset) {
             if (epoch > rules.limitEpoch && rules.limitEpoch >= lastEpoch) return false;
             return !gap || rules.compacted || nextOffset == rules.limitOffset;
         }
         return (!gap || scanner.baseOffset() >= nextOffset) && scanner.leaderEpoch() >= epoch;
+    }
+
+    /// Whether the next few valid batches from `from` on have a lower leader epoch. If more follow, one may agree.
+    private boolean isOutvoted(int epoch, Boundary from) throws IOException {
+        int lower = 0;
+        int agreeing = 0;
+        for (int at = from.position; lower + agreeing < EPOCH_WITNESSES; at += scanner.sizeBytes()) {
+            at = findAfter(at - 1, from.offset);
+            if (at < 0) break;
+            if (scanner.leaderEpoch() < epoch) lower++;
+            else if (++agreeing > 1) return false;
+        }
+        return lower > agreeing;
     }
 
     private void accept(Sink sink) throws IOException {
@@ -125,48 +149,79 @@ final class SegmentScan {
     /// Skips an invalid region if valid batches follow it. Returns false at a torn tail or a lost write.
     private boolean stepOverHole() throws IOException {
         int from = position;
-        int next = nextGood(from);
-        if (next < 0) return false;
+        Boundary next = nextGood(from);
+        if (next == null) return false;
         if (expectedOffset >= rules.unsyncedOffset
                 && !scanner.isUnreadableFrom(from)
-                && scanner.hasZeroSector(from, next)) {
+                && scanner.hasZeroSector(from, next.position)) {
             lostWrites = true;
             return false;
         }
-        scanner.headerAt(next);
-        long nextOffset = scanner.baseOffset();
-        damage.add(new DamagedRange(segment.baseOffset(), from, next, expectedOffset, nextOffset));
-        position = next;
-        expectedOffset = nextOffset;
+        damage.add(new DamagedRange(segment.baseOffset(), from, next.position, expectedOffset, next.offset));
+        position = next.position;
+        expectedOffset = next.offset;
         return true;
     }
 
-    private int nextGood(int from) throws IOException {
-        if (scanner.headerAt(from)) {
-            int behind = from + scanner.sizeBytes();
-            long offset = expectedOffset + scanner.nextOffset() - scanner.baseOffset();
-            if (continuesAt(behind) && scanner.baseOffset() == offset) return behind;
-        }
-        int next = findAfter(from);
-        while (next >= 0) {
+    /// Where the invalid region at `from` ends. Null if it is the segment's tail.
+    private @Nullable Boundary nextGood(int from) throws IOException {
+        Boundary resumed = resumption(from);
+        if (resumed != null) return resumed;
+        Boundary counted = afterCounted(from);
+        Boundary misplaced = counted == null ? null : afterMisplacedLast(counted);
+        if (misplaced != null) return misplaced;
+        long minOffset = counted == null ? expectedOffset + 1 : counted.offset;
+        for (int next = findAfter(from, minOffset), later; next >= 0; next = later) {
             int end = runEnd(next);
-            int later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1);
-            if (later < 0) {
-                searchedPosition = isUnconfirmed(next, end) ? -1 : withoutMisplaced(next);
-                return searchedPosition;
-            }
-            next = later;
+            later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1, minOffset);
+            if (later >= 0) continue;
+            if (isUnconfirmed(next, end)) return null;
+            searchedPosition = withoutMisplaced(next);
+            scanner.headerAt(searchedPosition);
+            return new Boundary(searchedPosition, scanner.baseOffset());
         }
-        return next;
+        return null;
     }
 
-    /// Steps over the batch at `at` if the next one shows that its base offset is too low, and is itself confirmed by
+    /// Follows the headers from `from`, up to a valid batch that has the base offset which their lengths add up to.
+    private @Nullable Boundary resumption(int from) throws IOException {
+        int at = from;
+        long offset = expectedOffset;
+        for (int i = 0; i < MAX_FOLLOWED_HEADERS && scanner.headerAt(at); i++) {
+            offset += scanner.nextOffset() - scanner.baseOffset();
+            at += scanner.sizeBytes();
+            if (continuesAt(at) && scanner.baseOffset() == offset) return new Boundary(at, offset);
+        }
+        return null;
+    }
+
+    /// The end of the invalid batch at `at`. Null unless its base offset and record count confirm its header.
+    private @Nullable Boundary afterCounted(int at) throws IOException {
+        if (!scanner.headerAt(at) || scanner.baseOffset() != expectedOffset) return null;
+        long count = scanner.nextOffset() - scanner.baseOffset();
+        return count == BatchHeader.recordCount(scanner.header(), 0)
+                ? new Boundary(at + scanner.sizeBytes(), scanner.nextOffset())
+                : null;
+    }
+
+    /// The true end of the log's last valid batch, if that is at `expected` and has an impossible base offset. It is
+    /// damaged, but shows that the invalid batch before it is no torn tail.
+    private @Nullable Boundary afterMisplacedLast(Boundary expected) throws IOException {
+        if (rules.limitOffset != Long.MAX_VALUE || !scanner.batchAt(expected.position)) return null;
+        if (rules.compacted && scanner.baseOffset() > expected.offset) return null;
+        Boundary end = new Boundary(
+                expected.position + scanner.sizeBytes(), expected.offset + scanner.nextOffset() - scanner.baseOffset());
+        return findAfter(end.position - 1, expected.offset) < 0 ? end : null;
+    }
+
+    /// Steps over the batch at `at` if the next one shows that its base offset is wrong, and is itself confirmed by
     /// what follows it.
     private int withoutMisplaced(int at) throws IOException {
-        if (rules.compacted || !scanner.headerAt(at)) return at;
+        if (!scanner.headerAt(at)) return at;
         long nextOffset = scanner.nextOffset();
         int second = at + scanner.sizeBytes();
-        if (!continuesAt(second) || scanner.baseOffset() <= nextOffset) return at;
+        if (!continuesAt(second) || scanner.baseOffset() == nextOffset) return at;
+        if (rules.compacted && scanner.baseOffset() > nextOffset) return at;
         nextOffset = scanner.nextOffset();
         if (nextOffset == rules.limitOffset) return second;
         return continuesAt(second + scanner.sizeBytes()) && scanner.baseOffset() == nextOffset ? second : at;
@@ -181,10 +236,10 @@ final class SegmentScan {
                 && (end < scanner.end() || scanner.nextOffset() != rules.limitOffset);
     }
 
-    private int findAfter(int from) throws IOException {
+    private int findAfter(int from, long minOffset) throws IOException {
         int next = from;
         do {
-            next = scanner.findBatch(next + 1, scanner.end(), expectedOffset);
+            next = scanner.findBatch(next + 1, scanner.end(), minOffset);
         } while (next >= 0 && !continuesAt(next));
         return next;
     }

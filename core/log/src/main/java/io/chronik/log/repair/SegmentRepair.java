@@ -41,6 +41,15 @@ public final class SegmentRepair implements AutoCloseable {
 
     private record Epochs(LeaderEpochHistory found, long fromOffset, long toOffset) {}
 
+    /// A batch next to the damage has a wrong base offset, so no copy of the range fits.
+    public static final class OtherBoundaries extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        OtherBoundaries(long offset) {
+            super("the copy has other batch boundaries at offset " + offset);
+        }
+    }
+
     private final LogState log;
     private final int index;
     private final Segment source;
@@ -150,7 +159,7 @@ public final class SegmentRepair implements AutoCloseable {
             gapOffset = to;
             if (from == BatchHeader.baseOffset(batch, 0) && to > BatchHeader.lastOffset(batch, 0)) out.add(batch);
             else if (BatchHeader.recordCount(batch, 0) == 0 || mayBeCompacted()) out.add(GapBatch.of(from, to, epoch));
-            else throw new IOException("the copy has other batch boundaries at offset " + from);
+            else throw new OtherBoundaries(from);
         }
         found = found.withGap(seen, gapOffset, patch.toOffset(), Integer.MAX_VALUE);
         if (!found.starts().isEmpty())

@@ -1,6 +1,7 @@
 package io.chronik.log.repair;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
@@ -743,6 +744,45 @@ class SegmentRepairTest {
             own.assertServesOnly(peer);
             own.repairFrom(peer, NOW_MS);
             assertThat(own.values()).as("offset %d", offset).isEqualTo(peer.values());
+        }
+    }
+
+    /// Every pair of faults in neighbouring batches, after a crash. A fault is a position in a batch and its flipped
+    /// bits.
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 2, 5, 8, 9, 10})
+    void twoFaultsInNeighbouringBatchesMoveNoRecordAndCostNoOther(int first) throws IOException {
+        int count = 12;
+        int[][] faults = {{7, 1}, {7, 2}, {7, 4}, {7, 0x40}, {6, 1}, {15, 1}, {15, 2}, {15, 8}, {70, 1}};
+        int sizeBytes = batch(0).sizeInBytes();
+        Replica peer = new Replica(PLAIN);
+        for (int i = 0; i < count; i++) peer.append(batch(i));
+        for (int[] one : faults) {
+            for (int[] other : faults) {
+                // At the ends of a log, only other replicas can tell these from a real election or a real gap.
+                boolean isAtEnd = first < 2 || first > count - 4;
+                if (isAtEnd && (one[0] == 15 || other[0] == 15)) continue;
+                if (first == count - 2 && one[0] != 70 && other[0] != 70) continue;
+                // Given
+                Replica own = new Replica(PLAIN);
+                for (int i = 0; i < count; i++) own.append(batch(i));
+                TestLogs.sync(own.log);
+                own.disk.corrupt(own.logs.segment(0), first * sizeBytes + one[0], one[1]);
+                own.disk.corrupt(own.logs.segment(0), (first + 1) * sizeBytes + other[0], other[1]);
+
+                // When
+                own.restart();
+
+                // Then
+                assertThatCode(() -> {
+                            own.assertServesOnly(peer);
+                            if (first == count - 2) return;
+                            own.repairFrom(peer, NOW_MS);
+                            assertThat(own.values()).isEqualTo(peer.values());
+                        })
+                        .as("%s %s", Arrays.toString(one), Arrays.toString(other))
+                        .doesNotThrowAnyException();
+            }
         }
     }
 
