@@ -226,8 +226,7 @@ public final class FrameReader {
     }
 
     /// Netty's pool rounds a large buffer up to a power of two, but picks a chunk by the size that was asked for. If
-    /// that
-    /// chunk is too small, each frame gets new memory, which has to be zeroed.
+    /// that chunk is too small, each frame gets new memory, which has to be zeroed.
     private ByteBuf allocate(int capacity) {
         if (capacity < MIN_ROUNDED_BYTES || capacity > MAX_POOLED_BYTES) return allocator.directBuffer(capacity, size);
         return allocator.directBuffer(Integer.highestOneBit(2 * capacity - 1)).capacity(capacity);

@@ -47,8 +47,7 @@ final class ReadAhead {
         this.verifies = before != null && before.takenSoon;
     }
 
-    /// The read-aheads after `response`, which the caller must [#load]. What an event loop has read by itself needs
-    /// none.
+    /// The read-aheads after `response`, which the caller must [#load]. A read on an event loop gets none.
     static List<ReadAhead> after(
             List<FetchedPartition> response, boolean onDiskReader, Client client, LongSupplier clock) {
         List<ReadAhead> next = new ArrayList<>(0);
@@ -90,9 +89,7 @@ final class ReadAhead {
         if (!taken) verified = VerifiedRange.at(view, offset, limitOffset, maxBytes, clock);
     }
 
-    /// The verified batches at `fetchOffset`. Null if the fetch has to read them itself. It waits for a check that is
-    /// in
-    /// progress.
+    /// The verified batches at `fetchOffset`. Null if the fetch has to read them itself. It waits for a running check.
     synchronized @Nullable LogSlice take(
             PartitionView current, long fetchOffset, long limit, int roomBytes, boolean atLeastOne) {
         VerifiedRange ready = validRange(current, fetchOffset, limit);
