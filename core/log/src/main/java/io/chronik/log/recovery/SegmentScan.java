@@ -117,17 +117,22 @@ final class SegmentScan {
         return (!gap || scanner.baseOffset() >= nextOffset) && scanner.leaderEpoch() >= epoch;
     }
 
-    /// Whether the next few valid batches from `from` on have a lower leader epoch. If more follow, one may agree.
+    /// Whether the next few headers that continue the log at `from` have a lower leader epoch. If more follow, one may
+    /// agree. A search for them could find the batches of a misplaced block, or those in a record's value.
     private boolean isOutvoted(int epoch, Boundary from) throws IOException {
         int lower = 0;
         int agreeing = 0;
-        for (int at = from.position; lower + agreeing < EPOCH_WITNESSES; at += scanner.sizeBytes()) {
-            at = findAfter(at - 1, from.offset);
-            if (at < 0) break;
-            if (scanner.leaderEpoch() < epoch) lower++;
-            else if (++agreeing > 1) return false;
+        int at = from.position;
+        long offset = from.offset;
+        for (int i = 0; i < EPOCH_WITNESSES && agreeing < 2 && scanner.headerAt(at); i++) {
+            if (scanner.baseOffset() == offset && scanner.leaderEpoch() >= lastEpoch) {
+                if (scanner.leaderEpoch() < epoch) lower++;
+                else agreeing++;
+            }
+            offset += scanner.nextOffset() - scanner.baseOffset();
+            at += scanner.sizeBytes();
         }
-        return lower > agreeing;
+        return agreeing < 2 && lower > agreeing;
     }
 
     private void accept(Sink sink) throws IOException {
@@ -171,7 +176,8 @@ final class SegmentScan {
         Boundary misplaced = counted == null ? null : afterMisplacedLast(counted);
         if (misplaced != null) return misplaced;
         long minOffset = counted == null ? expectedOffset + 1 : counted.offset;
-        for (int next = findAfter(from, minOffset), later; next >= 0; next = later) {
+        int behind = searchStart(from);
+        for (int next = findAfter(behind - 1, minOffset), later; next >= 0; next = later) {
             int end = runEnd(next);
             later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1, minOffset);
             if (later >= 0) continue;
@@ -181,6 +187,16 @@ final class SegmentScan {
             return new Boundary(searchedPosition, scanner.baseOffset());
         }
         return null;
+    }
+
+    /// A record's value can hold valid batches, so a search leaves out the invalid batch at `from`, if it is the
+    /// expected one. Where no write can have been torn, a batch with the very next offset shows a wrong length.
+    private int searchStart(int from) throws IOException {
+        int end = scanner.endOfInvalid(from, expectedOffset);
+        if (end == from + 1 || expectedOffset >= rules.unsyncedOffset) return end;
+        long nextOffset = scanner.nextOffset();
+        int inside = findAfter(from, nextOffset);
+        return inside >= 0 && inside < end && scanner.baseOffset() == nextOffset ? inside : end;
     }
 
     /// Follows the headers from `from`, up to a valid batch that has the base offset which their lengths add up to.
@@ -208,7 +224,8 @@ final class SegmentScan {
     /// damaged, but shows that the invalid batch before it is no torn tail.
     private @Nullable Boundary afterMisplacedLast(Boundary expected) throws IOException {
         if (rules.limitOffset != Long.MAX_VALUE || !scanner.batchAt(expected.position)) return null;
-        if (rules.compacted && scanner.baseOffset() > expected.offset) return null;
+        boolean mayFollowGap = rules.compacted && scanner.nextOffset() <= rules.unsyncedOffset;
+        if (mayFollowGap && scanner.baseOffset() > expected.offset) return null;
         Boundary end = new Boundary(
                 expected.position + scanner.sizeBytes(), expected.offset + scanner.nextOffset() - scanner.baseOffset());
         return findAfter(end.position - 1, expected.offset) < 0 ? end : null;

@@ -153,6 +153,24 @@ public final class BatchScanner implements AutoCloseable {
         return BatchHeader.isPlausible(header, 0) && BatchHeader.sizeBytes(header, 0) > end - position;
     }
 
+    /// The end of the invalid batch at `position`, within the file. Its checksum does not cover its length, so it may
+    /// show an earlier end. Without a plausible header that has `expectedOffset`, the result is `position + 1`.
+    public int endOfInvalid(int position, long expectedOffset) throws IOException {
+        if (end - position < BatchHeader.SIZE) return position + 1;
+        loadHeader(position, BatchHeader.SIZE);
+        if (!BatchHeader.isPlausible(header, 0) || baseOffset != expectedOffset) return position + 1;
+        int to = (int) Math.min(end, position + BatchHeader.sizeBytes(header, 0));
+        int wanted = header.getInt(BatchHeader.CRC_AT);
+        crc.reset();
+        for (int at = position + BatchHeader.ATTRIBUTES_AT; at < to; ) {
+            for (ByteBuffer piece = window.piece(at, to); piece.hasRemaining(); ) {
+                crc.update(piece.get());
+                if (++at >= position + BatchHeader.SIZE && (int) crc.getValue() == wanted) return at;
+            }
+        }
+        return to;
+    }
+
     /// The position of the first nonzero byte in [from, to), or `to` if there is none.
     public int zerosEnd(int from, int to) throws IOException {
         for (int position = from; position < to; ) {

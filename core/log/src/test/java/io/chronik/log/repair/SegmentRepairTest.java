@@ -786,6 +786,105 @@ class SegmentRepairTest {
         }
     }
 
+    /// Valid batches of the leader epoch `epoch`, from offset 1,000 on.
+    private static byte[] foreignBatches(int count, int epoch) {
+        ByteBuffer all = ByteBuffer.allocate(count * batch(0).sizeInBytes());
+        for (int i = 0; i < count; i++) {
+            ByteBuffer one = batch(i).buffer();
+            BatchHeader.assign(one, 1_000 + 2L * i, epoch);
+            all.put(one);
+        }
+        return all.array();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5})
+    void theBatchesInTheValueOfATornBatchAreNoPartOfTheLog(int innerEpoch) throws IOException {
+        // Given
+        Replica own = new Replica(TestSettings.segmentBytes(100_000));
+        own.append(batch(0));
+        own.append(
+                MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW_MS, foreignBatches(100, innerEpoch))));
+        TestLogs.sync(own.log);
+        try (var file = own.disk.open(own.logs.segment(0), false)) {
+            file.truncate(file.size() - 500);
+            file.sync();
+        }
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damage()).isEmpty();
+        assertThat(own.log.view().endOffset()).isEqualTo(2);
+    }
+
+    @Test
+    void aMisplacedBlockDoesNotOutvoteTheFirstBatchOfAnEpoch() throws IOException {
+        // Given
+        Replica own = new Replica(TestSettings.segmentBytes(100_000));
+        own.append(batch(0));
+        own.append(MemoryRecords.withRecords(
+                Compression.NONE, new SimpleRecord(NOW_MS, "x".repeat(400).getBytes(StandardCharsets.UTF_8))));
+        for (int i = 1; i < 4; i++) own.append(batch(i));
+        TestLogs.sync(own.log);
+        try (var file = own.disk.open(own.logs.segment(0), false)) {
+            file.write(ByteBuffer.wrap(foreignBatches(4, 0)), batch(0).sizeInBytes() + 5);
+            file.sync();
+        }
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damage())
+                .singleElement()
+                .returns(2L, DamagedRange::fromOffset)
+                .returns(3L, DamagedRange::toOffset);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {8, 9, 10, 11})
+    void aFlippedLengthCostsOnlyItsBatch(int at) throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        for (int i = 0; i < 12; i++) own.append(batch(i));
+        TestLogs.sync(own.log);
+        own.disk.corrupt(own.logs.segment(0), batch(0).sizeInBytes() + at, at == 11 ? 0x80 : 1);
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damage())
+                .singleElement()
+                .returns(2L, DamagedRange::fromOffset)
+                .returns(4L, DamagedRange::toOffset);
+        assertThat(own.log.view().endOffset()).isEqualTo(24);
+    }
+
+    @Test
+    void aRaisedLastBaseOffsetBehindDamageIsNoGapOfACompactedLog() throws IOException {
+        // Given
+        Replica own = new Replica(COMPACTED);
+        for (int i = 0; i < 4; i++)
+            own.append(MemoryRecords.withRecords(
+                    Compression.NONE, new SimpleRecord(NOW_MS, new byte[] {(byte) i}, new byte[9])));
+        TestLogs.sync(own.log);
+        own.flipBaseOffset(3, 0x40);
+        own.flip(2, 65, 1);
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().endOffset()).isEqualTo(4);
+        assertThat(own.log.view().damage())
+                .singleElement()
+                .returns(2L, DamagedRange::fromOffset)
+                .returns(4L, DamagedRange::toOffset);
+    }
+
     @Test
     void aLastBatchBehindLostHeadersIsCopiedAgainAfterACrash() throws IOException {
         // Given
