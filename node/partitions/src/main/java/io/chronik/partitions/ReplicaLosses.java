@@ -1,6 +1,8 @@
 package io.chronik.partitions;
 
+import io.chronik.protocol.health.OutageFinding;
 import io.chronik.replication.ReadOnlyReplica;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,9 +69,18 @@ public final class ReplicaLosses {
     /// For health. The metadata does not show it if the last ISR member cannot open its log.
     public List<String> findings() {
         return offline.unreadable().stream()
-                .map(id -> "the log of " + id.topicPartition() + " cannot be opened; the node's log says why")
-                .sorted()
+                .map(this::finding)
+                .sorted(Comparator.comparing(OutageFinding::is).reversed().thenComparing(Comparator.naturalOrder()))
                 .toList();
+    }
+
+    private String finding(TopicIdPartition id) {
+        String finding =
+                "the log of " + id.topicPartition() + " cannot be opened; fix the cause that the node's log names";
+        boolean leads = offline.assigned(id)
+                .filter(state -> state.leader() == host.nodeId())
+                .isPresent();
+        return leads ? OutageFinding.of(finding) : finding;
     }
 
     public boolean isOffline(TopicIdPartition id) {

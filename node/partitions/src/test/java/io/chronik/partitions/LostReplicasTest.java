@@ -11,6 +11,7 @@ import io.chronik.metadata.Command;
 import io.chronik.metadata.ImageDelta;
 import io.chronik.metadata.MetadataVersions;
 import io.chronik.metadata.PartitionImage;
+import io.chronik.protocol.health.OutageFinding;
 import io.chronik.replication.Partition;
 import io.chronik.replication.append.Acks;
 import io.chronik.replication.append.AppendOutcome;
@@ -429,6 +430,7 @@ class LostReplicasTest {
 
         // Then
         assertThat(findings).singleElement().asString().contains(FIRST.topicPartition() + " cannot be opened");
+        assertThat(findings).noneMatch(OutageFinding::is);
         assertThat(life.registry.lost().findings()).isEmpty();
         assertThat(reports).allSatisfy(replicas -> assertThat(replicas).containsExactly(FIRST));
         assertThat(early).isFalse();

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.chronik.admin.cluster.ClusterNodes;
 import io.chronik.admin.cluster.Health;
 import io.chronik.admin.cluster.PartitionHealth;
+import io.chronik.protocol.health.OutageFinding;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -89,5 +90,19 @@ class PartitionHealthTest {
         List<String> many = IntStream.range(0, 100).mapToObj(i -> "t-" + i).toList();
         assertThat(ClusterStatus.counted(many)).startsWith("100  t-0, ").endsWith("and 80 more");
         assertThat(ClusterStatus.counted(List.of())).isEqualTo("0");
+    }
+
+    @Test
+    void aNodeThatLeadsAPartitionWithoutItsLogMakesTheClusterUnhealthy() {
+        String outage = "node 1: " + OutageFinding.of("the log of orders-0 cannot be opened");
+
+        var health = Health.of(
+                new ClusterNodes("c", 1, List.of(ONE)),
+                PartitionHealth.of(List.of(), _ -> 1),
+                List.of(outage, "node 1: other"));
+
+        assertThat(health.status()).isEqualTo("unhealthy");
+        assertThat(health.problems()).containsExactly(outage);
+        assertThat(health.warnings()).containsExactly("node 1: other");
     }
 }

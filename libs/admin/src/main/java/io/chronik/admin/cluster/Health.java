@@ -1,6 +1,7 @@
 package io.chronik.admin.cluster;
 
 import io.chronik.protocol.health.ClusterFault;
+import io.chronik.protocol.health.OutageFinding;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
@@ -23,11 +24,11 @@ public record Health(
         List<String> underReplicated,
         List<String> notes) {
 
-    /// `nodeWarnings` are the warnings that the nodes report themselves (see [NodeWarnings]).
+    /// `nodeWarnings` are the findings that the nodes report themselves (see [NodeWarnings]).
     public static Health of(ClusterNodes members, PartitionHealth partitions, List<String> nodeWarnings) {
-        List<String> problems = problems(members, partitions);
+        List<String> problems = new ArrayList<>(problems(members, partitions));
         List<String> warnings = new ArrayList<>(describeAll(fault -> !fault.isOutage(), members, partitions));
-        warnings.addAll(nodeWarnings);
+        for (String finding : nodeWarnings) (OutageFinding.is(finding) ? problems : warnings).add(finding);
         String available = warnings.isEmpty() ? "healthy" : "degraded";
         return new Health(
                 problems.isEmpty() ? available : "unhealthy",

@@ -108,8 +108,7 @@ record LocalScrubs(ClusterContext cluster, Scrubber scrubber, Repairs repairs) {
         if (scrubber.isTooSlowFor(totalBytes()))
             findings.add("a scrub cannot read all replicas within chronik.scrub.interval.ms;"
                     + " raise that or chronik.scrub.bytes.per.second");
-        findings.addAll(
-                HealthChecks.firstOf(cluster.replicas().lost().findings(), MAX_FINDINGS, "logs cannot be opened"));
+        findings.addAll(HealthChecks.firstOf(cluster.replicas().lost().findings(), MAX_FINDINGS, "cannot be opened"));
         List<String> disputes = cluster.replicas().allReadOnly().stream()
                 .flatMap(partition -> dispute(partition.id(), partition.view()).stream())
                 .toList();
