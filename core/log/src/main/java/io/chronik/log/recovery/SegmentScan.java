@@ -173,10 +173,10 @@ final class SegmentScan {
         Boundary resumed = resumption(from);
         if (resumed != null) return resumed;
         Boundary counted = afterCounted(from);
-        Boundary misplaced = counted == null ? null : afterMisplacedLast(counted);
-        if (misplaced != null) return misplaced;
         long minOffset = counted == null ? expectedOffset + 1 : counted.offset;
-        int behind = searchStart(from);
+        int behind = searchStart(from, minOffset);
+        Boundary misplaced = counted != null && counted.position == behind ? afterMisplacedLast(counted) : null;
+        if (misplaced != null) return misplaced;
         for (int next = findAfter(behind - 1, minOffset), later; next >= 0; next = later) {
             int end = runEnd(next);
             later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1, minOffset);
@@ -189,14 +189,30 @@ final class SegmentScan {
         return null;
     }
 
-    /// A record's value can hold valid batches, so a search leaves out the invalid batch at `from`, if it is the
-    /// expected one. Where no write can have been torn, a batch with the very next offset shows a wrong length.
-    private int searchStart(int from) throws IOException {
-        int end = scanner.endOfInvalid(from, expectedOffset);
-        if (end == from + 1 || expectedOffset >= rules.unsyncedOffset) return end;
-        long nextOffset = scanner.nextOffset();
-        int inside = findAfter(from, nextOffset);
-        return inside >= 0 && inside < end && scanner.baseOffset() == nextOffset ? inside : end;
+    /// A record's value can hold valid batches, so a search leaves out the invalid batch at `from` if its end is known.
+    private int searchStart(int from, long minOffset) throws IOException {
+        int summed = scanner.endByChecksum(from, expectedOffset);
+        if (summed >= 0) return summed;
+        long claimed = scanner.claimedEnd(from, expectedOffset);
+        if (claimed < 0) return from + 1;
+        int inside = findAfter(from, minOffset);
+        if (inside >= 0 && inside < claimed && refutesLength(from, claimed, inside, minOffset)) return inside;
+        return (int) Math.min(claimed, scanner.end());
+    }
+
+    /// Whether the valid batch at `inside` belongs to the log, although the one at `from` claims to end at `claimed`.
+    /// It must have a likely offset, and lead beyond that end or to the end of the data.
+    private boolean refutesLength(int from, long claimed, int inside, long minOffset) throws IOException {
+        long offset = scanner.baseOffset();
+        boolean isNext = offset == minOffset;
+        boolean isNear = offset - minOffset < inside - from;
+        int end = inside;
+        for (; scanner.headerAt(end) && scanner.baseOffset() >= offset; end += scanner.sizeBytes())
+            offset = scanner.nextOffset();
+        if (end >= claimed) return true;
+        // A value is followed by at least the count of its record's headers.
+        if (claimed - end < BatchHeader.SIZE) return false;
+        return isNext || (isNear && scanner.zerosEnd(end, scanner.end()) == scanner.end());
     }
 
     /// Follows the headers from `from`, up to a valid batch that has the base offset which their lengths add up to.

@@ -41,15 +41,6 @@ public final class SegmentRepair implements AutoCloseable {
 
     private record Epochs(LeaderEpochHistory found, long fromOffset, long toOffset) {}
 
-    /// A batch next to the damage has a wrong base offset, so no copy of the range fits.
-    public static final class OtherBoundaries extends IOException {
-        private static final long serialVersionUID = 1L;
-
-        OtherBoundaries(long offset) {
-            super("the copy has other batch boundaries at offset " + offset);
-        }
-    }
-
     private final LogState log;
     private final int index;
     private final Segment source;
@@ -158,13 +149,25 @@ public final class SegmentRepair implements AutoCloseable {
             found = found.withGap(seen, gapOffset, from, epoch).begin(epoch, from);
             gapOffset = to;
             if (from == BatchHeader.baseOffset(batch, 0) && to > BatchHeader.lastOffset(batch, 0)) out.add(batch);
-            else if (BatchHeader.recordCount(batch, 0) == 0 || mayBeCompacted()) out.add(GapBatch.of(from, to, epoch));
-            else throw new OtherBoundaries(from);
+            else if (BatchHeader.recordCount(batch, 0) == 0 || (!widensDamage(batch) && mayBeCompacted()))
+                out.add(GapBatch.of(from, to, epoch));
+            else throw new IOException("the copy has other batch boundaries at offset " + from);
         }
         found = found.withGap(seen, gapOffset, patch.toOffset(), Integer.MAX_VALUE);
         if (!found.starts().isEmpty())
             epochs.add(new Epochs(found, found.starts().getFirst().startOffset(), patch.toOffset()));
         doneOffset = Math.max(doneOffset, patch.toOffset());
+    }
+
+    /// Whether `batch` reaches beyond the damage, so that a neighbour has a wrong base offset. That neighbour then
+    /// counts as damaged too, and the next repair takes the whole batch.
+    private boolean widensDamage(ByteBuffer batch) {
+        long from = Math.max(BatchHeader.baseOffset(batch, 0), Math.max(log.startOffset(), source.baseOffset()));
+        long to = Math.min(BatchHeader.lastOffset(batch, 0) + 1, source.nextOffset());
+        long covered = from;
+        for (DamagedRange range : ranges) if (range.contains(covered)) covered = range.toOffset();
+        if (covered < to) log.declareDamaged(from, to);
+        return covered < to;
     }
 
     /// The source to ask first.

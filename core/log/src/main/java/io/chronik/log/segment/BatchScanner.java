@@ -6,6 +6,7 @@ import io.chronik.log.disk.Disk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.apache.kafka.common.record.internal.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
 /// Looks for valid batches in a segment file. All positions are file positions. Not thread-safe.
@@ -14,6 +15,9 @@ public final class BatchScanner implements AutoCloseable {
     private static final int MIN_ZEROS = 8;
 
     private static final ByteBuffer ZEROS = ByteBuffer.allocate(4096);
+
+    /// How far [#endByChecksum] looks.
+    private static final int MAX_SUMMED_BYTES = 16 << 20;
 
     private final FileWindow window;
     private final int end;
@@ -153,22 +157,40 @@ public final class BatchScanner implements AutoCloseable {
         return BatchHeader.isPlausible(header, 0) && BatchHeader.sizeBytes(header, 0) > end - position;
     }
 
-    /// The end of the invalid batch at `position`, within the file. Its checksum does not cover its length, so it may
-    /// show an earlier end. Without a plausible header that has `expectedOffset`, the result is `position + 1`.
-    public int endOfInvalid(int position, long expectedOffset) throws IOException {
-        if (end - position < BatchHeader.SIZE) return position + 1;
+    /// Where the header at `position` says that its batch ends, which may be beyond the file. -1 unless it is plausible
+    /// and has `expectedOffset`.
+    public long claimedEnd(int position, long expectedOffset) throws IOException {
+        if (end - position < BatchHeader.SIZE) return -1;
         loadHeader(position, BatchHeader.SIZE);
-        if (!BatchHeader.isPlausible(header, 0) || baseOffset != expectedOffset) return position + 1;
-        int to = (int) Math.min(end, position + BatchHeader.sizeBytes(header, 0));
+        boolean isExpected = BatchHeader.isPlausible(header, 0) && baseOffset == expectedOffset;
+        return isExpected ? position + BatchHeader.sizeBytes(header, 0) : -1;
+    }
+
+    /// The end of the invalid batch at `position` if its checksum fits some length, so that only the fields before the
+    /// checksum are corrupt. Otherwise -1. It reads byte by byte.
+    public int endByChecksum(int position, long expectedOffset) throws IOException {
+        if (end - position < BatchHeader.SIZE) return -1;
+        loadHeader(position, BatchHeader.SIZE);
+        if (header.get(BatchHeader.MAGIC_AT) != RecordBatch.MAGIC_VALUE_V2 && baseOffset != expectedOffset) return -1;
         int wanted = header.getInt(BatchHeader.CRC_AT);
-        crc.reset();
+        int to = position + Math.min(end - position, MAX_SUMMED_BYTES);
+        CRC32C sum = new CRC32C();
         for (int at = position + BatchHeader.ATTRIBUTES_AT; at < to; ) {
-            for (ByteBuffer piece = window.piece(at, to); piece.hasRemaining(); ) {
-                crc.update(piece.get());
-                if (++at >= position + BatchHeader.SIZE && (int) crc.getValue() == wanted) return at;
+            ByteBuffer piece = window.piece(at, to);
+            boolean fits = false;
+            for (; !fits && piece.hasRemaining(); at++) {
+                sum.update(piece.get());
+                fits = (int) sum.getValue() == wanted;
             }
+            if (fits && at - position >= BatchHeader.SIZE && mayEndBatch(at)) return at;
         }
-        return to;
+        return -1;
+    }
+
+    /// One length in four billion fits a checksum by chance, but then something other than a header follows.
+    private boolean mayEndBatch(int position) throws IOException {
+        int to = Math.min(end, position + BatchHeader.SIZE);
+        return headerAt(position) || zerosEnd(position, to) == to;
     }
 
     /// The position of the first nonzero byte in [from, to), or `to` if there is none.

@@ -106,7 +106,9 @@ final class BatchVerifier {
             if (behind < limit && isIntact(behind, next, limit) && scanner.baseOffset() == next) return behind;
         }
         scanner.readAheadTo(limit);
-        int found = scanner.findBatch(position + 1, limit, offset + 1);
+        // A record's value can hold valid batches.
+        int found =
+                scanner.findBatch(Math.max(position + 1, scanner.endByChecksum(position, offset)), limit, offset + 1);
         while (found >= 0 && !(isIntact(found, offset, limit) && meetsWhatFollows(found, limit)))
             found = scanner.findBatch(found + 1, limit, offset + 1);
         return found < 0 ? limit : found;

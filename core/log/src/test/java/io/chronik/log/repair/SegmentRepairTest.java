@@ -38,6 +38,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
@@ -790,7 +791,7 @@ class SegmentRepairTest {
     private static byte[] foreignBatches(int count, int epoch) {
         ByteBuffer all = ByteBuffer.allocate(count * batch(0).sizeInBytes());
         for (int i = 0; i < count; i++) {
-            ByteBuffer one = batch(i).buffer();
+            ByteBuffer one = batch(0).buffer();
             BatchHeader.assign(one, 1_000 + 2L * i, epoch);
             all.put(one);
         }
@@ -861,6 +862,110 @@ class SegmentRepairTest {
                 .returns(2L, DamagedRange::fromOffset)
                 .returns(4L, DamagedRange::toOffset);
         assertThat(own.log.view().endOffset()).isEqualTo(24);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void aLengthBeyondTheFileAndASecondFaultCostNoLaterBatch(int damaged) throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        for (int i = 0; i < 12; i++) own.append(batch(i));
+        TestLogs.sync(own.log);
+        int sizeBytes = batch(0).sizeInBytes();
+        own.disk.corrupt(own.logs.segment(0), sizeBytes + 9, 1);
+        own.disk.corrupt(own.logs.segment(0), sizeBytes + 70, 1);
+        if (damaged == 2) own.disk.corrupt(own.logs.segment(0), 2 * sizeBytes + BatchHeader.MAGIC_AT, 0x40);
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damage())
+                .singleElement()
+                .returns(2L, DamagedRange::fromOffset)
+                .returns(2L + 2 * damaged, DamagedRange::toOffset);
+        assertThat(own.log.view().endOffset()).isEqualTo(24);
+    }
+
+    @Test
+    void aLengthThatReachesTheLastBatchHidesNoneBeforeIt() throws IOException {
+        // Given
+        Replica own = new Replica(PLAIN);
+        for (int i = 0; i < 4; i++) own.append(batch(i));
+        TestLogs.sync(own.log);
+        int sizeBytes = batch(0).sizeInBytes();
+        own.disk.corrupt(own.logs.segment(0), sizeBytes + 11, (sizeBytes - 12) ^ (2 * sizeBytes - 12));
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().damage()).singleElement().returns(4L, DamagedRange::toOffset);
+        assertThat(own.log.view().endOffset()).isEqualTo(8);
+    }
+
+    /// The positions are those of the base offset's sign, the length and the magic byte.
+    @ParameterizedTest
+    @CsvSource({"0,false", "0,true", "9,false", "9,true", "10,false", "10,true", "16,false", "16,true"})
+    void theBatchesInTheValueOfOneWithAFlippedHeaderAreNeverServed(int at, boolean restarts) throws IOException {
+        // Given
+        Replica own = new Replica(TestSettings.segmentBytes(1 << 20));
+        Replica peer = new Replica(TestSettings.segmentBytes(1 << 20));
+        byte[] inner = foreignBatches(1_200, 5);
+        for (Replica each : List.of(own, peer)) {
+            each.append(Batches.of(NOW_MS, Collections.nCopies(1_000, "a").toArray(String[]::new)));
+            each.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW_MS, inner)));
+            for (int i = 0; i < 3; i++)
+                each.append(Batches.of(NOW_MS, Collections.nCopies(1_000, "b").toArray(String[]::new)));
+        }
+        TestLogs.sync(own.log);
+
+        // When
+        own.flip(1_000, at, 0x80);
+        if (restarts) own.restart();
+        own.scrub();
+
+        // Then
+        assertThat(own.log.view().damage())
+                .singleElement()
+                .returns(1_000L, DamagedRange::fromOffset)
+                .returns(1_001L, DamagedRange::toOffset);
+        own.repairFrom(peer, NOW_MS);
+        assertThat(own.values()).isEqualTo(peer.values());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCopiedBatchThatReachesBeyondTheDamageKeepsItsRecords(boolean isCompacted) throws IOException {
+        // Given damage that begins inside a batch of the other replica
+        Replica own = new Replica(isCompacted ? COMPACTED : PLAIN);
+        Replica peer = new Replica(isCompacted ? COMPACTED : PLAIN);
+        for (int[] keys : new int[][] {{0}, {1, 2, 3}, {4}}) own.append(keyed(keys));
+        for (int[] keys : new int[][] {{0, 1}, {2, 3}, {4}}) peer.append(keyed(keys));
+        TestLogs.sync(own.log);
+        own.flipAt(1);
+
+        // When
+        own.scrub();
+        try (SegmentRepair first = own.prepare()) {
+            assertThatThrownBy(() -> first.add(Patch.read(peer.log.view(), 1, 4, 500), peer.asSource()))
+                    .hasMessageContaining("other batch boundaries");
+            assertThat(own.log.repair().complete(first, 5, NOW_MS)).isFalse();
+        }
+        own.repairFrom(peer, NOW_MS);
+
+        // Then
+        assertThat(own.log.view().damage()).isEmpty();
+        assertThat(own.values()).isEqualTo(peer.values());
+    }
+
+    private static MemoryRecords keyed(int... keys) {
+        return MemoryRecords.withRecords(
+                Compression.NONE,
+                Arrays.stream(keys)
+                        .mapToObj(key ->
+                                new SimpleRecord(NOW_MS, new byte[] {(byte) key}, new byte[] {(byte) ('a' + key)}))
+                        .toArray(SimpleRecord[]::new));
     }
 
     @Test

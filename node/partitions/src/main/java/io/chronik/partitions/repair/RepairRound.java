@@ -45,7 +45,6 @@ final class RepairRound {
 
     private boolean closed;
     private boolean progress;
-    private boolean hasOtherBoundaries;
     private long skippedCount;
     private long skippedInSegment;
     private long deletedOffset;
@@ -102,7 +101,6 @@ final class RepairRound {
         context.diskReaders().execute(() -> attempt(written, () -> fill(repair, 0, written)));
         return written.exceptionally(failure -> {
                     logFailure(partition, failure);
-                    hasOtherBoundaries |= failure instanceof SegmentRepair.OtherBoundaries;
                     return null;
                 })
                 .thenCompose(_ -> onLane(() -> complete(repair)));
@@ -203,7 +201,7 @@ final class RepairRound {
     }
 
     private void escalate() {
-        if (hasOtherBoundaries || reasons.containsValue(RangeSearch.Reason.OLD_RELEASE))
+        if (reasons.containsValue(RangeSearch.Reason.OLD_RELEASE))
             context.registry().lost().copyAgain(partition.readOnly());
         else if (reasons.containsValue(RangeSearch.Reason.UNCOMMITTED)
                 && partition.view().leading()) context.registry().lost().resign(partition.readOnly());
