@@ -883,7 +883,7 @@ class SegmentRepairTest {
         assertThat(own.log.view().damage())
                 .singleElement()
                 .returns(2L, DamagedRange::fromOffset)
-                .returns(2L + 2 * damaged, DamagedRange::toOffset);
+                .returns(2L + 2L * damaged, DamagedRange::toOffset);
         assertThat(own.log.view().endOffset()).isEqualTo(24);
     }
 
