@@ -27,6 +27,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -55,7 +56,7 @@ public final class ClusterProcess implements Node, AutoCloseable {
     private final Path directory;
     private final ClusterNetwork network;
     private final int founders;
-    private final Map<Integer, NodeProcess> nodes = new TreeMap<>();
+    private final Map<Integer, NodeProcess> nodes = new ConcurrentSkipListMap<>();
     private final Map<String, Uuid> topicIds = new ConcurrentHashMap<>();
     private final Consumer<NodeProcess> setUp;
     private @Nullable Admin admin;
