@@ -1,4 +1,5 @@
 package io.chronik.log.recovery;
+import io.chronik.log.segment.NestedBatches;
 
 import io.chronik.log.batch.BatchHeader;
 import io.chronik.log.disk.Disk;
@@ -31,6 +32,7 @@ final class SegmentScan {
 
     private final Segment segment;
     private final BatchScanner scanner;
+    private final NestedBatches nested;
     private final Rules rules;
     private final List<DamagedRange> damage = new ArrayList<>();
     private int position;
@@ -45,6 +47,7 @@ final class SegmentScan {
     SegmentScan(Segment segment, BatchScanner scanner, Start start, Rules rules) {
         this.segment = segment;
         this.scanner = scanner;
+        this.nested = new NestedBatches(scanner, _ -> false);
         this.rules = rules;
         this.position = start.position;
         this.expectedOffset = start.offset;
@@ -178,8 +181,10 @@ final class SegmentScan {
         Boundary misplaced = counted != null && counted.position == behind ? afterMisplacedLast(counted) : null;
         if (misplaced != null) return misplaced;
         for (int next = findAfter(behind - 1, minOffset), later; next >= 0; next = later) {
-            int end = runEnd(next);
-            later = end - next > ISLAND_BYTES || end == scanner.end() ? -1 : findAfter(end - 1, minOffset);
+            int valueEnd = nested.endOfValue(next, scanner.end(), minOffset);
+            int end = valueEnd >= 0 ? valueEnd : runEnd(next);
+            boolean isOwn = valueEnd < 0 && (end - next > ISLAND_BYTES || end == scanner.end());
+            later = isOwn ? -1 : findAfter(end - 1, minOffset);
             if (later >= 0) continue;
             if (isUnconfirmed(next, end)) return null;
             searchedPosition = withoutMisplaced(next);
@@ -189,11 +194,25 @@ final class SegmentScan {
         return null;
     }
 
-    /// A record's value can hold valid batches, so a search leaves out the invalid batch at `from` if its end is known.
+    /// A record's value can hold valid batches, so a search leaves out the invalid batches at `from` whose ends are
+    /// known.
     private int searchStart(int from, long minOffset) throws IOException {
-        int summed = scanner.endByChecksum(from, expectedOffset);
+        int start = knownEnd(from, expectedOffset, minOffset);
+        long offset = minOffset;
+        for (int i = 0; i < MAX_FOLLOWED_HEADERS && !scanner.batchAt(start); i++) {
+            if (scanner.claimedEnd(start, offset) < 0) break;
+            long nextOffset = scanner.nextOffset();
+            start = knownEnd(start, offset, nextOffset);
+            offset = nextOffset;
+        }
+        return start;
+    }
+
+    /// The end of the invalid batch at `from`, which should have `baseOffset`, or `from + 1` if nothing confirms it.
+    private int knownEnd(int from, long baseOffset, long minOffset) throws IOException {
+        int summed = scanner.endByChecksum(from, baseOffset);
         if (summed >= 0) return summed;
-        long claimed = scanner.claimedEnd(from, expectedOffset);
+        long claimed = scanner.claimedEnd(from, baseOffset);
         if (claimed < 0) return from + 1;
         int inside = findAfter(from, minOffset);
         if (inside >= 0 && inside < claimed && refutesLength(from, claimed, inside, minOffset)) return inside;

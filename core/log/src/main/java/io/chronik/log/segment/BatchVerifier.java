@@ -12,6 +12,7 @@ final class BatchVerifier {
 
     private final BatchScanner scanner;
     private final OffsetIndex index;
+    private final NestedBatches nested;
 
     /// False while the index is being rebuilt. It is then empty.
     private final boolean hasIndex;
@@ -41,6 +42,7 @@ final class BatchVerifier {
             BatchScanner scanner, OffsetIndex index, boolean hasIndex, LeaderEpochHistory epochs, long endOffset) {
         this.scanner = scanner;
         this.index = index;
+        this.nested = new NestedBatches(scanner, this::isIndexed);
         this.hasIndex = hasIndex;
         this.epochs = epochs;
         this.endOffset = endOffset;
@@ -107,11 +109,14 @@ final class BatchVerifier {
         }
         scanner.readAheadTo(limit);
         // A record's value can hold valid batches.
-        int found =
-                scanner.findBatch(Math.max(position + 1, scanner.endByChecksum(position, offset)), limit, offset + 1);
-        while (found >= 0 && !(isIntact(found, offset, limit) && meetsWhatFollows(found, limit)))
-            found = scanner.findBatch(found + 1, limit, offset + 1);
-        return found < 0 ? limit : found;
+        int from = Math.max(position + 1, scanner.endByChecksum(position, offset));
+        for (int found; (found = scanner.findBatch(from, limit, offset + 1)) >= 0; ) {
+            boolean fits = isIntact(found, offset, limit) && meetsWhatFollows(found, limit);
+            int valueEnd = fits ? nested.endOfValue(found, limit, offset + 1) : -1;
+            if (fits && valueEnd < 0 && scanner.headerAt(found)) return found;
+            from = Math.max(found + 1, valueEnd);
+        }
+        return limit;
     }
 
     /// After damage, a base offset that is too low shows only as a gap behind the batch. The index has the batch before

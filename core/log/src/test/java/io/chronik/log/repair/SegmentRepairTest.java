@@ -1,4 +1,6 @@
 package io.chronik.log.repair;
+import org.apache.kafka.common.header.internals.RecordHeader;
+import org.apache.kafka.common.header.Header;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatCode;
@@ -913,10 +915,9 @@ class SegmentRepairTest {
         Replica peer = new Replica(TestSettings.segmentBytes(1 << 20));
         byte[] inner = foreignBatches(1_200, 5);
         for (Replica each : List.of(own, peer)) {
-            each.append(Batches.of(NOW_MS, Collections.nCopies(1_000, "a").toArray(String[]::new)));
+            each.append(repeated(1_000));
             each.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW_MS, inner)));
-            for (int i = 0; i < 3; i++)
-                each.append(Batches.of(NOW_MS, Collections.nCopies(1_000, "b").toArray(String[]::new)));
+            for (int i = 0; i < 3; i++) each.append(repeated(1_000));
         }
         TestLogs.sync(own.log);
 
@@ -932,6 +933,80 @@ class SegmentRepairTest {
                 .returns(1_001L, DamagedRange::toOffset);
         own.repairFrom(peer, NOW_MS);
         assertThat(own.values()).isEqualTo(peer.values());
+    }
+
+    enum Reopening {
+        NONE,
+        AFTER_A_CRASH,
+        WITHOUT_INDEXES
+    }
+
+    /// The batches in the value have offsets from 1,000 to 3,400. The log's own are among them or lower. Behind
+    /// the value are the record's headers, which can be as long as a batch.
+    @ParameterizedTest
+    @CsvSource({"1000,0", "1000,200", "500,0", "500,200"})
+    void theBatchesInTheValueOfOneWithADestroyedHeaderAreNeverServed(int before, int headerBytes) throws IOException {
+        Header[] headers = headerBytes == 0 ? new Header[0] : new Header[] {new RecordHeader("h", new byte[headerBytes])};
+        SimpleRecord outer = new SimpleRecord(NOW_MS, null, foreignBatches(1_200, 5), headers);
+        for (Reopening reopening : Reopening.values()) {
+            for (int after : new int[] {10, 2_000}) {
+                // Given
+                Replica own = new Replica(TestSettings.segmentBytes(1 << 20));
+                Replica peer = new Replica(TestSettings.segmentBytes(1 << 20));
+                MemoryRecords first = repeated(before);
+                for (Replica each : List.of(own, peer)) {
+                    each.append(repeated(before));
+                    each.append(MemoryRecords.withRecords(Compression.NONE, outer));
+                    for (int i = 0; i < 3; i++) each.append(repeated(after));
+                }
+                TestLogs.sync(own.log);
+                if (reopening == Reopening.WITHOUT_INDEXES) {
+                    own.checkpoint();
+                    own.log.close();
+                    own.files("index").forEach(own.disk::remove);
+                }
+
+                // When
+                byte[] bytes = own.disk.content(own.logs.segment(0));
+                Arrays.fill(bytes, first.sizeInBytes(), first.sizeInBytes() + 100, (byte) 0x55);
+                own.disk.replace(own.logs.segment(0), bytes);
+                if (reopening != Reopening.NONE) own.restart();
+                own.scrub();
+
+                // Then
+                assertThat(own.log.view().damage())
+                        .as("%s, %d", reopening, after)
+                        .singleElement()
+                        .returns((long) before, DamagedRange::fromOffset)
+                        .returns(before + 1L, DamagedRange::toOffset);
+                own.repairFrom(peer, NOW_MS);
+                assertThat(own.values()).isEqualTo(peer.values());
+            }
+        }
+    }
+
+    private static MemoryRecords repeated(int count) {
+        return Batches.of(NOW_MS, Collections.nCopies(count, "a").toArray(String[]::new));
+    }
+
+    @Test
+    void theBatchesInTheValueOfATornBatchBehindAFlippedOneAreNoPartOfTheLog() throws IOException {
+        // Given
+        Replica own = new Replica(TestSettings.segmentBytes(100_000));
+        for (int i = 0; i < 2; i++) own.append(batch(i));
+        own.append(MemoryRecords.withRecords(Compression.NONE, new SimpleRecord(NOW_MS, foreignBatches(100, 5))));
+        TestLogs.sync(own.log);
+        own.flip(2, 70, 1);
+        try (var file = own.disk.open(own.logs.segment(0), false)) {
+            file.truncate(file.size() - 500);
+            file.sync();
+        }
+
+        // When
+        own.restart();
+
+        // Then
+        assertThat(own.log.view().endOffset()).isEqualTo(2);
     }
 
     @ParameterizedTest
