@@ -13,7 +13,8 @@ final class WrittenSectors {
     synchronized void onWritten(long from, long to) {
         int first = Math.toIntExact(from / Disk.SECTOR_BYTES);
         int end = Math.toIntExact(Math.ceilDiv(to, Disk.SECTOR_BYTES));
-        if (written.nextClearBit(first) >= end) return;
+        // `nextClearBit` would search to the end of a file that is written completely.
+        if (written.get(first, end).cardinality() == end - first) return;
         written.set(first, end);
         changes++;
     }
