@@ -22,7 +22,7 @@ final class Commands {
         return commands;
     }
 
-    /// The same under the headings of `chronik --help`.
+    /// The commands' factories under the headings of `chronik --help`.
     static Map<String, Map<String, Supplier<Object>>> byTask() {
         Map<String, Map<String, Supplier<Object>>> tasks = new LinkedHashMap<>();
 

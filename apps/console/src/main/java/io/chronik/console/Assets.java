@@ -49,7 +49,7 @@ final class Assets {
             "Referrer-policy",
             "same-origin");
 
-    /// Only files that exist, so requests cannot make it grow.
+    /// The cache has only files that exist, so requests cannot make it grow.
     private static final Map<String, byte[]> CACHE = new ConcurrentHashMap<>();
 
     private Assets() {}

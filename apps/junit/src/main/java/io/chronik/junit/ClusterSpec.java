@@ -50,7 +50,7 @@ record ClusterSpec(
         return annotation.toString().contains("${");
     }
 
-    /// With the settings and topics of `other`, which win.
+    /// This spec with the settings and topics of `other`, which win.
     ClusterSpec and(ClusterSpec other) {
         Map<String, String> allSettings = new HashMap<>(settings);
         allSettings.putAll(other.settings);

@@ -29,7 +29,7 @@ public @interface EmbeddedChronik {
 
     String[] topics() default {};
 
-    /// For [#topics], and the default of `num.partitions`.
+    /// The number of partitions for [#topics], and the default of `num.partitions`.
     int partitions() default 2;
 
     /// Broker settings, as `name=value`. They override those of [#brokerPropertiesLocation].

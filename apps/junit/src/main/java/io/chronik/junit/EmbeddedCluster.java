@@ -35,7 +35,7 @@ final class EmbeddedCluster {
         return spec;
     }
 
-    /// Those that were created through a [SpringBroker], which adds to this set.
+    /// The topics that were created through a [SpringBroker], which adds to this set.
     Set<String> addedTopics() {
         return addedTopics;
     }

@@ -17,7 +17,8 @@ final class ExtensionScopes {
     /// The latest is first.
     private final List<Scope> open = new CopyOnWriteArrayList<>();
 
-    /// For use outside JUnit's callbacks, as in a field's initializer. It lasts until the next class or test has ended.
+    /// The lease for use outside JUnit's callbacks, as in a field's initializer. It lasts until the next class or test
+    /// has ended.
     private @Nullable ClusterLease early;
 
     /// `context` is null if a program calls the callbacks itself.
@@ -40,7 +41,7 @@ final class ExtensionScopes {
         return early != null || !open.isEmpty();
     }
 
-    /// That of this thread's innermost scope, else of the latest test, else of the latest class.
+    /// The cluster of this thread's innermost scope, else of the latest test, else of the latest class.
     synchronized EmbeddedCluster cluster() {
         Optional<Scope> scope = find(each -> each.thread.equals(Thread.currentThread()))
                 .or(() -> find(Scope::isTest))

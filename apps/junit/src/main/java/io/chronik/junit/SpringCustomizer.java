@@ -127,7 +127,7 @@ record SpringCustomizer(
             beans.registerSingleton("embeddedKafka", SpringBroker.of(cluster, annotation.get()));
     }
 
-    /// They rank above system properties, which parallel classes share, and below the test's own properties.
+    /// The properties rank above system properties, which parallel classes share, and below the test's own properties.
     private void addProperties(ConfigurableApplicationContext context, EmbeddedCluster cluster) {
         Map<String, Object> values = new HashMap<>();
         for (String name : spec(context.getEnvironment()::resolvePlaceholders).properties())

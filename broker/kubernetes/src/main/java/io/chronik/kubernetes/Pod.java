@@ -7,7 +7,7 @@ package io.chronik.kubernetes;
 record Pod(int id, String uid, State state, boolean isOutdated, Hold hold) {
     enum State {
         TERMINATING,
-        /// Its container is not running.
+        /// The pod's container is not running.
         DOWN,
         UNREADY,
         READY,
@@ -19,7 +19,8 @@ record Pod(int id, String uid, State state, boolean isOutdated, Hold hold) {
     enum Hold {
         NONE,
         NEEDED,
-        /// As `NEEDED`. The budgets of an earlier chart, which a rollback brings back, tell the two apart.
+        /// The pod is held as for `NEEDED`, while the cluster is scaled. The budgets of an earlier chart, which a
+        /// rollback brings back, tell the two apart.
         SCALING
     }
 

@@ -50,7 +50,7 @@ final class RolloutPlan {
         return pod.state() == Pod.State.DOWN && !release.isSurplus(pod.id());
     }
 
-    /// To be taken in order, up to the first that fails.
+    /// The steps are to be taken in order, up to the first that fails.
     List<Step> steps() {
         return steps;
     }
@@ -60,7 +60,7 @@ final class RolloutPlan {
         return waits;
     }
 
-    /// From the highest ordinal down.
+    /// The pods, from the highest ordinal down.
     private Stream<Pod> pods() {
         return release.pods().reversed().values().stream().filter(pod -> pod.state() != Pod.State.TERMINATING);
     }

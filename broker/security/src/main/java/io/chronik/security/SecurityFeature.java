@@ -112,7 +112,7 @@ public final class SecurityFeature implements SecurityProvider {
         if (provider != null) SignOnSetup.reportHealth(started, provider);
     }
 
-    /// They may be built while the node starts, but their handlers run only after [#enforce].
+    /// The routes may be built while the node starts, but their handlers run only after [#enforce].
     private List<Route> sessionRoutes(Router router) {
         var signOn = new SignOnRoutes(
                 () -> Optional.ofNullable(provider).map(OidcProvider::flows),

@@ -89,7 +89,7 @@ final class TlsClients implements ImageListener {
             return !certified.equals(KafkaPrincipal.ANONYMOUS);
         }
 
-        /// Also logs it.
+        /// The reason for the rejection, which it also logs.
         Optional<String> rejection() {
             boolean isRejected = hasCertificate()
                     ? credentials.revocation(certified.getName()).rejectsCertificate(notBeforeMs)

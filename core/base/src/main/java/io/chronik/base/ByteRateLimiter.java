@@ -11,7 +11,7 @@ public final class ByteRateLimiter {
     private double left;
     private long nowMs;
 
-    /// With a burst of one second.
+    /// A limiter with a burst of one second.
     public ByteRateLimiter(long bytesPerSecond, long nowMs) {
         this(bytesPerSecond, 1_000, nowMs);
     }

@@ -84,7 +84,7 @@ public final class Cap {
         return former;
     }
 
-    /// For work that gets only the [#value], and turns out to need more.
+    /// Call it for work that gets only the [#value], and turns out to need more.
     public void noteReached() {
         Consumer<String> reached = listener;
         if (reached != null) reached.accept(name);

@@ -18,7 +18,7 @@ public final class Invariant {
         }
     }
 
-    /// For a message that takes work to build: `if (...) throw Invariant.violated(...)`.
+    /// The exception for a message that takes work to build: `if (...) throw Invariant.violated(...)`.
     public static Violation violated(String what) {
         return new Violation(what);
     }

@@ -29,7 +29,7 @@ public enum MemoryKind {
         this.remedy = remedy;
     }
 
-    /// Its name in settings and metrics.
+    /// The kind's name in settings and metrics.
     public String key() {
         return key;
     }

@@ -88,7 +88,7 @@ public final class Principals {
         return groups(principal).contains(UNKNOWN_GROUPS);
     }
 
-    /// For asking whether two principals are the same user.
+    /// The principal without its groups, for asking whether two principals are the same user.
     public static KafkaPrincipal withoutGroups(KafkaPrincipal principal) {
         return principal instanceof Member ? user(principal.getName()) : principal;
     }

@@ -19,8 +19,9 @@ public record SchemaBinding(String context, List<String> names, String part, Str
     public static final String RESTORED_CONTEXTS = "chronik.schema.restored.contexts";
     public static final String DEFAULT_CONTEXT = ".";
 
-    /// With a topic's id, the name of the context into which its restore puts its schemas if their ids are taken. A
-    /// topic of the default context also finds its subjects in those that are [its own][#restoredContexts].
+    /// Followed by a topic's id, this is the name of the context into which its restore puts its schemas if their ids
+    /// are taken. A topic of the default context also finds its subjects in those that are [its
+    /// own][#restoredContexts].
     public static final String RESTORED_CONTEXT = ".restored-";
 
     /// The topic settings that a binding follows from.

@@ -140,7 +140,7 @@ public final class Coordinator<S extends CoordinatorShards> implements ElectionL
         return running != null;
     }
 
-    /// The same for the topic of that id: another one may have had the name before.
+    /// Like [#started()] for the topic with that id, because another one may have had the name before.
     public boolean started(Uuid topicId) {
         RunningCoordinator<S> now = running;
         return now != null && now.isOf(topicId);

@@ -18,7 +18,7 @@ public interface CoordinatorLog {
     /// to the caller again when it returns.
     long append(TopicPartition partition, MemoryRecords records);
 
-    /// The same for the end of a producer's transaction: `marker` is one control batch. `transactionVersion` is
+    /// Like [#append], for the end of a producer's transaction: `marker` is one control batch. `transactionVersion` is
     /// that of the transaction's coordinator.
     long appendMarker(TopicPartition partition, MemoryRecords marker, int transactionVersion);
 

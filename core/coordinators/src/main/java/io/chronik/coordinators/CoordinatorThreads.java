@@ -25,12 +25,12 @@ public record CoordinatorThreads(
         return of(kind, Time.SYSTEM);
     }
 
-    /// With a clock of the caller.
+    /// The threads, with a clock of the caller.
     public static CoordinatorThreads of(String kind, Time time) {
         return of(kind, time, () -> new SystemTimerReaper(kind + "-timer", new SystemTimer(kind)));
     }
 
-    /// With a clock and a timer of the caller.
+    /// The threads, with a clock and a timer of the caller.
     public static CoordinatorThreads of(String kind, Time time, Supplier<Timer> timers) {
         return new CoordinatorThreads(
                 time, timers, () -> single(kind + "-loader"), single(kind + "-metadata"), PATIENCE_MS);

@@ -133,7 +133,7 @@ public final class LogCompaction {
         return Math.min(log.sizeBytes() / PRESSED_SHARE, roomBytes);
     }
 
-    /// From [#press] until a compaction has ended, or none could begin. Any thread.
+    /// True from [#press] until a compaction has ended, or none could begin. Any thread.
     public boolean isPressed() {
         return isPressed;
     }

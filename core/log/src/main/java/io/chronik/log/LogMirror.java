@@ -69,7 +69,8 @@ public final class LogMirror {
                 log.producers, log.extent.end(), leaderEpoch, batches -> log.write(batches, null, nowMs));
     }
 
-    /// Not in a mirror, whose next abort marker must also cover what a replica with a lower start offset still has.
+    /// Closes deleted transactions, but not in a mirror, whose next abort marker must also cover what a replica with a
+    /// lower start offset still has.
     void closeDeletedTransactions() {
         if (!isEnabled) log.producers.closeMirroredBelow(log.extent.start());
     }

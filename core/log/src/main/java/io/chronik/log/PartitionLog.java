@@ -76,7 +76,7 @@ public interface PartitionLog extends AutoCloseable {
         return appendAsFollower(records, source, Writer.RECORDS, nowMs);
     }
 
-    /// The same from a leader that has not compacted these batches.
+    /// Appends batches from a leader that has not compacted them.
     default FollowerAppend appendAsFollower(MemoryRecords records, long nowMs) {
         return appendAsFollower(records, LogHistory.NONE, nowMs);
     }
@@ -99,7 +99,7 @@ public interface PartitionLog extends AutoCloseable {
         restartAt(LogStart.confirmed(offset));
     }
 
-    /// The same for a start that may not be confirmed.
+    /// Like [#restartAt(long)], for a start that may not be confirmed.
     void restartAt(LogStart start);
 
     LogStart start();

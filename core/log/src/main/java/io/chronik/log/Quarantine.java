@@ -94,7 +94,7 @@ public final class Quarantine {
         return list(entry.path).contains(REPLACEABLE);
     }
 
-    /// In the order of their offsets.
+    /// The segments in the order of their offsets.
     public List<SegmentFile> segments(Entry entry) {
         List<Long> bases = list(entry.path).stream()
                 .filter(SEGMENT.asMatchPredicate())
@@ -119,7 +119,7 @@ public final class Quarantine {
         }
     }
 
-    /// In the background.
+    /// Deletes the entry in the background.
     public void delete(Entry entry) {
         services.background().execute(() -> deleteTree(entry));
     }

@@ -126,7 +126,7 @@ final class SegmentSwaps {
         log.onConditionChanged();
     }
 
-    /// For a change that was derived from the state before the swap, and so must not resume it.
+    /// Call it for a change that was derived from the state before the swap, and so must not resume it.
     void requireFinished() {
         LogFailure failure = unfinished;
         if (failure != null && !isRunning) throw failure;

@@ -108,7 +108,7 @@ public record ClusterImage(
         return TrackedMap.changedKeys(before.topicsById, topicsById);
     }
 
-    /// The same for configs.
+    /// The configs that were created, changed or deleted.
     public Set<ConfigResource> configsChangedSince(ClusterImage before) {
         return TrackedMap.changedKeys(before.configs, configs);
     }
@@ -150,7 +150,7 @@ public record ClusterImage(
         return next.build();
     }
 
-    /// Only for changes that leave the replicas where they are.
+    /// Use it only for changes that leave the replicas where they are.
     ClusterImage with(TopicImage topic) {
         return with(topic, replicas);
     }

@@ -61,7 +61,8 @@ public final class ImageSnapshot {
         add(id, first, partitions.subList(first, partitions.size()), out);
     }
 
-    /// The same for partitions that are added from `firstPartition` on.
+    /// Splits the partitions that are added from `firstPartition` on into commands that each fit in one record of the
+    /// log.
     public static void add(Uuid id, int firstPartition, List<PartitionImage> partitions, Consumer<Command> out) {
         int first = firstPartition;
         for (List<PartitionImage> part : MAX_PARTITIONS_PER_COMMAND.split(partitions)) {

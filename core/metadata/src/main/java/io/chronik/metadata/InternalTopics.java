@@ -17,7 +17,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 
 /// Defines the topics that only nodes write to: Kafka's, the schema registry's, and the ledger of redrives.
 public final class InternalTopics {
-    /// Not `_schemas`, which an external registry may keep on this cluster.
+    /// The name is not `_schemas`, which an external registry may keep on this cluster.
     public static final String SCHEMAS = "__chronik_schemas";
 
     /// Which dead letters were returned to their share groups.
@@ -134,7 +134,7 @@ public final class InternalTopics {
                 .with("segment.bytes", 32 * MIB);
     }
 
-    /// Without it, waiting records would be forgotten and finished ones redriven again, so it is protected.
+    /// Without this topic, waiting records would be forgotten and finished ones redriven again, so it is protected.
     private static InternalTopic redrive(Settings settings) {
         return settings.topic(REDRIVE, 1, MetadataVersions.QUEUES, STRICT)
                 .with("chronik.deletion.protection", true)

@@ -25,10 +25,10 @@ public record NodeImage(
         MetadataVersions.Supported metadataVersions) {
 
     public enum State {
-        /// Not known to be alive. It leads nothing and joins no ISR.
+        /// The node is not known to be alive. It leads nothing and joins no ISR.
         FENCED,
         ACTIVE,
-        /// In controlled shutdown, or handed over because it cannot do its work. It serves its partitions
+        /// The node is in controlled shutdown, or handed over because it cannot do its work. It serves its partitions
         /// until their leadership has moved, and gets no new ones.
         SHUTTING_DOWN
     }

@@ -57,7 +57,7 @@ public sealed interface TrashCommand extends Command {
     /// Adds a transaction's outcome to the deletion with `endEpoch` of the topic whose current id is `topicId`.
     record RecordTransactionOutcome(Uuid topicId, int endEpoch, TransactionOutcome outcome) implements TrashCommand {}
 
-    /// In snapshots only: a trashed topic, whose partitions and deletions follow.
+    /// Appears in snapshots only: a trashed topic, whose partitions and deletions follow.
     record AddTrashedTopic(Uuid topicId, String name, long deletedMs, SortedMap<String, String> configs, String link)
             implements TrashCommand {
         public AddTrashedTopic {
@@ -65,7 +65,7 @@ public sealed interface TrashCommand extends Command {
         }
     }
 
-    /// In snapshots and cluster restores: the next [TopicDeletion] of the topic whose current id is `topicId`.
+    /// Appears in snapshots and cluster restores: the next [TopicDeletion] of the topic whose current id is `topicId`.
     record AddTopicDeletion(Uuid topicId, Uuid deletedId, String name, long deletedMs, int endEpoch)
             implements TrashCommand {}
 }

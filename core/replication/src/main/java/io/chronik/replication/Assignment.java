@@ -31,7 +31,7 @@ public record Assignment(
         isr = List.copyOf(isr);
     }
 
-    /// Of a partition that is neither a mirror nor being reassigned.
+    /// The assignment of a partition that is neither a mirror nor being reassigned.
     public Assignment(
             List<Integer> replicas,
             List<Integer> isr,

@@ -140,8 +140,8 @@ final class Leading implements ReplicaRole {
         return progress.highWatermark() >= electedEnd;
     }
 
-    /// They were open in a backup, at a mirror's source or in the trash. Until their markers are committed, the last
-    /// stable offset hides committed records.
+    /// These transactions were open in a backup, at a mirror's source or in the trash. Until their markers are
+    /// committed, the last stable offset hides committed records.
     void onInheritedTransactionsEnded() {
         electedEnd = replica.log.view().endOffset();
     }

@@ -76,7 +76,7 @@ final class MirrorLeading {
         followSourceStart();
     }
 
-    /// Until then, the offsets that a new mirror has skipped look like a part of its log.
+    /// Until its first start, the offsets that a new mirror has skipped look like a part of its log.
     boolean awaitsFirstStart() {
         return sourceStartOffset > 0 && replica.log.view().startOffset() == 0;
     }

@@ -61,7 +61,7 @@ public final class ReplicaRetention extends ReplicaPart {
         return deleteOldSegments(Long.MAX_VALUE);
     }
 
-    /// The same, but keeps all records from `keptOffset` on.
+    /// Applies retention, but keeps all records from `keptOffset` on.
     public long deleteOldSegments(long keptOffset) {
         if (replica.isClosed()
                 || replica.assignment().equals(Assignment.NONE)

@@ -116,7 +116,8 @@ final class ReplicaState {
         adoptStartOf(remote);
     }
 
-    /// The same for the copy that is about to replace a served one. The end of tiering can delete uploaded records.
+    /// Like [#adoptRemoteStart], for the copy that is about to replace a served one. The end of tiering can delete
+    /// uploaded records.
     void adoptStartOf(RemotePart next) {
         if (remote.isServed()) {
             long startOffset = Math.max(remote.startOffset(), Math.min(next.startOffset(), remote.endOffset()));

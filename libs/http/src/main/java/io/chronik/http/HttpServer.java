@@ -91,7 +91,8 @@ public final class HttpServer implements AutoCloseable {
         return api.reject(error, withoutPrefix(target.split("\\?", 2)[0]));
     }
 
-    /// Also collapses leading slashes: a proxy that replaces `/kafka` with `/` turns `/kafka/v1` into `//v1`.
+    /// Removes the prefix, and collapses leading slashes: a proxy that replaces `/kafka` with `/` turns `/kafka/v1`
+    /// into `//v1`.
     private String withoutPrefix(String path) {
         boolean hasPrefix = (path + "/").startsWith(pathPrefix + "/");
         return ("/" + path.substring(hasPrefix ? pathPrefix.length() : 0)).replaceFirst("^/+", "/");

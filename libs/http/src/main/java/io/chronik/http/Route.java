@@ -113,7 +113,7 @@ public final class Route {
         this.guard = guard;
     }
 
-    /// Also serves HEAD.
+    /// A route for GET, which also serves HEAD.
     public static Builder get(String path, AccessLevel access, String description) {
         return new Builder("GET", path, access, description);
     }
@@ -355,7 +355,7 @@ public final class Route {
             });
         }
 
-        /// For a handler that builds the response itself, with a body of one of these types.
+        /// The route for a handler that builds the response itself, with a body of one of these types.
         public Route raw(List<BodyType> types, Function<Call, Response> handler) {
             return build(types, handler);
         }

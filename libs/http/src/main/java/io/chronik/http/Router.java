@@ -327,7 +327,8 @@ public final class Router implements HttpApi {
         }
     }
 
-    /// Not compressed: whoever can write some records could otherwise guess others from the length of the response.
+    /// The response is not compressed: whoever can write some records could otherwise guess others from the length of
+    /// the response.
     private Response json(Object value) {
         return new Response(200, Response.JSON, false, Map.of(), buffers.store(Response.jsonBody(value)));
     }

@@ -32,7 +32,7 @@ public final class AdminResults {
         return find(future, Long.MAX_VALUE);
     }
 
-    /// Also empty if there is no result within `timeoutMs`.
+    /// The result, which is also empty if there is none within `timeoutMs`.
     public static <T> Optional<T> find(Future<T> future, long timeoutMs) {
         try {
             return Optional.ofNullable(future.get(timeoutMs, TimeUnit.MILLISECONDS));

@@ -90,7 +90,8 @@ public final class Offsets {
         return partitions.stream().filter(p -> topics.contains(p.topic())).toList();
     }
 
-    /// For partitions that are known to exist, which saves listing all topics. Omits those whose lookup fails.
+    /// Looks up the offsets for partitions that are known to exist, which saves listing all topics. Omits those whose
+    /// lookup fails.
     public Map<TopicPartition, Long> lookUpEach(Collection<TopicPartition> partitions, OffsetSpec spec) {
         ListOffsetsResult responses = admin.listOffsets(request(partitions, spec), options);
         Map<TopicPartition, Long> offsets = new LinkedHashMap<>();

@@ -22,7 +22,7 @@ public sealed interface StartPoint {
     /// The first offset that still exists.
     record Start() implements StartPoint {}
 
-    /// After the last record.
+    /// The point after the last record.
     record End() implements StartPoint {}
 
     /// An exact offset.

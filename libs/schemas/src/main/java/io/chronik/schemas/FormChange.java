@@ -7,7 +7,7 @@ import java.util.Optional;
 /// How the typed form of one schema's payloads changes when the schema's later versions do. It lets a program that has
 /// kept only the typed form follow them. Safe to share between threads.
 public interface FormChange {
-    /// In a path, the elements of a list or the values of a map.
+    /// Stands in a path for the elements of a list or the values of a map.
     String ELEMENTS = "[]";
 
     /// What changes besides [#renames]. Each includes those before it.

@@ -2,9 +2,9 @@ package io.chronik.schemas;
 
 /// How closely a schema must follow its format's specification.
 public enum Strictness {
-    /// For new schemas.
+    /// The mode for new schemas.
     STRICT,
-    /// For imported and stored schemas, which another registry may have accepted with flaws such as invalid Avro
-    /// defaults or names.
+    /// The mode for imported and stored schemas, which another registry may have accepted with flaws such as invalid
+    /// Avro defaults or names.
     LENIENT
 }

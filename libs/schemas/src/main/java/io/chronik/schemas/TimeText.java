@@ -23,7 +23,7 @@ public final class TimeText {
         return RFC_3339.matcher(text).matches();
     }
 
-    /// With `Z`, `UTC`, or an offset such as `+01`, `+0100` or `+01:00`.
+    /// Parses a timestamp with `Z`, `UTC`, or an offset such as `+01`, `+0100` or `+01:00`.
     public static OffsetDateTime timestamp(String text) {
         Matcher parts = parts(text);
         String zone = parts.group(3);

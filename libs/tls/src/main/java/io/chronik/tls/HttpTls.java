@@ -25,7 +25,7 @@ public final class HttpTls implements Encryption, WatchedKeys.KeyConsumer {
         this.mode = mode;
     }
 
-    /// For a listener whose address starts with `https://`. `settings` are all of the node's settings.
+    /// TLS for a listener whose address starts with `https://`. `settings` are all of the node's settings.
     public static HttpTls always(NodeSettings settings) {
         return new HttpTls(TlsOptions.of(settings, LISTENER, SecurityProtocol.SSL), () -> Mode.REQUIRED);
     }

@@ -42,12 +42,12 @@ public final class InterNodeTls implements Encryption, OutboundTls {
     private final TlsOptions options;
     private volatile @Nullable State state;
 
-    /// With the default versions and cipher suites.
+    /// TLS with the default versions and cipher suites.
     public InterNodeTls() {
         this.options = new TlsOptions("internal", ClientAuth.REQUIRE, false, List.of(), List.of(), "");
     }
 
-    /// With the versions and cipher suites that `settings`, all of the node's, have for the internal `listener`.
+    /// TLS with the versions and cipher suites that `settings`, all of the node's, have for the internal `listener`.
     public InterNodeTls(NodeSettings settings, String listener) {
         this.options = TlsOptions.ofNodes(settings, listener);
     }
@@ -73,8 +73,8 @@ public final class InterNodeTls implements Encryption, OutboundTls {
                 keys);
     }
 
-    /// For a child process, which needs only [#checkingEngine], and whose node has validated `keys`. The other contexts
-    /// would cost it about a second of CPU time.
+    /// Call it for a child process, which needs only [#checkingEngine], and whose node has validated `keys`. The other
+    /// contexts would cost it about a second of CPU time.
     public void useForKafkaClients(KeyMaterial keys) {
         state = new State(Mode.REQUIRED, true, null, null, checking(keys), NodeUri.of(keys.certificate()), keys);
     }

@@ -59,7 +59,7 @@ public final class JdkTls {
         return store;
     }
 
-    /// For a client without a certificate, which trusts only `authorities`.
+    /// A context for a client without a certificate, which trusts only `authorities`.
     public static SSLContext ofClient(List<X509Certificate> authorities) throws InvalidKeysException {
         return context(List.of(), trusting(authorities).getTrustManagers());
     }

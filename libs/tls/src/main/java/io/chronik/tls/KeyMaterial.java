@@ -24,7 +24,7 @@ public record KeyMaterial(List<KeyEntry> entries, List<X509Certificate> authorit
         this(List.of(new KeyEntry(key, chain)), authorities);
     }
 
-    /// Of the first entry, like [#chain] and [#certificate].
+    /// The key of the first entry, like [#chain] and [#certificate].
     public PrivateKey key() {
         return entries.getFirst().key();
     }

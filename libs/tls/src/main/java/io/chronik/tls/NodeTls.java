@@ -62,7 +62,7 @@ public record NodeTls(
         return new NodeTls(nodes, ofCluster, http, registry, Map.copyOf(clients), warnings);
     }
 
-    /// For health: the certificates that expire soon.
+    /// The findings for health: the certificates that expire soon.
     public List<String> findings() {
         return warnings.findings(Instant.now(), ofCluster.isOn());
     }

@@ -38,7 +38,7 @@ final class OpenSslKeys {
         }
     }
 
-    /// The same, encrypted as the header `DEK-Info` says.
+    /// Like [#ofTraditional], but encrypted as the header `DEK-Info` says.
     static byte[] ofEncryptedTraditional(String kind, String dekInfo, byte[] encrypted, String password, String what)
             throws InvalidKeysException {
         try {

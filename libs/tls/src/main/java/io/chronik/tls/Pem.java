@@ -65,7 +65,7 @@ public final class Pem {
         return text.contains("PRIVATE KEY-----");
     }
 
-    /// At least one certificate.
+    /// Returns at least one certificate.
     public static List<X509Certificate> certificates(String text, String what) throws InvalidKeysException {
         List<X509Certificate> certificates = certificatesIfAny(text, what);
         if (certificates.isEmpty()) throw new InvalidKeysException(what + " has no certificate");

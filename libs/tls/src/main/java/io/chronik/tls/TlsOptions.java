@@ -37,7 +37,7 @@ record TlsOptions(
     private static final String JDK = "SunJSSE";
     private static final String BORING_SSL = "BoringSSL";
 
-    /// For a listener with keys from files. `settings` are all of the node's.
+    /// The options for a listener with keys from files. `settings` are all of the node's.
     static TlsOptions of(NodeSettings settings, String listener, SecurityProtocol protocol) {
         // With SASL, only the listener's own setting asks for a certificate (KIP-684).
         ClientAuth clientAuth = protocol == SecurityProtocol.SSL
@@ -46,14 +46,14 @@ record TlsOptions(
         return of(settings, listener, clientAuth, clientAuth != ClientAuth.NONE);
     }
 
-    /// For a listener with the certificate that `chronik security init` issued. The listener's own
+    /// The options for a listener with the certificate that `chronik security init` issued. The listener's own
     /// `ssl.client.auth=required` replaces `usual`.
     static TlsOptions ofCluster(NodeSettings settings, String listener, ClientAuth usual) {
         boolean required = ownClientAuth(settings, listener) == ClientAuth.REQUIRE;
         return of(settings, listener, required ? ClientAuth.REQUIRE : usual, false);
     }
 
-    /// For both ends of connections between nodes, which always authenticate each other.
+    /// The options for both ends of connections between nodes, which always authenticate each other.
     static TlsOptions ofNodes(NodeSettings settings, String listener) {
         return of(settings, listener, ClientAuth.REQUIRE, false);
     }
@@ -102,7 +102,7 @@ record TlsOptions(
         return boringSsl(builder.keyManager(keys.key(), chain(keys)), keys, policy);
     }
 
-    /// With the JDK's engine, which Kafka's clients need.
+    /// A context with the JDK's engine, which Kafka's clients need.
     SslContext jdkClient(KeyMaterial keys, TrustManager trust) throws InvalidKeysException {
         return jdk(keys, new TrustManager[] {trust}, CipherPolicy.of(protocols, suites), true);
     }
@@ -135,7 +135,7 @@ record TlsOptions(
         return BoringSsl.obstacle(policy, !suites.isEmpty(), keys, System.getProperties());
     }
 
-    /// Not by Netty's builder, which would load Bouncy Castle.
+    /// A context that is not made by Netty's builder, which would load Bouncy Castle.
     private SslContext jdk(KeyMaterial keys, TrustManager[] trust, CipherPolicy policy, boolean isClient)
             throws InvalidKeysException {
         return new JdkSslContext(

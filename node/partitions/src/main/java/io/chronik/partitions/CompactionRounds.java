@@ -53,7 +53,7 @@ public final class CompactionRounds {
         changes.onRemoved(compacted::remove);
     }
 
-    /// Those of compacted topics.
+    /// The replicas of compacted topics.
     List<Partition> replicas() {
         return enabled.get();
     }

@@ -18,7 +18,7 @@ final class LostReplicaSearch {
     /// A file system's clock is coarse, so the first listing may precede a change with the same time.
     private static final int LISTINGS_PER_CHANGE = 2;
 
-    /// For file systems that do not update the time of a directory.
+    /// A periodic listing is needed for file systems that do not update the time of a directory.
     private static final int ROUNDS_PER_LISTING = 150;
 
     private final LogStore store;

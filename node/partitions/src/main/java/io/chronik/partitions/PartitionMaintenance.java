@@ -112,7 +112,7 @@ public final class PartitionMaintenance {
         store.forgetHighWatermark(id);
     }
 
-    /// The same for a replica that is deleted.
+    /// Like [#forgetHighWatermark], for a replica that is deleted.
     synchronized void dropHighWatermark(TopicIdPartition id) {
         store.dropHighWatermark(id);
     }

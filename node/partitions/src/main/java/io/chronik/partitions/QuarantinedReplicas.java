@@ -37,7 +37,7 @@ record QuarantinedReplicas(
         relief.register(SpaceUse.QUARANTINE, new Files(this, false, space::standstillBytes));
     }
 
-    /// But not the files of a replica whose new copy is not in sync yet.
+    /// Deletes old entries, but not the files of a replica whose new copy is not in sync yet.
     void deleteOld(long nowMs) {
         for (Entry entry : quarantine.entries()) {
             if (quarantine.isExpired(entry, nowMs) && !(entry.isWhole() && isIncomplete(entry)))
@@ -51,7 +51,7 @@ record QuarantinedReplicas(
                 .isPresent();
     }
 
-    /// Without a leader, they may be all that is left of the partition.
+    /// Without a leader, these files may be all that is left of the partition.
     private boolean mayBeOnlyCopy(Entry entry) {
         return assigned.apply(entry.partition())
                 .filter(state -> !state.hasLeader())

@@ -302,8 +302,8 @@ public final class ReplicaLifecycle implements ImageListener {
         }
     }
 
-    /// Those of `indexes` that are closed, with their directories in place. A replica that is still closing is opened
-    /// by the later step that restores it or assigns it again.
+    /// The `indexes` that are closed, with their directories in place. A replica that is still closing is opened by the
+    /// later step that restores it or assigns it again.
     private List<Integer> readyToOpen(TopicImage topic, List<Integer> indexes, ClusterImage image) {
         List<Integer> closed = indexes.stream()
                 .filter(index -> replicas.isClosed(new TopicIdPartition(topic.id(), index, topic.name())))

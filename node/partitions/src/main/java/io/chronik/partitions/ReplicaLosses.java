@@ -66,7 +66,7 @@ public final class ReplicaLosses {
         return offline.count();
     }
 
-    /// For health. The metadata does not show it if the last ISR member cannot open its log.
+    /// The findings for health. The metadata does not show it if the last ISR member cannot open its log.
     public List<String> findings() {
         return offline.unreadable().stream()
                 .map(this::finding)

@@ -60,7 +60,7 @@ public interface MetadataLog {
         return voterAddress(nodeId).isPresent();
     }
 
-    /// For how long this node has been busy with one step of the log, as on a stalled disk. Meanwhile [#leader] and
+    /// How long this node has been busy with one step of the log, as on a stalled disk. Meanwhile [#leader] and
     /// [#position] may be outdated. Never blocks.
     default long busyMs() {
         return 0;

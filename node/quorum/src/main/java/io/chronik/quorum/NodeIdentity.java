@@ -6,7 +6,7 @@ import org.apache.kafka.common.Uuid;
 /// different disk under the same node id is recognized by its directory id (KIP-858).
 public record NodeIdentity(QuorumId quorum, int nodeId, Uuid directoryId) {
 
-    /// In a cluster that has never been recovered.
+    /// An identity in a cluster that has never been recovered.
     public NodeIdentity(String clusterId, int nodeId, Uuid directoryId) {
         this(QuorumId.original(clusterId), nodeId, directoryId);
     }

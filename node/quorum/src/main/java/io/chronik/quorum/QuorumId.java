@@ -12,7 +12,7 @@ import org.apache.kafka.common.Uuid;
 public record QuorumId(String clusterId, int generation, Uuid recoveryId) {
     private static final String SEPARATOR = "+recovery-";
 
-    /// Of a cluster that has never been recovered.
+    /// The id of a cluster that has never been recovered.
     public static QuorumId original(String clusterId) {
         return new QuorumId(clusterId, 0, Uuid.ZERO_UUID);
     }

@@ -62,7 +62,7 @@ public record RaftSettings(
         }
     }
 
-    /// For a node that is alone, or knows no other node yet.
+    /// The settings for a node that is alone, or knows no other node yet.
     public static RaftSettings defaults(String listener, InetSocketAddress address) {
         return new RaftSettings(listener, address, List.of(), false, Times.DEFAULT, Sizes.DEFAULT);
     }

@@ -85,7 +85,7 @@ public final class Node implements AutoCloseable {
         return configured.http().address();
     }
 
-    /// For code that runs in the node's process, such as seed files and the demo.
+    /// The context for code that runs in the node's process, such as seed files and the demo.
     public ServingContext context() {
         return context;
     }

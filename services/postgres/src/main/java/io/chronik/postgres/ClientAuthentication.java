@@ -59,8 +59,8 @@ final class ClientAuthentication {
     private final ClientSecurity security;
     private final AnonymousAccess anonymous;
 
-    /// By the hash of the address. A failure keeps its permit during the delay, so more connections give no more
-    /// guesses.
+    /// The semaphores by the hash of the address. A failure keeps its permit during the delay, so more connections give
+    /// no more guesses.
     private final List<Semaphore> attempts = Stream.generate(() -> new Semaphore(ATTEMPTS_AT_ONCE, true))
             .limit(61)
             .toList();

@@ -32,7 +32,7 @@ final class ClientChannel extends ChannelInboundHandlerAdapter implements Transp
     private final ReentrantLock lock = new ReentrantLock();
     private final Condition changed = lock.newCondition();
 
-    /// On the heap, so it needs no release. Guarded by `lock`.
+    /// The buffer is on the heap, so it needs no release. Guarded by `lock`.
     private final ByteBuf received = Unpooled.buffer();
 
     private volatile boolean hasEnded;

@@ -32,7 +32,7 @@ import org.slf4j.LoggerFactory;
 /// The life of one connection, on its own virtual thread: encryption, the startup message, authentication, the
 /// session.
 final class ClientConnection implements ClientAuthentication.Client {
-    /// For everything before the session.
+    /// The timeout for everything before the session.
     static final Duration STARTUP_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Logger LOG = LoggerFactory.getLogger(ClientConnection.class);

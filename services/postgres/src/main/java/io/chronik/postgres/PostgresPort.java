@@ -24,7 +24,7 @@ public final class PostgresPort implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(PostgresPort.class);
 
-    /// Beyond the sessions, so that clients can still cancel a query or learn that the port is full.
+    /// The connections beyond the sessions, so that clients can still cancel a query or learn that the port is full.
     private static final int SPARE_CONNECTIONS = 100;
 
     /// What the connections share.

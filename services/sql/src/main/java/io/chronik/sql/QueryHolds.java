@@ -32,7 +32,7 @@ final class QueryHolds implements HoldSource {
     private final ServiceCluster cluster;
     private final Lazy<NodeQueries> queries;
 
-    /// By node. The partitions of one check share the request that is in flight.
+    /// Keyed by node. The partitions of one check share the request that is in flight.
     private final Map<Integer, CompletableFuture<List<String>>> asked = new HashMap<>();
 
     QueryHolds(ServiceCluster cluster, Lazy<NodeQueries> queries) {

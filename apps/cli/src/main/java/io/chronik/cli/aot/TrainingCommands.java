@@ -28,13 +28,14 @@ record TrainingCommands(Path directory) {
         command("completion", "names", "topics", "-b", bootstrap);
     }
 
-    /// Only for the cache of commands, because a node that is never queried should not map these classes.
+    /// Runs SQL commands only for the cache of commands, because a node that is never queried should not map these
+    /// classes.
     void runQueries(String bootstrap) {
         command("sql", "SELECT 1", "-O", "/dev/null", "--stats", "-b", bootstrap);
         command("search", "t", "v", "-b", bootstrap);
     }
 
-    /// Also only for the cache of commands.
+    /// Runs `chronik apply`, only for the cache of commands.
     void runApply(String bootstrap) throws IOException {
         Path file = Files.writeString(input(), "- topic: t\n  configs: {retention.ms: 1}\n- topic: new\n");
         command("apply", file.toString(), "--dry-run", "-b", bootstrap);

@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// Asks the cluster what a plan costs, and adds that to the plan.
 record PlanCosts(ClusterClients clients, Plan plan) {
-    /// For a valid plan. The costs of pruning are in it already.
+    /// Adds the costs of a valid plan. The costs of pruning are in it already.
     ///
     /// @param restored by an earlier plan, which has had the costs of their retention
     void addAll(Map<String, TopicState> topics, List<Change.Restore> restored) {

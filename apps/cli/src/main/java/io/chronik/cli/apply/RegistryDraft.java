@@ -80,7 +80,7 @@ final class RegistryDraft {
         configs.put(subject, config);
     }
 
-    /// With the inherited settings. Those of the whole registry need a permission on the cluster.
+    /// The subject's config with the inherited settings. Those of the whole registry need a permission on the cluster.
     Map<String, String> config(String subject) {
         List<String> scopes = List.of("", Subjects.contextOf(subject), subject);
         Map<String, String> config = new HashMap<>();

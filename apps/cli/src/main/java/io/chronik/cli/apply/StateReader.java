@@ -69,7 +69,7 @@ final class StateReader {
                 .toList();
     }
 
-    /// Those of `names` that exist.
+    /// The topics among `names` that exist.
     Map<String, TopicState> topics(Collection<String> names) {
         if (names.isEmpty()) return new HashMap<>();
         var moving = admin.listPartitionReassignments().reassignments();

@@ -33,7 +33,7 @@ final class TopicOwners {
     private final List<TopicEntry> listed;
     private final Map<String, TopicState> topics;
 
-    /// By [io.chronik.cli.apply.file.Place#file]. A file whose owner is unclear is missing.
+    /// Keyed by [io.chronik.cli.apply.file.Place#file]. A file whose owner is unclear is missing.
     private final Map<String, String> owners = new HashMap<>();
 
     /// The owners that a file of another name is taken for. It may as well be another team's file.
@@ -120,7 +120,7 @@ final class TopicOwners {
         return adoptions;
     }
 
-    /// Those of the topics `unlisted` that a file of this run owns.
+    /// The topics among `unlisted` that a file of this run owns.
     ///
     /// @param mayLose by name, whether the user has agreed to lose a topic's records
     List<String> prunable(Set<String> unlisted, Predicate<String> mayLose) {

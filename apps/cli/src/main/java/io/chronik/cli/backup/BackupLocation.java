@@ -46,7 +46,7 @@ public final class BackupLocation {
         return settings(config, all);
     }
 
-    /// Those of a node with this file, these overrides and this environment.
+    /// The settings of a node with this file, these overrides and this environment.
     public static NodeSettings settings(@Nullable Path config, List<String> sets) {
         try {
             return new NodeConfigLoader(new KafkaConfigCatalog(), StoreSettings::check)

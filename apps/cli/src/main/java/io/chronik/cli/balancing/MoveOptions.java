@@ -31,7 +31,7 @@ public final class MoveOptions {
     @Mixin
     private final WaitOptions waiting = new WaitOptions();
 
-    /// In bytes per second.
+    /// The throttle in bytes per second.
     public Optional<Long> throttle() {
         return Optional.ofNullable(throttle).map(rate -> rate == 0 ? BalancingStatus.UNTHROTTLED : rate);
     }

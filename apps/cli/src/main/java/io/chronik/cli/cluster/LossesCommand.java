@@ -49,7 +49,7 @@ final class LossesCommand extends ClientCommand {
         return 0;
     }
 
-    /// For the health report, which must not fail for this.
+    /// A note for the health report, which must not fail for this.
     static Optional<String> note(Map<String, Object> properties, long nowMs) {
         List<LostRecords.Event> events;
         try (ExtensionClient cluster = new ExtensionClient(properties, NOTE_TIMEOUT_MS)) {

@@ -36,7 +36,7 @@ public final class CopyTarget {
         return new CopyTarget(topic, partitionCount, Topics.settingsOf(admin, topic), warnings);
     }
 
-    /// For a topic that was created for these records: it gets the partitions that they name.
+    /// Is called for a topic that was created for these records: it gets the partitions that they name.
     public void growWith(Admin admin) {
         growing = admin;
     }

@@ -45,7 +45,7 @@ final class RecordChanges {
     private final RecordEncoders encoders;
     private final Map<String, Long> dropCounts = new TreeMap<>();
 
-    /// By schema, the values that the dropped fields of its first record were read with.
+    /// Keyed by schema: the values that the dropped fields of its first record were read with.
     private final Map<Optional<UsedSchema>, Set<String>> defaults = new HashMap<>();
 
     RecordChanges(
@@ -84,7 +84,7 @@ final class RecordChanges {
         return filter.hint();
     }
 
-    /// From how many records each field has been dropped.
+    /// How many records each field has been dropped from.
     Map<String, Long> dropCounts() {
         return dropCounts;
     }

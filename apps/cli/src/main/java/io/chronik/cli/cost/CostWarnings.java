@@ -41,7 +41,7 @@ public record CostWarnings(Costs costs) {
         costs.lines().forEach(line -> output.warn(line.text()));
     }
 
-    /// For a command that has succeeded for `topics` only.
+    /// Shows the warnings for a command that has succeeded for `topics` only.
     public void show(Output output, Collection<String> topics) {
         if (!topics.isEmpty())
             where(cost -> cost.subject().isEmpty() || topics.contains(cost.subject()))

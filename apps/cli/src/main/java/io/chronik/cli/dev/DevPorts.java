@@ -14,7 +14,7 @@ record DevPorts(int kafka, int internal, int http) {
     /// Node 1 uses the default ports. Each further node adds this number.
     static final int STEP = 100;
 
-    /// Below the ephemeral port range, so that no outgoing connection takes one of them.
+    /// The first port is below the ephemeral port range, so that no outgoing connection takes one of them.
     private static final int FIRST = 28_000;
 
     private static final int LAST = 32_000;

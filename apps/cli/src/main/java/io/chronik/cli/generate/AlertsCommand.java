@@ -77,7 +77,7 @@ final class AlertsCommand extends GenerateCommand.Printing {
                         quoted(runbookUrl + "#" + alert.name().toLowerCase(Locale.ROOT)));
     }
 
-    /// In YAML's single quotes, which leave the double quotes of PromQL readable.
+    /// The text in YAML's single quotes, which leave the double quotes of PromQL readable.
     private static String quoted(String text) {
         return "'" + text.replace("'", "''") + "'";
     }

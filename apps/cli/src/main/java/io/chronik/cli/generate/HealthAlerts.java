@@ -206,7 +206,7 @@ final class HealthAlerts {
         return "max by ($cluster, node_id) (" + recent("chronik_cluster_node_faults", fault.label()) + ") > 0";
     }
 
-    /// For findings that move with the controller or a leader.
+    /// An expression for findings that move with the controller or a leader.
     private static String inCluster(FindingKind kind) {
         return "max by ($cluster) (" + recent("chronik_health_findings", kind.label()) + ") > 0";
     }

@@ -13,7 +13,8 @@ import org.apache.kafka.clients.consumer.ShareConsumer;
 /// Prints the records of a share group. A record is acknowledged only after it has been written to the output, and
 /// one that was fetched but not written is released.
 final class ShareConsumeLoop {
-    /// Also how soon a signal is noticed. A wakeup is not used, because it would abort the acknowledgements.
+    /// The poll timeout, which is also how soon a signal is noticed. A wakeup is not used, because it would abort the
+    /// acknowledgements.
     private static final Duration POLL = Duration.ofMillis(250);
 
     private final ShareConsumer<byte[], byte[]> consumer;

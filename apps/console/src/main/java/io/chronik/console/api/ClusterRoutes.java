@@ -186,7 +186,7 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
         return new NodeIds(nodes.stream().map(Node::id).toList(), clients.clusterOperations(call));
     }
 
-    /// By node id, for the nodes that respond and have samples.
+    /// Keyed by node id, for the nodes that respond and have samples.
     private Map<Integer, List<StatsSample>> samples(Call call, ClusterNodes nodes) {
         Map<Integer, List<StatsSample>> all = new HashMap<>();
         for (Node node : nodes.active()) {
@@ -238,7 +238,8 @@ public record ClusterRoutes(ClientPool clients, Supplier<ServingContext> localNo
                 figures.sizeBytes);
     }
 
-    /// From the metadata image, because the console's own client is only told the address of the internal listener.
+    /// The addresses come from the metadata image, because the console's own client is only told the address of the
+    /// internal listener.
     private List<String> clientAddresses(NodeStatus node) {
         String internal = localNode.get().config().listeners().internal().name();
         return localNode.get().image().node(node.id()).stream()

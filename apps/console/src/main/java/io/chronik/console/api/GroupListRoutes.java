@@ -17,7 +17,7 @@ import org.apache.kafka.clients.admin.Admin;
 
 /// The lists of consumer groups, with their lag and rates.
 public record GroupListRoutes(ClientPool clients, Rates rates) {
-    /// Not by the lag in seconds, which would read a record for each partition of every group.
+    /// Groups are not sorted by the lag in seconds, which would read a record for each partition of every group.
     private static final Sorting<Measured> SORTING = Sorting.<Measured>byName(row -> row.group.group())
             .or("state", row -> row.group.state())
             .or("members", row -> row.group.members())

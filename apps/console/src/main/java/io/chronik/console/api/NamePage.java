@@ -17,7 +17,7 @@ public record NamePage(int total, List<String> names) {
         return new NamePage(names.size(), slice(names, parameters));
     }
 
-    /// In ascending order.
+    /// The matching names in ascending order.
     static List<String> matching(Stream<String> all, JsonObject parameters) {
         String filter = parameters.find("filter").orElse("").toLowerCase(Locale.ROOT);
         return all.filter(name -> name.toLowerCase(Locale.ROOT).contains(filter))

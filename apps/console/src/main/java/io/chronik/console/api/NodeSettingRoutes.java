@@ -118,7 +118,7 @@ public record NodeSettingRoutes(ClientPool clients, Supplier<ServingContext> loc
         return ConfigChanges.effects(values, node.equals(BrokerSettings.ALL_NODES) ? "all nodes" : "node " + node);
     }
 
-    /// Also with a listener's prefix.
+    /// Whether a setting is secret, also with a listener's prefix.
     private static boolean isSecret(String name) {
         return CATALOG.keys(ConfigResource.Type.BROKER).stream()
                 .anyMatch(key -> key.sensitive() && name.endsWith(key.name()));

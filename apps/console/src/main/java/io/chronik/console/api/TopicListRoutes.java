@@ -115,7 +115,8 @@ public record TopicListRoutes(ClientPool clients, Supplier<ServingContext> local
                 page.stream().map(topic -> row(topic, unreported, mirrors)).toList());
     }
 
-    /// For topics that were not measured, have an offline partition, or have a leader that runs an older release.
+    /// The record counts for topics that were not measured, have an offline partition, or have a leader that runs an
+    /// older release.
     private static Map<String, Long> unreportedRecords(Admin admin, List<Measured> page) {
         List<String> names = page.stream()
                 .filter(row -> row.usage.records() == null)

@@ -65,7 +65,7 @@ record VisibleTopics(ClusterImage image, List<TopicImage> topics) {
                 .toList();
     }
 
-    /// Its nodes have only their ids.
+    /// The topic's description, whose nodes have only their ids.
     private static TopicDescription described(TopicImage topic, Function<PartitionImage, List<Integer>> replicas) {
         List<TopicPartitionInfo> partitions = new ArrayList<>();
         for (PartitionImage partition : topic.partitions())

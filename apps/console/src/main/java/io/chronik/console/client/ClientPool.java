@@ -56,7 +56,7 @@ public final class ClientPool {
 
     private final Function<Impersonation, Map<String, Object>> clientProperties;
 
-    /// By client properties, the least recently used first.
+    /// Keyed by client properties: the least recently used first.
     private final LinkedHashMap<Map<String, Object>, Entry> entries = new LinkedHashMap<>();
 
     private final FairQueue clusterReads = new FairQueue(CLUSTER_READS, 64);
@@ -65,12 +65,12 @@ public final class ClientPool {
         this.clientProperties = clientProperties;
     }
 
-    /// For a handler that reads all partitions or all groups into the heap. Only a few of those run at a time.
+    /// Wraps a handler that reads all partitions or all groups into the heap. Only a few of those run at a time.
     public <T> Function<Call, T> inTurn(Function<Call, T> handler) {
         return call -> inTurn(List.of(call.principal(), call.request().client().address()), () -> handler.apply(call));
     }
 
-    /// The same, if only some of the handler's requests read that much. The others do not wait.
+    /// Like [#inTurn], if only some of the handler's requests read that much. The others do not wait.
     public <T> Function<Call, T> inTurnIf(Predicate<Call> readsAll, Function<Call, T> handler) {
         return call -> (readsAll.test(call) ? inTurn(handler) : handler).apply(call);
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 enum ExportFormat {
     /// One record, with the same fields as in a search result.
     SINGLE,
-    /// As `chronik consume` prints them and `--seed` takes them.
+    /// Records as `chronik consume` prints them and `--seed` takes them.
     JSON_LINES,
     /// RFC 4180, for spreadsheets.
     CSV;

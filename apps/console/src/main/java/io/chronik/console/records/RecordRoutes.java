@@ -211,7 +211,7 @@ public final class RecordRoutes {
         }
     }
 
-    /// By partition. `from` applies to the partitions that the cursor does not name.
+    /// The start offsets by partition. `from` applies to the partitions that the cursor does not name.
     private static Map<Integer, Long> startOffsets(
             String cursor, String from, Set<TopicPartition> partitions, Offsets offsets) {
         Map<Integer, Long> start = new TreeMap<>();

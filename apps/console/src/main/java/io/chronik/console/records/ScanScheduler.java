@@ -96,7 +96,7 @@ final class ScanScheduler {
             this.maxBytes = maxBytes;
         }
 
-        /// Also false when others wait and the scan holds too much to give way.
+        /// Whether the scan may go on, which it may not while others wait and it holds too much to give way.
         @Override
         public boolean allowsStep(long scannedBytes, long heldBytes) {
             if (scannedBytes >= maxBytes) return false;

@@ -14,7 +14,7 @@ public record GroupProgress(@Nullable Long lag, @Nullable Double recordsOut) {
     /// Users may see different partitions of a group. A further partition or a reset starts a new counter.
     private record Counter(KafkaPrincipal user, String group, long partitionsHash, boolean isReset) {}
 
-    /// On `topic`, or on all topics.
+    /// The group's progress on `topic`, or on all topics.
     public static GroupProgress of(GroupDetails group, Optional<String> topic, KafkaPrincipal user, Rates rates) {
         Long lag = 0L;
         long offsets = 0;

@@ -33,7 +33,7 @@ record ClientCleanup(Admin admin, Usage running) {
             AdminResults.await(admin.fenceProducers(open.keySet()).all());
     }
 
-    /// With their start times, which tell the transactions of one producer apart.
+    /// The open transactions with their start times, which tell the transactions of one producer apart.
     private Map<String, Long> openTransactions() {
         var states = Set.of(TransactionState.ONGOING, TransactionState.PREPARE_COMMIT, TransactionState.PREPARE_ABORT);
         List<String> ids =

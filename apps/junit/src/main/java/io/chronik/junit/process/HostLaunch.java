@@ -35,7 +35,7 @@ final class HostLaunch {
             "-D" + LOG_LEVEL + "=WARN");
     private static final List<String> PASSED_PROPERTIES = List.of(LOG_LEVEL, "java.security.auth.login.config");
 
-    /// They hold the agents of the test JVM, or settings for another broker.
+    /// These variables hold the agents of the test JVM, or settings for another broker.
     private static final Pattern HIDDEN_VARIABLES =
             Pattern.compile("(KAFKA|CHRONIK)_.*|JAVA_TOOL_OPTIONS|JDK_JAVA_OPTIONS|_JAVA_OPTIONS");
 

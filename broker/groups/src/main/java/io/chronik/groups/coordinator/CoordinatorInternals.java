@@ -40,7 +40,7 @@ final class CoordinatorInternals {
         return field(offsets, "offsetsByGroup");
     }
 
-    /// The same for the offsets of each open transaction, by producer id.
+    /// The offsets of each open transaction by producer id, group, topic name and partition.
     static Map<Long, Map<String, Map<String, Map<Integer, OffsetAndMetadata>>>> pendingOffsets(
             GroupCoordinatorShard shard) {
         OffsetMetadataManager manager = field(shard, "offsetMetadataManager");

@@ -16,7 +16,7 @@ enum FailedLeaves {
     private static final Set<Errors> OF_WRITES =
             Set.of(Errors.COORDINATOR_NOT_AVAILABLE, Errors.NOT_COORDINATOR, Errors.UNKNOWN_SERVER_ERROR);
 
-    /// Of Kafka's `GroupMetadataManager`.
+    /// The name of a method of Kafka's `GroupMetadataManager`.
     final String method;
 
     FailedLeaves(String method) {

@@ -49,7 +49,7 @@ final class GroupCosts {
         return bytes;
     }
 
-    /// Of one topic, in either a target or a current assignment.
+    /// The cost of one topic, in either a target or a current assignment.
     static long assigned(int partitions) {
         return ASSIGNED_TOPIC_BYTES + ASSIGNED_PARTITION_BYTES * partitions;
     }

@@ -72,7 +72,7 @@ final class GroupLedger {
         final Map<Long, Integer> classicMembers = HashMap.newHashMap(1);
         long bytes;
         boolean wasAssigned;
-        /// That of the latest join. The record of an earlier generation may reach the log after it.
+        /// The generation of the latest join. The record of an earlier generation may reach the log after it.
         int joinedGeneration;
 
         @Nullable

@@ -18,7 +18,7 @@ import org.apache.kafka.coordinator.group.modern.share.ShareGroupConfig;
 /// The group settings of a node, under Kafka's names (`group.*`, `offsets.*`). Unlike Kafka the event threads
 /// default to two and the background threads to one: they run short events, and a node has other owners to run.
 public final class GroupSettings {
-    /// By its name: Kafka deprecates the constant, not yet the setting.
+    /// The setting is named as text, because Kafka deprecates the constant, but not yet the setting.
     private static final String PROTOCOLS_KEY = "group.coordinator.rebalance.protocols";
 
     private static final Map<String, String> OUR_DEFAULTS = Map.of(
@@ -65,7 +65,7 @@ public final class GroupSettings {
         return protocols.contains("consumer");
     }
 
-    /// The same for streams groups (KIP-1071).
+    /// Whether streams groups (KIP-1071) are served.
     public boolean servesStreamsProtocol() {
         return protocols.contains("streams");
     }
@@ -83,7 +83,7 @@ public final class GroupSettings {
         return shareGroups;
     }
 
-    /// The same as [#groups()], but offsets are kept longer while the clock of `time` is in doubt.
+    /// Like [#groups()], but offsets are kept longer while the clock of `time` is in doubt.
     GroupCoordinatorConfig groupsOn(Time time) {
         return new GroupCoordinatorConfig(changing) {
             @Override

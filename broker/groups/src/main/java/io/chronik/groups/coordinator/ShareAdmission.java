@@ -128,7 +128,7 @@ record ShareAdmission(GroupAdmission admission) {
                 + GroupCosts.topicNames(topics);
     }
 
-    /// Of one topic.
+    /// The cost of one topic.
     private static long states(int partitions) {
         return GroupCosts.assigned(partitions) + STATE_BYTES * partitions;
     }

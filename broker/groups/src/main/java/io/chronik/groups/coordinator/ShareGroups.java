@@ -64,7 +64,7 @@ public final class ShareGroups {
         });
     }
 
-    /// In no particular order.
+    /// The groups' descriptions, in no particular order.
     public CompletableFuture<List<ShareGroupDescribeResponseData.DescribedGroup>> describe(
             AuthorizableRequestContext context, List<String> groupIds) {
         return groups.ask(shards -> shards.library().shareGroupDescribe(context, groupIds));

@@ -129,7 +129,7 @@ final class ShareHeartbeats {
         });
     }
 
-    /// From the node's image, because the coordinator hears of a new topic a moment later.
+    /// The topics come from the node's image, because the coordinator hears of a new topic a moment later.
     private List<TopicImage> namedTopics(ShareGroupHeartbeatRequestData request) {
         List<String> names = request.subscribedTopicNames();
         ClusterImage now = image.get();

@@ -25,7 +25,7 @@ final class StreamsCosts {
 
     private StreamsCosts() {}
 
-    /// Without its description.
+    /// The cost of a topology without its description.
     static long topology(StreamsGroupTopologyValue topology) {
         long bytes = SUBTOPOLOGY_BYTES;
         for (Subtopology part : topology.subtopologies()) {

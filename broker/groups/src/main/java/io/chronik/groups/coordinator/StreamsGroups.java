@@ -89,7 +89,7 @@ public record StreamsGroups(Groups groups) {
                         || response.status().stream().noneMatch(status -> status.statusCode() == stale));
     }
 
-    /// In no particular order.
+    /// The groups' descriptions, in no particular order.
     public CompletableFuture<List<DescribedGroup>> describe(
             AuthorizableRequestContext context, List<String> groupIds, boolean withDescriptions) {
         return groups.ask(shards -> shards.library()

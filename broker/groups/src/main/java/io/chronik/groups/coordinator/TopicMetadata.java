@@ -41,7 +41,7 @@ final class TopicMetadata {
                     .toList();
         }
 
-        /// Only the deletions, without those of `hidden`.
+        /// A delta with only the deletions, without those of `hidden`.
         MetadataDelta deletionsWithout(Set<DeletedTopic> hidden) {
             List<DeletedTopic> shown =
                     deleted().stream().filter(topic -> !hidden.contains(topic)).toList();

@@ -48,7 +48,7 @@ final class TrashedOffsets {
     private ClusterImage image = ClusterImage.EMPTY;
     private CompletableFuture<Void> nextImage = new CompletableFuture<>();
 
-    /// By partition, as of its last committed moves.
+    /// Keyed by partition, as of its last committed moves.
     private final Map<Integer, List<OffsetMoves.Deferred>> deferred = new ConcurrentHashMap<>();
 
     private record Attempt(TrashImage trash, Losses losses, CompletableFuture<Void> committed) {}

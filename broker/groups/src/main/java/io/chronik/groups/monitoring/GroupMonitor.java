@@ -32,7 +32,7 @@ public final class GroupMonitor implements Sampler.Probe, MetricCollector {
     private final GroupTimelines timelines;
     private final PartitionEnds partitions;
     private long interval;
-    /// At the last sample, including those without a timeline.
+    /// The number of groups at the last sample, including those without a timeline.
     private int groupCount;
 
     public GroupMonitor(ClusterContext cluster, Groups groups, GroupTimelines timelines) {

@@ -95,7 +95,7 @@ final class GroupTimeline {
         return new GroupHistory(List.copyOf(events), List.copyOf(lags));
     }
 
-    /// Of all events that there were, by their kind.
+    /// The counts of all events that there were, by their kind.
     synchronized Map<String, Long> counts() {
         return new TreeMap<>(counts);
     }

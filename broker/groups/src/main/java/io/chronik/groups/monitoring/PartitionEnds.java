@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// Looks up the end offsets of partitions, and the age of their unread records, on whichever node leads them.
 /// Blocks; one caller at a time.
 final class PartitionEnds implements AutoCloseable {
-    /// For one node to answer, and for all records of one scrape.
+    /// The timeout for one node to answer, and for all records of one scrape.
     private static final int PATIENCE_MS = 1_000;
 
     /// The part of a scrape in which records that are already known are looked up again.

@@ -21,12 +21,12 @@ public record MirrorProgressReader(MirrorFetchers fetchers) {
         }
     }
 
-    /// With the source's end offsets as the leaders last saw them.
+    /// The rows, with the source's end offsets as the leaders last saw them.
     public Rows read(Collection<Mirror> mirrors) {
         return gather(mirrors, false);
     }
 
-    /// With end offsets that the source reports after this call.
+    /// The rows, with end offsets that the source reports after this call.
     public Rows probe(Collection<Mirror> mirrors) {
         return gather(mirrors, true);
     }

@@ -63,8 +63,8 @@ public final class PromotionCheck {
                 : Optional.of("the source has " + source.partitions() + " partitions, and the mirror " + partitions);
     }
 
-    /// Those of the source's topics that `link` selects, and has not mirrored. A topic that conflicts with one here
-    /// was never going to be mirrored, so it is left out.
+    /// The source's topics that `link` selects, and has not mirrored. A topic that conflicts with one here was never
+    /// going to be mirrored, so it is left out.
     public static List<String> notMirrored(ClusterImage image, Link link, Collection<String> sourceTopics) {
         Set<String> promoted = MirrorTopics.promotedNames(image, link.name());
         return sourceTopics.stream()

@@ -33,7 +33,7 @@ final class FetcherEvents {
         wakeup.run();
     }
 
-    /// Only on the link's thread.
+    /// Call it only on the link's thread.
     void after(long delayMs, Runnable event) {
         timers.add(new Timer(nowMs() + delayMs, event));
     }

@@ -12,6 +12,6 @@ public interface MirrorReporter {
     /// A comparison with the source is due at `endOffset`.
     CompletionStage<?> noteGaps(TopicIdPartition partition, long endOffset);
 
-    /// That comparison has passed.
+    /// The comparison that [#noteGaps] has asked for has passed.
     CompletionStage<?> clearGaps(TopicIdPartition partition, long endOffset);
 }

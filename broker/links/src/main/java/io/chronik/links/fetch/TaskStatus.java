@@ -46,12 +46,12 @@ final class TaskStatus {
         stopped = false;
     }
 
-    /// On the partition's lane, where it follows any earlier [#onStopped].
+    /// Runs on the partition's lane, where it follows any earlier [#onStopped].
     synchronized void onRunning() {
         stopped = false;
     }
 
-    /// On the partition's lane, so that nothing is appended once the state is `STOPPED`.
+    /// Runs on the partition's lane, so that nothing is appended once the state is `STOPPED`.
     synchronized void onStopped() {
         stopped = true;
     }

@@ -23,7 +23,8 @@ final class UnmarkedTransactions {
 
     private UnmarkedTransactions() {}
 
-    /// Those of `open`, which has each transaction's first offset by producer. All of them if the log cannot tell.
+    /// The transactions of `open`, which has each transaction's first offset by producer. All of them if the log cannot
+    /// tell.
     static Map<Long, Long> among(Map<Long, Long> open, LogView log) {
         if (open.isEmpty()) return Map.of();
         long fromOffset = Math.max(log.startOffset(), Collections.min(open.values()));

@@ -29,7 +29,7 @@ public record LinkCredentials(ClusterContext cluster) {
             3_000);
     private static final int KEY_BYTES = 32;
 
-    /// As a request, it stores the key if it has one. The response has what the node has stored.
+    /// A key of credentials. As a request, it stores the key if it has one. The response has what the node has stored.
     record Key(Uuid id, Optional<String> base64) {
         static Key of(Uuid id, Optional<byte[]> key) {
             return new Key(id, key.map(Base64.getEncoder()::encodeToString));

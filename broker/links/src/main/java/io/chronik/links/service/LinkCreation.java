@@ -21,7 +21,7 @@ import org.apache.kafka.common.errors.InvalidConfigurationException;
 
 /// Creates a link, once its source has been read successfully.
 record LinkCreation(ClusterContext cluster) {
-    /// With the other waits, this stays below the client's timeout.
+    /// This timeout and the other waits together stay below the client's timeout.
     private static final long PLAN_MS = 25_000;
     private static final long TOPICS_MS = 5_000;
 

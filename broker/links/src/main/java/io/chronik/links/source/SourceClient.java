@@ -66,7 +66,7 @@ public final class SourceClient implements AutoCloseable {
         @Nullable
         Request request;
 
-        /// From before the connection is opened.
+        /// The lookup from before the connection is opened.
         @Nullable
         Lookup lookup;
 
@@ -90,7 +90,7 @@ public final class SourceClient implements AutoCloseable {
     /// Called at the end of [#poll], when this object's state is consistent.
     private final List<Runnable> completions = new ArrayList<>();
 
-    /// Of the connection that is being advanced.
+    /// The lookup of the connection that is being advanced.
     private @Nullable Lookup lookup;
 
     private boolean hostUnknown;
@@ -118,7 +118,7 @@ public final class SourceClient implements AutoCloseable {
         }
     }
 
-    /// For the classes of Kafka's client that are used with this one.
+    /// A silent log context for the classes of Kafka's client that are used with this one.
     public static LogContext silentLog() {
         return SourceNetwork.SILENT;
     }

@@ -16,7 +16,7 @@ import org.apache.kafka.common.Uuid;
 /// a mirror must not skip records. One thread uses it.
 final class EmptyPartitions {
     private final MirrorProgressReader progress;
-    /// By topic id, the number of partitions when all had begun.
+    /// Keyed by topic id: the number of partitions when all had begun.
     private final Map<Uuid, Integer> begun = new HashMap<>();
 
     EmptyPartitions(MirrorProgressReader progress) {

@@ -164,7 +164,7 @@ final class GroupOffsetSync {
         return problems;
     }
 
-    /// They are not committed again, because the link may have deleted them after the source did.
+    /// These groups are not committed again, because the link may have deleted them after the source did.
     private SortedSet<String> groupsWithoutCopies(LinkDecisions decisions, List<Mirror> mirrors, Set<String> groups) {
         Set<String> topics = mirrors.stream().map(Mirror::topic).collect(Collectors.toSet());
         Set<CopiedOffset.Key> present = local.offsets(groups).keySet();

@@ -59,7 +59,7 @@ record LinkDecisions(ClusterContext cluster, Link link) {
         return MirrorTransitions.liveMirrors(cluster.metadata().image(), link.name());
     }
 
-    /// For a decision without a result.
+    /// Keyed by topic id: the number of partitions when all had begun.
     void commit(Function<Context, List<Command>> decider) {
         decide(context -> new Decision<>(decider.apply(context), true));
     }

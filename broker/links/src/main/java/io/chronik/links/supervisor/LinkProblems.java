@@ -16,7 +16,7 @@ final class LinkProblems {
     private static final int MAX_PER_JOB = 10;
     private static final int MAX_CHARS = 600;
 
-    /// In the order in which problems are shown.
+    /// The jobs, in the order in which problems are shown.
     enum Job {
         SOURCE,
         PROMOTION,

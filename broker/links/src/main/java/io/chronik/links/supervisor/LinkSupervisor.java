@@ -38,7 +38,7 @@ final class LinkSupervisor implements AutoCloseable {
     private static final int ROUNDS_PER_FULL_ROUND = 5;
     /// The pause after a round is this many times as long as the round, which limits the load on a large source.
     private static final int PAUSE_PER_ROUND_TIME = 3;
-    /// Likewise in intervals. It is also the pause of a promoted link whose source is gone.
+    /// The longest pause after a round, in intervals. It is also the pause of a promoted link whose source is gone.
     private static final int MAX_PAUSE_INTERVALS = 10;
 
     private final ClusterContext cluster;
@@ -185,7 +185,7 @@ final class LinkSupervisor implements AutoCloseable {
         return connection;
     }
 
-    /// For a link from before the cluster was finalized, or before it had the operator's key.
+    /// Encrypts the credentials of a link from before the cluster was finalized, or before it had the operator's key.
     private void encryptCredentials(LinkDecisions decisions) {
         Link link = decisions.link();
         if (!new LinkCredentials(cluster).isOutdated(link)) return;

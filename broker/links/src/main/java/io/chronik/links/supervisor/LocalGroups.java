@@ -58,7 +58,7 @@ final class LocalGroups implements AutoCloseable {
         return usage;
     }
 
-    /// Of all groups that commit offsets.
+    /// The offsets of all groups that commit offsets.
     Map<CopiedOffset.Key, OffsetAndMetadata> allOffsets() {
         return offsets(AdminResults.await(admin().listGroups().all()).stream()
                 .filter(group -> !group.type().equals(Optional.of(GroupType.SHARE)))

@@ -90,7 +90,7 @@ final class AccessComparison {
         return found;
     }
 
-    /// For a source that has an authorizer.
+    /// Call it for a source that has an authorizer.
     private Optional<String> openness(boolean hasAcls) {
         if (!cluster.security().isAuthorizationEnabled())
             return Optional.of(

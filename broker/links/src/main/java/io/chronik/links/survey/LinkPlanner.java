@@ -225,7 +225,8 @@ public final class LinkPlanner {
         notes.computeIfAbsent(new Note(kind, "", text), _ -> new ArrayList<>()).addAll(subjects);
     }
 
-    /// As on the controller. A mirror has the partitions and replicas of its source, so their defaults do not matter.
+    /// The settings, as on the controller. A mirror has the partitions and replicas of its source, so their defaults do
+    /// not matter.
     static ControllerSettings settingsOf(ClusterContext cluster) {
         return new ControllerSettings(
                         1,

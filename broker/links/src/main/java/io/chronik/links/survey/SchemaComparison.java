@@ -62,7 +62,7 @@ record SchemaComparison(ClusterContext cluster, SourceConnection source) {
         return missing;
     }
 
-    /// Not the modes, in which a standby is meant to differ.
+    /// Compares the settings but not the modes, in which a standby is meant to differ.
     private static Optional<String> otherSettings(
             RegistryClient there, RegistryClient here, List<SchemaVersion> versions) {
         SortedSet<String> scopes = new TreeSet<>(there.contexts());

@@ -155,7 +155,7 @@ public final class SourceConnection implements AutoCloseable {
         }
     }
 
-    /// The same one while it is alive, so that what it reports does not go back in time.
+    /// The same broker while it is alive, so that what it reports does not go back in time.
     Node anyBroker() {
         return await(admin.describeCluster(new DescribeClusterOptions().timeoutMs(TIMEOUT_MS))
                         .nodes())

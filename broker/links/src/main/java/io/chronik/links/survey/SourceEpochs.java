@@ -67,7 +67,7 @@ final class SourceEpochs {
         return valid;
     }
 
-    /// For the commits whose epoch has ended.
+    /// The questions for the commits whose epoch has ended.
     private Map<Commit, Question> questions(List<Commit> commits) {
         Map<TopicPartition, List<Commit>> byPartition = commits.stream()
                 .filter(commit -> commit.offset.leaderEpoch().isPresent())

@@ -44,7 +44,7 @@ public record SourceGroups(SourceConnection source) {
         return names(group -> !isShareGroup(group));
     }
 
-    /// Those of [#consumerGroups] that have members. A source older than Kafka 2.6 does not tell.
+    /// The [#consumerGroups] that have members. A source older than Kafka 2.6 does not tell.
     public List<String> activeConsumerGroups() {
         return names(group -> !isShareGroup(group)
                 && group.groupState()

@@ -19,7 +19,7 @@ import org.apache.kafka.common.config.ConfigResource;
 /// Reads the settings that someone has set at a link's source, apart from those of topics. Each method blocks, and
 /// throws [SourceProblem].
 record SourceSettings(SourceConnection source) {
-    /// By the name of the group or subscription. A source before Kafka 4.1 cannot list them.
+    /// Keyed by the name of the group or subscription. A source before Kafka 4.1 cannot list them.
     Map<String, Map<String, String>> ofAll(ConfigResource.Type type) {
         var listed = source.admin()
                 .listConfigResources(Set.of(type), new ListConfigResourcesOptions().timeoutMs(TIMEOUT_MS));

@@ -70,7 +70,7 @@ public final class StateComparison {
         }
     }
 
-    /// For a source that cannot be asked.
+    /// The differences for a source that cannot be asked.
     public static List<StateDifference> unknown(String why) {
         return List.of(new StateDifference(
                 Level.MISSING,

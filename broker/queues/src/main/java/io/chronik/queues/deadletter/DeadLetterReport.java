@@ -38,10 +38,10 @@ public final class DeadLetterReport {
 
     private final LongSupplier nowMs;
 
-    /// By route: dead letters whose schema ids are looked up in another context than that of their source.
+    /// Keyed by route: dead letters whose schema ids are looked up in another context than that of their source.
     private final Map<String, Incident> misreadings = new TreeMap<>();
 
-    /// By group: dead letters that have no copy, because their records were gone.
+    /// Keyed by group: dead letters that have no copy, because their records were gone.
     private final Map<String, Incident> losses = new TreeMap<>();
 
     private final Map<Outbox, Backlog> backlogs = new LinkedHashMap<>();

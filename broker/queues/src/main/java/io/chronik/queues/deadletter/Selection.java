@@ -19,7 +19,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 ///
 /// @param codec of the first compressed batch that has one of `records`
 public record Selection(Map<Long, Record> records, long endOffset, CompressionType codec) {
-    /// For a read below the log start offset.
+    /// The selection for a read below the log start offset.
     public static Selection deletedBefore(long startOffset) {
         return new Selection(Map.of(), startOffset, CompressionType.NONE);
     }

@@ -41,7 +41,7 @@ public final class Acquisition {
         return acquisition;
     }
 
-    /// In ascending order, with the offsets that the consumer sees.
+    /// The ranges in ascending order, with the offsets that the consumer sees.
     public List<AcquiredRange> ranges() {
         return List.copyOf(ranges);
     }
@@ -84,7 +84,7 @@ public final class Acquisition {
         return suspectCount;
     }
 
-    /// From now on it takes only records with this delivery count, and at most `limit` of them.
+    /// From now on the acquisition takes only records with this delivery count, and at most `limit` of them.
     void restrictTo(int deliveryCount, long limit) {
         suspectCount = deliveryCount;
         maxRecords = recordLimit ? Math.min(maxRecords, limit) : limit;

@@ -23,7 +23,7 @@ final class Inspection {
     /// False while a run may have a key that is not active yet, so that its backlog could overtake it.
     private boolean keysKnown;
 
-    /// By offset, the keys that the loaded state has, until the log has been read.
+    /// Keyed by offset: the keys that the loaded state has, until the log has been read.
     private final Map<Long, Long> storedKeys = new HashMap<>();
 
     Inspection(RunTable table, Window window, Lifecycle lifecycle, KeyQueues keys, List<ListedRange> listed) {

@@ -34,7 +34,7 @@ public final class RedrivenJobs {
     /// The letters that wait for room, ranked by original offset, for the start of each dead-letter partition.
     private final Map<LetterId, OffsetHeap> parked = new TreeMap<>();
 
-    /// By position. Clients acknowledge by offset, so further letters of a record wait until the first has ended.
+    /// Keyed by position. Clients acknowledge by offset, so further letters of a record wait until the first has ended.
     private final TreeMap<Long, List<StoredLetter>> entered = new TreeMap<>();
 
     private long enteredCount;
@@ -160,12 +160,13 @@ public final class RedrivenJobs {
         return parkedCount + enteredCount - entered.size() + table.redrivenCount();
     }
 
-    /// Those that wait outside the window.
+    /// The number of jobs that wait outside the window.
     public long parkedCount() {
         return parkedCount;
     }
 
-    /// Those that have an end which is not stored yet, or that are in the window and cannot be delivered now.
+    /// The number of jobs that have an end which is not stored yet, or that are in the window and cannot be delivered
+    /// now.
     public long busyCount() {
         return entered.size() - table.redrivenCount(State.READY);
     }
@@ -203,7 +204,7 @@ public final class RedrivenJobs {
         return isStillUntil(State.DELAYED) && table.redrivenCount(State.BACKING_OFF) == 0;
     }
 
-    /// The same until a job's next attempt.
+    /// Whether letters wait outside a window in which nothing moves until a job's next attempt.
     boolean isBackingOff() {
         return isStillUntil(State.BACKING_OFF);
     }

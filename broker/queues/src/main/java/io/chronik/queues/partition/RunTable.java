@@ -136,7 +136,7 @@ final class RunTable {
         return first == null ? Long.MAX_VALUE : first.deadlineMs();
     }
 
-    /// Of the runs that are not redriven, or `Long.MAX_VALUE`.
+    /// The first offset of the runs that are not redriven, or `Long.MAX_VALUE`.
     long firstOffset() {
         return nextOffset(runs, 0);
     }
@@ -154,7 +154,7 @@ final class RunTable {
         return count(state) + redrivenCount(state);
     }
 
-    /// Without redriven jobs.
+    /// The count without redriven jobs.
     @SuppressWarnings("EnumOrdinal")
     long count(State state) {
         return counts[state.ordinal()];

@@ -5,11 +5,11 @@ import java.util.Map;
 
 /// What has become of a share partition's records since its leader loaded it. Not thread-safe.
 public final class Totals {
-    /// In lower case, these are the values of a metric's label.
+    /// The outcomes, whose names in lower case are the values of a metric's label.
     public enum Outcome {
         DELIVERED,
         ACCEPTED,
-        /// By an acknowledgement, or at the end of a session.
+        /// Released by an acknowledgement, or at the end of a session.
         RELEASED,
         REJECTED,
         LOCK_EXPIRED,

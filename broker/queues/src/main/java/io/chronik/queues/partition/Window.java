@@ -148,7 +148,7 @@ final class Window {
         };
     }
 
-    /// They leave their room to new records.
+    /// Unreadable records leave their room to new records.
     private long unreadableCount() {
         if (readableOffset == 0) return 0;
         return table.overlapping(0, readableOffset - 1).stream()

@@ -76,7 +76,7 @@ final class Ledger {
         return false;
     }
 
-    /// The same group and partition in other topics.
+    /// The queues of the same group and partition in other topics.
     private List<QueueId> namesakesOf(QueueId queue) {
         return queues.keySet().stream()
                 .filter(other -> other.partition() == queue.partition()

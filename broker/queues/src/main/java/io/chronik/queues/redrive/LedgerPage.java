@@ -111,7 +111,7 @@ final class LedgerPage {
                 letterEpoch);
     }
 
-    /// For a page that has an unfinished letter.
+    /// Call it for a page that has an unfinished letter.
     int firstUnfinishedIndex() {
         int[] states = states();
         int index = 0;

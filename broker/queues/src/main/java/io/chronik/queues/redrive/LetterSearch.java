@@ -21,10 +21,11 @@ final class LetterSearch {
         }
     }
 
-    /// Those that the ledger has named, and that have yet to be read.
+    /// The letters that the ledger has named, and that have yet to be read.
     final NavigableMap<LetterId, StoredLetter> unread = new TreeMap<>();
 
-    /// By the start of their dead-letter partition. A response can still name a letter that has been finished since.
+    /// Keyed by the start of their dead-letter partition. A response can still name a letter that has been finished
+    /// since.
     private final Map<LetterId, OffsetSet> found = new TreeMap<>();
 
     private final Set<Unreadable> skipped = new LinkedHashSet<>();

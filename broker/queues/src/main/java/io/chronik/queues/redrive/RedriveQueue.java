@@ -89,7 +89,7 @@ public final class RedriveQueue {
     /// Whether a fetch would get redriven jobs.
     public enum Readiness {
         NONE,
-        /// They are being looked for or read.
+        /// The letters are being looked for or read.
         SOON,
         NOW
     }

@@ -20,7 +20,7 @@ final class RepeatedLetters {
     private final RedriveQueue.Target target;
     private final Runnable onChange;
 
-    /// By the start of a dead-letter partition.
+    /// Keyed by the start of a dead-letter partition.
     private final Map<LetterId, Source> outboxes = new TreeMap<>();
 
     /// The jobs that wait for a new dead letter, each at its position.

@@ -42,7 +42,7 @@ final class ActivePartition {
     private @Nullable Outbox outbox;
     private long countedBytes;
 
-    /// On the lane's clock, for the member that has fetched last.
+    /// A time on the lane's clock, for the member that has fetched last.
     private long throttledUntilMs = Long.MIN_VALUE;
 
     ActivePartition(Leadership leadership, StateStore.Read read, long initialOffset, SharePartitionLeader owner) {

@@ -46,7 +46,7 @@ public final class SharePartitionLeader {
     private final Leadership leadership;
     private final Runnable onClosed;
     private final Runnable subscriber = this::onReplicaChange;
-    /// In the order in which they began to wait, which is the order in which they are served.
+    /// The waiters in the order in which they began to wait, which is the order in which they are served.
     private final Set<Waiter> waiters = new LinkedHashSet<>();
 
     private final AtomicBoolean changePending = new AtomicBoolean();
@@ -240,7 +240,7 @@ public final class SharePartitionLeader {
         return partition;
     }
 
-    /// On any thread. While nobody waits, new records cause no event.
+    /// Runs on any thread. While nobody waits, new records cause no event.
     private void onReplicaChange() {
         if (!wantsRecords && leadership.lastsIn(leadership.replica().view())) return;
         if (!changePending.compareAndSet(false, true)) return;

@@ -26,7 +26,7 @@ final class ShareSession {
     private final CurrentConfig config;
     private final MemoryPool memory;
     private final Alarm timeout;
-    /// In the order in which they are read. One that has delivered goes to the end.
+    /// The partitions in the order in which they are read. One that has delivered goes to the end.
     private final Map<PartitionId, FetchedShare> partitions = new LinkedHashMap<>();
 
     private int nextEpoch = ShareRequestMetadata.nextEpoch(ShareRequestMetadata.INITIAL_EPOCH);

@@ -18,7 +18,7 @@ import org.apache.kafka.server.share.SharePartitionKey;
 final class Pruning {
     static final int MIN_GROWTH = 2_000;
 
-    /// So that snapshots of idle share partitions are at most a fifth of all records.
+    /// The growth is chosen so that snapshots of idle share partitions are at most a fifth of all records.
     private static final int GROWTH_PER_SHARE_PARTITION = 4;
     /// Removing records costs an fsync.
     private static final long MIN_PAUSE_MS = 1_000;

@@ -49,7 +49,8 @@ final class StateCut {
         };
     }
 
-    /// The same from the metadata alone, so that lag and holds are right before a leader has read the state.
+    /// Like [#validEnd], but from the metadata alone, so that lag and holds are right before a leader has read the
+    /// state.
     static long recordedEnd(
             ShareGroupOffset state, ReadHistory history, Uuid topicId, int partition, List<Loss> losses) {
         if (losses.isEmpty() || reachedOffset(state) <= 0) return reachedOffset(state);

@@ -164,7 +164,7 @@ final class StateRecords {
         return snapshot(key, requireNonNull(stateOf(key)), Long.MAX_VALUE, historyOf(key), nowMs);
     }
 
-    /// The same with `state` and `history`, and without the offsets from `endOffset` on.
+    /// A snapshot with `state` and `history`, and without the offsets from `endOffset` on.
     CoordinatorRecord snapshot(
             SharePartitionKey key, ShareGroupOffset state, long endOffset, ReadHistory history, long nowMs) {
         CoordinatorRecord record = ShareCoordinatorRecordHelpers.newShareSnapshotRecord(

@@ -53,7 +53,7 @@ final class StateShards implements CoordinatorShards {
     private final ShardPorts ports;
     private final CoordinatorSettings settings;
     private final CoordinatorRuntime<StateShard, CoordinatorRecord> runtime;
-    /// By partition. It outlives a shard that the runtime loads again within a leader epoch.
+    /// Keyed by partition. It outlives a shard that the runtime loads again within a leader epoch.
     private final Map<Integer, CallOrder> orders = new ConcurrentHashMap<>();
     private volatile int cachedBufferBytes;
     private volatile Losses losses = Losses.NONE;

@@ -27,11 +27,11 @@ final class StateTags {
     /// The state epoch that an initialization is meant to replace, as an int32; 0 for no state.
     private static final int REPLACED_EPOCH = Tags.SHARE_REPLACED_EPOCH;
 
-    /// In a summary's request, an offset as an int64. If the state starts below it, the result has this field too,
-    /// with all that a read would return, in version 0.
+    /// The tag of an offset, as an int64, in a summary's request. If the state starts below it, the result has this
+    /// field too, with all that a read would return, in version 0.
     private static final int PEEK = Tags.SHARE_PEEK;
 
-    /// In a leader's read, its [LogFacts] as JSON. In a record, an encoded [ReadHistory].
+    /// The tag of a leader's [LogFacts], as JSON, in its read. In a record, an encoded [ReadHistory].
     private static final int HISTORY = Tags.SHARE_HISTORY;
 
     private static final int STAMP_BYTES = Integer.BYTES + Long.BYTES;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 /// Reads the state of this node's share groups for a scrape. Each group is reported by its coordinator, so it has
 /// figures also while no consumer runs. Thread-safe.
 final class QueueMonitor {
-    /// These bound the series of a scrape, and the work for it.
+    /// These limits bound the series of a scrape, and the work for it.
     static final int MAX_GROUPS = SeriesLimit.SHARE_GROUPS.count();
 
     static final int MAX_QUEUES = MAX_GROUPS;

@@ -81,7 +81,7 @@ public final class AccessCosts {
                 .toList();
     }
 
-    /// By their names in ACLs. A group is represented by a member who has nothing else.
+    /// The principals by their names in ACLs. A group is represented by a member who has nothing else.
     private Map<String, List<KafkaPrincipal>> principals() {
         Map<String, List<KafkaPrincipal>> principals = new TreeMap<>();
         knownUsers().forEach(user -> principals.put(USER + user, List.of(Principals.user(user))));

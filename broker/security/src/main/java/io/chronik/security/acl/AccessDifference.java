@@ -67,7 +67,7 @@ final class AccessDifference {
         this.changed = inOneOf(Set.copyOf(before.acls()), Set.copyOf(after.acls()));
     }
 
-    /// For a principal whose groups stay the same.
+    /// Call it for a principal whose groups stay the same.
     boolean mayConcern(KafkaPrincipal principal) {
         Predicate<AccessControlEntry> applies = after.entriesOf(principal);
         return changed.stream().anyMatch(acl -> after.allowIfNoAcl() || applies.test(acl.entry()));

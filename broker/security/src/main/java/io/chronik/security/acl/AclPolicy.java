@@ -37,7 +37,7 @@ public record AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boo
     private static final Set<AclOperation> IMPLY_DESCRIBE =
             Set.of(AclOperation.READ, AclOperation.WRITE, AclOperation.DELETE, AclOperation.ALTER);
 
-    /// For principals that carry all their groups.
+    /// A policy for principals that carry all their groups.
     public AclPolicy(Collection<AclBinding> acls, Set<String> superUsers, boolean allowIfNoAcl) {
         this(acls, superUsers, allowIfNoAcl, Accounts.EMPTY);
     }

@@ -59,8 +59,8 @@ public final class AuditLog {
 
     /// One authorization decision. `rule` gives the reason, and is called only if the line is written.
     public record Entry(Origin origin, ResourcePermission requested, boolean allowed, Supplier<String> rule) {
-        /// With the reason that `state` gives. The authorizer learns of new ACLs a moment before the state does, and
-        /// then the state's reason would contradict the decision.
+        /// The entry with the reason that `state` gives. The authorizer learns of new ACLs a moment before the state
+        /// does, and then the state's reason would contradict the decision.
         public static Entry explained(
                 Origin origin,
                 ResourcePermission requested,
@@ -142,7 +142,7 @@ public final class AuditLog {
         return false;
     }
 
-    /// Without the client id, which a client can change with each request.
+    /// The fingerprint is computed without the client id, which a client can change with each request.
     private static long fingerprint(Origin origin, String address, String event) {
         String text = origin.principal() + " " + address + " " + origin.api() + " " + event;
         long hash = 0;

@@ -42,7 +42,7 @@ public final class LoginStore implements ImageListener, AutoCloseable {
     private final MetadataService metadata;
     private final LongSupplier nowMs;
     private final Map<String, Pending> pending = new ConcurrentHashMap<>();
-    /// By id, the requests that may still store a pending login.
+    /// Keyed by id: the requests that may still store a pending login.
     private final Map<String, CompletableFuture<?>> submitted = new ConcurrentHashMap<>();
 
     private volatile boolean isClosed;

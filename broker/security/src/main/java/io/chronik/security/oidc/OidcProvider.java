@@ -62,8 +62,8 @@ public final class OidcProvider implements IdentityProvider {
         return flows;
     }
 
-    /// For the node's health. It also loads the keys in the background when they are due, so that an outage and its end
-    /// are noticed without a client. Never blocks.
+    /// The findings for the node's health. It also loads the keys in the background when they are due, so that an
+    /// outage and its end are noticed without a client. Never blocks.
     public List<String> findings() {
         keys.refreshInBackground();
         String effect = keys.isEmpty() ? "access tokens and new logins are rejected" : "new logins may fail";

@@ -13,7 +13,7 @@ import org.jose4j.base64url.Base64Url;
 final class ServiceMarks {
     private static final List<String> PERSONAL_CLAIMS = List.of("sid", "auth_time", "amr", "uid", "name");
     private static final List<String> CLIENT_CLAIMS = List.of("client_id", "azp", "cid", "appid");
-    /// Of Auth0, Entra ID and Keycloak.
+    /// The marks of Auth0, Entra ID and Keycloak.
     private static final List<String> CONDITIONS = List.of("gty=client-credentials", "idtyp=app", "clientHost");
 
     private ServiceMarks() {}

@@ -242,7 +242,7 @@ record TokenRules(OidcConfig config, Predicate<String> isLocalUser, Supplier<Mis
         };
     }
 
-    /// For text from outside in a message.
+    /// Quotes text from outside for a message.
     static String quoted(String text) {
         return "'" + text.substring(0, Math.min(text.length(), MAX_NAME_LENGTH)).replaceAll("\\p{Cc}", " ") + "'";
     }

@@ -20,7 +20,7 @@ final class ThrottlingHandler extends DelegatingHandler {
     private final ClientQuotas clientQuotas;
     private final ConnectionControl connection;
 
-    /// Until when share fetches on this connection acquire nothing.
+    /// The time until which share fetches on this connection acquire nothing.
     private final AtomicLong throttledUntilNs;
 
     private Quotas cached = new Quotas(QuotaTable.EMPTY, KafkaPrincipal.ANONYMOUS, "", null, null, null);

@@ -14,7 +14,7 @@ public interface LoginIssuer {
         }
     }
 
-    /// Also writes the audit log.
+    /// Issues a login, and writes the audit log.
     ///
     /// @throws ApiException if the user is revoked, or the metadata version is too old
     Issued logIn(KafkaPrincipal user, InetAddress from);

@@ -47,7 +47,7 @@ public final class ClientInventory {
     private static final class Origin {
         final String name;
         final SequencedSet<TrackedClient> connected = new LinkedHashSet<>();
-        /// In the order in which they left.
+        /// The clients that are gone, in the order in which they left.
         final SequencedSet<TrackedClient> gone = new LinkedHashSet<>();
         long bytes;
 

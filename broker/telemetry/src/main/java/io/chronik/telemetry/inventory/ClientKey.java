@@ -18,7 +18,7 @@ public record ClientKey(String clientId, String software, String version, String
                 connection.peer().getHostAddress());
     }
 
-    /// At most 255 characters, without half of a surrogate pair at the end.
+    /// The text with at most 255 characters, without half of a surrogate pair at the end.
     public static String shortened(@Nullable String text) {
         if (text == null) return "";
         if (text.length() <= MAX_CHARS) return text;

@@ -37,7 +37,7 @@ final class TrackedClient {
     private final ClientKey key;
     private final ClientInventory inventory;
 
-    /// By the topic's name or id, whichever the requests have.
+    /// Keyed by the topic's name or id, whichever the requests have.
     private final Map<Role, ConcurrentHashMap<Object, TopicActivity>> topics = new EnumMap<>(Role.class);
 
     private final Map<ErrorKind, ErrorTotal> errors = new ConcurrentHashMap<>();

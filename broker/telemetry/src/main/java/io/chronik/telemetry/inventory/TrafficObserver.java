@@ -25,7 +25,7 @@ public final class TrafficObserver implements RequestObserver {
     private final LongSupplier clockNs;
     private final FeatureGuard guard;
 
-    /// By connection id. Empty for a client that the inventory had no room for.
+    /// Keyed by connection id. Empty for a client that the inventory had no room for.
     private final Map<Long, Optional<TrafficCounter>> counters = new ConcurrentHashMap<>();
 
     /// `clockNs` is the clock of [ClientRequest#receivedNs].

@@ -103,7 +103,7 @@ public final class OtlpReader {
         if (!in.skipField(tag)) throw new IOException("a group ends that has not begun");
     }
 
-    /// Its name and temporality may follow its points.
+    /// A metric, whose name and temporality may follow its points.
     private final class Metric {
         private final List<Point> own = new ArrayList<>();
         private String name = "";

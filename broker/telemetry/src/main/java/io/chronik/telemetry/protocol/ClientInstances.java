@@ -18,7 +18,7 @@ final class ClientInstances {
 
     private final Map<Uuid, ClientInstance> byId = new HashMap<>();
 
-    /// By connection id, oldest first.
+    /// Keyed by connection id, oldest first.
     private final Map<Long, Deque<Uuid>> introduced = new HashMap<>();
 
     synchronized @Nullable ClientInstance find(Uuid id) {

@@ -43,7 +43,7 @@ record Subscriptions(List<ClientSubscription> stored, TelemetrySettings settings
 
     /// What one client is asked for. `metrics` are sorted prefixes.
     record Selection(List<String> metrics, int intervalMs) {
-        /// The same on every node, so that a client can push to another one without asking again.
+        /// The id is the same on every node, so that a client can push to another one without asking again.
         int id(Uuid instanceId) {
             CRC32C crc = new CRC32C();
             crc.update(String.join(",", metrics).getBytes(UTF_8));

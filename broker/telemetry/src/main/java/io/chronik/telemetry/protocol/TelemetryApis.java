@@ -36,7 +36,7 @@ import org.apache.kafka.common.requests.PushTelemetryResponse;
 /// Handles GetTelemetrySubscriptions (71) and PushTelemetry (72). They share a connection with the client's records,
 /// so they stay on its event loop, unless stored subscriptions must be matched or a payload decoded. Thread-safe.
 public final class TelemetryApis {
-    /// In order of preference. With gzip, a Java client loads no native library only for its metrics.
+    /// The codecs in order of preference. With gzip, a Java client loads no native library only for its metrics.
     private static final List<Byte> CODECS = List.of(
             CompressionType.GZIP.id, CompressionType.ZSTD.id, CompressionType.LZ4.id, CompressionType.SNAPPY.id);
 
@@ -85,7 +85,7 @@ public final class TelemetryApis {
         });
     }
 
-    /// Not from a secure generator, which is slow to start and may block. An id gives access to nothing.
+    /// The id is not from a secure generator, which is slow to start and may block. An id gives access to nothing.
     private static Uuid newInstanceId() {
         ThreadLocalRandom random = ThreadLocalRandom.current();
         // The top bits keep it from being reserved, and its text from beginning with a dash.
@@ -173,7 +173,8 @@ public final class TelemetryApis {
         else request.offLoop(request.guarded(work));
     }
 
-    /// From the image and not from a listener, so that a change applies as soon as it has been acknowledged.
+    /// The subscriptions come from the image and not from a listener, so that a change applies as soon as it has been
+    /// acknowledged.
     @SuppressWarnings("ReferenceEquality") // The map is large, and each change makes a new one.
     private synchronized Subscriptions subscriptions() {
         ClusterImage now = image.get();

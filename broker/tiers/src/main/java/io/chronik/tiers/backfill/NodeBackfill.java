@@ -44,7 +44,7 @@ public final class NodeBackfill implements TierPart {
         timers.execute(this::schedule);
     }
 
-    /// Of the last round. It names no topic.
+    /// The problem of the last round. It names no topic.
     public Optional<String> problem() {
         return problem;
     }

@@ -65,7 +65,7 @@ record PartitionBackfill(ReplicaLoading partition, CopyReader reader, BooleanSup
         }
     }
 
-    /// As many as make one local segment, so that retention stays as fine as the topic asks for.
+    /// As many segments as make one local segment, so that retention stays as fine as the topic asks for.
     private static List<RemoteSegment> newest(List<RemoteSegment> segments, LogSettings settings) {
         long leftBytes = Math.min(settings.segment().bytes(), RemoteSegment.MAX_BYTES);
         int first = segments.size();

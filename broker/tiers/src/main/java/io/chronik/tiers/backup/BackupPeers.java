@@ -19,17 +19,17 @@ record BackupPeers(PeerNetwork network) {
 
     sealed interface Response {}
 
-    /// From the controller. If `hurry`, the node also starts copying what it has at this moment.
+    /// A request from the controller. If `hurry`, the node also starts copying what it has at this moment.
     record GetProgress(boolean hurry) implements Request {}
 
-    /// From the node that an operator has asked for a backup.
+    /// A request from the node that an operator has asked for a backup.
     record CheckObjects() implements Request {}
 
     record Begun() implements Response {}
 
     record Progress(NodeProgress node) implements Response {}
 
-    /// To the controller: a client's request, which the sender has authorized.
+    /// A request to the controller: a client's request, which the sender has authorized.
     record Forward(BackupRequest request) implements Request {}
 
     record Status(BackupStatus status) implements Response {}

@@ -55,7 +55,7 @@ public final class BackupTask {
         /// Empty until the metadata version says that all nodes can take part in a cut.
         Optional<CutNodes> cutNodes();
 
-        /// With the controller's static settings.
+        /// The details, with the controller's static settings.
         PointDetails details();
     }
 

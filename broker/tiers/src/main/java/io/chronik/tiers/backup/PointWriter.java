@@ -171,7 +171,7 @@ final class PointWriter {
         if (turns) keep(next.id(), next.timeMs());
     }
 
-    /// For a point that an operator has asked for.
+    /// Call it for a point that an operator has asked for.
     void keepNewest(long nowMs) {
         keep(listed.getLast(), nowMs);
     }

@@ -19,7 +19,7 @@ final class TurningPoints {
 
     private final Map<Uuid, Integer> dropsThisHour = new HashMap<>();
 
-    /// Of the last point of the previous hour, which outlives the thinning.
+    /// The image of the last point of the previous hour, which outlives the thinning.
     private ClusterImage retained = ClusterImage.EMPTY;
 
     /// Returns whether both points are to be kept.

@@ -30,13 +30,13 @@ final class Marks {
     private final String ownUrl;
     private final SortedMap<String, IdSet> byUrl = new TreeMap<>();
 
-    /// By the id of a manifest or page, the offset from which its segments are marked. Backup points share most.
+    /// Keyed by the id of a manifest or page: the offset from which its segments are marked. Backup points share most.
     private final Map<Long, Long> markedFrom = new HashMap<>();
 
-    /// By directory, the offsets from the log start on that a tiered partition has no segment for.
+    /// Keyed by directory: the offsets from the log start on that a tiered partition has no segment for.
     private final Map<String, List<Range>> uncovered = new HashMap<>();
 
-    /// Of this cluster's store: what its topics refer to, and what other clusters have pinned.
+    /// The ids in this cluster's store that its topics refer to, or that other clusters have pinned.
     private final IdSet ofTopics = new IdSet();
 
     private final IdSet pinned = new IdSet();

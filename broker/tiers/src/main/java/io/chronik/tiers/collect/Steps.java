@@ -67,7 +67,7 @@ record Steps(Lane lane) {
         return pagesAfter(store, prefix, "", work);
     }
 
-    /// For prefixes with few objects.
+    /// Lists all keys; use it for prefixes with few objects.
     CompletableFuture<List<String>> keys(ObjectStore store, String prefix) {
         return store.listAll(prefix)
                 .thenApply(

@@ -71,7 +71,7 @@ public final class StoreOwnership implements WriteAccess, AutoCloseable {
 
     /// What the last listing has shown.
     private sealed interface Access {
-        /// For the operator; empty if there is none.
+        /// The problem, for the operator; empty if there is none.
         String problem();
 
         record Writing(long generation, String problem) implements Access {}

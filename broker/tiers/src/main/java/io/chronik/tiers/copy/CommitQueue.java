@@ -13,7 +13,7 @@ import java.util.function.Function;
 /// Sends the changes of a node's partitions to the controller, one request at a time, so that they form batches. It
 /// holds at most one change for each partition, and is owned by the copier's lane.
 final class CommitQueue {
-    /// For a request, where a change and each of its open transactions count as one.
+    /// The limit for a request, where a change and each of its open transactions count as one.
     private static final Cap MAX_ENTRIES = Cap.of("tiers.commit-entries", 1_000, 1);
 
     private final Lane lane;

@@ -217,7 +217,7 @@ public final class Copier implements AutoCloseable {
         });
     }
 
-    /// Of the partitions that this node leads.
+    /// The issues of the partitions that this node leads.
     public List<ObjectIssue> objectIssues() {
         Stream<ObjectIssue> requested = checkRequests.get() == 0
                 ? Stream.empty()
@@ -372,7 +372,7 @@ public final class Copier implements AutoCloseable {
         return settings;
     }
 
-    /// They are no older than any view that has been read.
+    /// The settings are no older than any view that has been read.
     TopicCopySettings settingsOf(String topic) {
         refreshSettings();
         return topics.computeIfAbsent(topic, name -> config.topic(configured, name));

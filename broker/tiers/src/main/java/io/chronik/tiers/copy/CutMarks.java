@@ -18,7 +18,7 @@ import org.apache.kafka.common.TopicIdPartition;
 /// (`docs/design/backup.md`). A mark that can no longer be met is dropped, and the controller takes another
 /// cut. Owned by the copier's lane.
 final class CutMarks {
-    /// With the last stable offset and the compaction count of the log when it was marked.
+    /// A mark with the last stable offset and the compaction count of the log when it was marked.
     private record Pending(CutMark mark, Goal goal, long stableEnd, long compactionCount) {
         /// Compaction removes values for successors that the cut lacks if it has used a record beyond the mark, or the
         /// commit of a transaction that was open there.
@@ -60,7 +60,7 @@ final class CutMarks {
         return mark;
     }
 
-    /// Of the newest cut that this leader has reached.
+    /// The end of the newest cut that this leader has reached.
     long reachedEnd() {
         return reachedEnd;
     }
@@ -95,7 +95,7 @@ final class CutMarks {
         return true;
     }
 
-    /// For a mark that compaction has not overtaken.
+    /// Call it for a mark that compaction has not overtaken.
     private static long usedEnd(LogView local, long stableEnd) {
         return Math.min(
                 stableEnd,

@@ -26,7 +26,7 @@ public final class NodeCopier implements TierPart {
     private static final long MIN_BACKOFF_MS = 500;
     private static final long MAX_BACKOFF_MS = 15_000;
 
-    /// They scan the logs, which would hold up the node's workers. Transfers run on the store's threads.
+    /// These threads scan the logs, which would hold up the node's workers. Transfers run on the store's threads.
     private static final int THREADS = 2;
 
     private final ThreadPoolExecutor disk = new ThreadPoolExecutor(

@@ -38,7 +38,7 @@ public final class ManifestCodec {
         }
     }
 
-    /// For the store at `url`.
+    /// Encodes the manifest for the store at `url`.
     public static byte[] encode(Manifest manifest, String url) {
         List<LeaderEpochHistory.Start> starts = manifest.epochs().starts();
         int size = TWO_COUNTS + maxBytes(manifest.tail()) + starts.size() * EPOCH_BYTES;

@@ -27,7 +27,7 @@ public record RemoteSegment(
         long openFrom)
         implements SegmentInfo {
 
-    /// Above every offset.
+    /// An offset above every offset.
     public static final long NONE = Long.MAX_VALUE;
 
     /// A segment has no more data than this, unless it has only one batch.

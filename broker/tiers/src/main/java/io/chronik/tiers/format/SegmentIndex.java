@@ -17,7 +17,7 @@ public record SegmentIndex(List<Block> blocks, List<Abort> aborts) {
 
     private static final int ENTRY_BYTES = 24;
 
-    /// Of CRC-32C. Bit 31 is the coefficient of x^0.
+    /// The polynomial of CRC-32C. Bit 31 is the coefficient of x^0.
     private static final int POLYNOMIAL = 0x82F63B78;
 
     /// Whole batches at `position` in the object, which cover the offsets [baseOffset, endOffset).

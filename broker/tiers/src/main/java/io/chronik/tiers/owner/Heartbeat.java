@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 public record Heartbeat(long generation, int recoveries, long intervalMs, long retentionMs, long nonce) {
     static final String KEY = "checks/heartbeat";
 
-    /// For a slow request, or the election of another controller.
+    /// A margin for a slow request, or the election of another controller.
     static final long MARGIN_MS = 5_000;
 
     private static final Pattern FORM = Pattern.compile("1 (\\d+) (\\d+) (\\d+) (\\d+) (-?\\d+)\n");

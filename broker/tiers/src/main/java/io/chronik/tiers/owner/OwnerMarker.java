@@ -65,7 +65,7 @@ public record OwnerMarker(long generation, Uuid token, int recoveries, String cl
                 clusterId);
     }
 
-    /// Only for people who browse the store.
+    /// The content is only for people who browse the store.
     public Content content() {
         return Content.of(("The Chronik cluster " + clusterId + " stores its data here. Do not delete this object.\n")
                 .getBytes(StandardCharsets.UTF_8));

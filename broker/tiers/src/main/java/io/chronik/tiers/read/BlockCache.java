@@ -351,7 +351,7 @@ final class BlockCache {
         }
     }
 
-    /// On a thread of the store, which also computes the checksum.
+    /// Runs on a thread of the store, which also computes the checksum.
     private void onArrived(String key, Part part, byte[] bytes) {
         try {
             SegmentIndex index = part.number == Part.INDEX ? SegmentIndex.decode(bytes, part.owner.segment) : null;

@@ -57,7 +57,7 @@ final class BlockMemory {
         return spares.poll();
     }
 
-    /// For a block that a reader is waiting for.
+    /// Reserves memory for a block that a reader is waiting for.
     boolean reserve(Part block, long nowMs) {
         if (!makeRoom(costOf(block), nowMs) && usedBytes > 0) return false;
         usedBytes += costOf(block);

@@ -17,7 +17,7 @@ final class CachedSegment {
     final TopicIdPartition partition;
     final RemoteSegment segment;
 
-    /// By number. The index has a part only until it is loaded.
+    /// Keyed by number. The index has a part only until it is loaded.
     final Map<Integer, Part> parts = new HashMap<>();
 
     @Nullable

@@ -25,7 +25,7 @@ final class ManifestLoads {
     private final Executor starter;
     private final ReadProblems problems;
 
-    /// In flight, or failed and not yet to be repeated.
+    /// The loads that are in flight, or failed and not yet to be repeated.
     private final Map<TopicIdPartition, Load> loads = new HashMap<>();
 
     private final Map<TopicIdPartition, Listed> recent = new HashMap<>();

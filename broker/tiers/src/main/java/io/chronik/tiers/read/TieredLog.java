@@ -262,7 +262,7 @@ final class TieredLog implements LogView {
         return local.durableEndOffset();
     }
 
-    /// Of the local log.
+    /// The sealed end of the local log.
     @Override
     public long sealedEndOffset() {
         return local.sealedEndOffset();

@@ -45,7 +45,7 @@ import org.apache.kafka.common.record.internal.RecordBatch;
 public final class NewerCopies {
     private static final int PARALLEL_READS = 8;
 
-    /// Of a topic, and with the prefix `log.` of the cluster.
+    /// The retention settings of a topic, and with the prefix `log.` of the cluster.
     private static final Pattern RETENTION = Pattern.compile("(log\\.)?retention\\.[a-z]+");
 
     /// @param image the survivors' metadata with the newer copies, and the partitions that were added since
@@ -108,8 +108,8 @@ public final class NewerCopies {
         return TieringConfig.isEnabled(image.configOf(new ConfigResource(ConfigResource.Type.TOPIC, topic.name())));
     }
 
-    /// Not one of another history with the same id: from before the restore of a cold backup, or of a cluster that
-    /// was recovered from other nodes.
+    /// A later point, but not one of another history with the same id: from before the restore of a cold backup, or of
+    /// a cluster that was recovered from other nodes.
     private static Optional<BackupPoint> laterPoint(BackupPoints points, String clusterId, ClusterImage known) {
         return points.list().reversed().stream()
                 .filter(id -> id.isOf(clusterId) && id.index() > known.appliedIndex())

@@ -99,7 +99,7 @@ public final class RestoreReports {
                 origin.notes());
     }
 
-    /// For health. Each node reports it, because one may have started without the others' settings.
+    /// The findings for health. Each node reports it, because one may have started without the others' settings.
     public static List<String> findings(ClusterContext cluster) {
         boolean wasProtected = cluster.metadata()
                 .image()

@@ -94,7 +94,7 @@ record SchemaRestorer(InternalClient client, CopyReader reader, ClusterImage ima
         return Collections.unmodifiableMap(state);
     }
 
-    /// From the start and from the last segment of some partitions, and so from all records of a small topic.
+    /// A sample from the start and from the last segment of some partitions, and so from all records of a small topic.
     private SchemaPlanner.Sample sample(TopicPlan topic, RestoreSource source, List<SchemaVersion> versions) {
         Set<Integer> known = versions.stream().map(SchemaVersion::id).collect(Collectors.toSet());
         Set<Integer> ids = new HashSet<>();

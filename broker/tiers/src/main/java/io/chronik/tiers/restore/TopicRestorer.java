@@ -174,7 +174,7 @@ public record TopicRestorer(ClusterContext cluster, Stores stores, WriteAccess a
         return stores.own().map(ObjectStore::url).orElse("");
     }
 
-    /// They are named like uploads of the new topic, so the collector removes them if it is never created.
+    /// These manifests are named like uploads of the new topic, so the collector removes them if it is never created.
     private record JoinedManifests(
             Stores stores, WriteAccess access, Uuid topicId, boolean dryRun, Map<Integer, Manifest> made)
             implements TopicAtTime.ManifestWriter {

@@ -126,7 +126,8 @@ final class ObjectCheck {
         return segment.baseOffset() <= offset && offset < segment.endOffset();
     }
 
-    /// In a circle. A new leader begins at random, so that all segments get their turn however often leaders change.
+    /// The samples, taken in a circle. A new leader begins at random, so that all segments get their turn however often
+    /// leaders change.
     private List<RemoteSegment> samples(List<RemoteSegment> own) {
         if (own.isEmpty()) return own;
         long first = nextOffset < 0

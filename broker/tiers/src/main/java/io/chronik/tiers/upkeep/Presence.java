@@ -14,7 +14,7 @@ import java.util.concurrent.CompletableFuture;
 public final class Presence {
     private Presence() {}
 
-    /// In the order of `segments`. Does not block.
+    /// The missing segments, in the order of `segments`. Does not block.
     public static CompletableFuture<List<RemoteSegment>> missing(Stores stores, List<RemoteSegment> segments) {
         Map<Long, RemoteSegment> unseen = new LinkedHashMap<>();
         segments.forEach(segment -> unseen.put(segment.id(), segment));

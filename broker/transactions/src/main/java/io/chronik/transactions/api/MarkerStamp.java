@@ -11,8 +11,8 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.message.WriteTxnMarkersRequestData;
 import org.apache.kafka.common.protocol.types.RawTaggedField;
 
-/// By what a leader knows a marker that its sender has given up and sent anew
-/// (`docs/design/coordinators.md`): a tagged field of WriteTxnMarkers.
+/// A tagged field of WriteTxnMarkers, by which a leader recognizes a marker that its sender has given up and sent again
+/// (`docs/design/coordinators.md`).
 ///
 ///     sender 8 | given up 8 | leader epoch 4, for each partition in the order of the request
 ///

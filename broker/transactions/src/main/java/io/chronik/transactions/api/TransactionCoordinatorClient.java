@@ -29,7 +29,7 @@ record TransactionCoordinatorClient(
         implements TransactionVerifier.Coordinators {
     private static final int TIMEOUT_MS = 10_000;
 
-    /// Until another node is asked again whether the transaction before has ended.
+    /// The pause until another node is asked again whether the transaction before has ended.
     private static final long PAUSE_MS = 200;
 
     @Override

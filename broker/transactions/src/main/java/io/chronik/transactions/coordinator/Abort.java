@@ -17,7 +17,7 @@ record Abort(long startMs, short version) implements TransactionRequest<Boolean>
                 : new Decision.Change<>(aborting(known, version, freshProducerId, nowMs), true);
     }
 
-    /// For a request that can't be answered while `known` is open.
+    /// The decision for a request that can't be answered while `known` is open.
     static <T> Decision<T> first(Transaction known, short version, long freshProducerId, long nowMs) {
         return needsProducerId(known, version, freshProducerId)
                 ? new Decision.NeedsProducerId<>()

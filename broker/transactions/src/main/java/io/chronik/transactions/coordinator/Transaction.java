@@ -45,7 +45,7 @@ public record Transaction(
     private static final short NO_EPOCH = RecordBatch.NO_PRODUCER_EPOCH;
     private static final long NO_ID = RecordBatch.NO_PRODUCER_ID;
 
-    /// With the numbers and names that Kafka gives them.
+    /// The states, with the numbers and names that Kafka gives them.
     public enum Status {
         EMPTY(0, "Empty"),
         ONGOING(1, "Ongoing"),
@@ -75,7 +75,7 @@ public record Transaction(
         partitions = Set.copyOf(partitions);
     }
 
-    /// Of an id that was not known, or had been forgotten.
+    /// The first transaction of an id that was not known, or had been forgotten.
     static Transaction first(long producerId, int timeoutMs, long nowMs) {
         return new Transaction(
                 producerId, (short) 0, NO_EPOCH, NO_ID, NO_ID, timeoutMs, Status.EMPTY, Set.of(), -1, nowMs, (short) 0);
@@ -107,7 +107,7 @@ public record Transaction(
         return (status == Status.PREPARE_ABORT || status == Status.COMPLETE_ABORT) && updatedMs - startMs >= timeoutMs;
     }
 
-    /// The same producer id for a producer that begins anew.
+    /// The transaction with the same producer id, for a producer that starts again.
     Transaction withEpoch(int next, short last, int newTimeoutMs, long nowMs) {
         return new Transaction(
                 producerId,

@@ -12,7 +12,7 @@ import org.apache.kafka.common.errors.InvalidRegularExpression;
 
 /// The filters of ListTransactions. An empty list matches everything, and so does a negative `olderThanMs`.
 public final class TransactionFilter {
-    /// Those that are open, or whose end is not known everywhere.
+    /// The transactions that are open, or whose end is not known everywhere.
     static final TransactionFilter OPEN = new TransactionFilter(
             Stream.of(Transaction.Status.ONGOING, Transaction.Status.PREPARE_COMMIT, Transaction.Status.PREPARE_ABORT)
                     .map(Transaction.Status::title)
@@ -41,7 +41,7 @@ public final class TransactionFilter {
         }
     }
 
-    /// Those that are no state of a transaction.
+    /// The names that are no state of a transaction.
     public List<String> unknownStates() {
         return states.stream().filter(state -> !isState(state)).sorted().toList();
     }

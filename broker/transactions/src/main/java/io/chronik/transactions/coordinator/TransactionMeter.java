@@ -3,20 +3,20 @@ package io.chronik.transactions.coordinator;
 /// Counts the outcomes of transactions, and the markers that end them. Any thread.
 @FunctionalInterface
 public interface TransactionMeter {
-    /// For who does not want to know.
+    /// A meter that ignores all events.
     TransactionMeter NONE = (_, _) -> {};
 
     /// What is counted. Those that are WAITING go down again.
     enum Count {
         STARTED,
         COMMITTED,
-        /// For any reason.
+        /// Aborted for any reason.
         ABORTED,
-        /// Of the aborted ones, those whose time was over.
+        /// Aborted because of the transaction's timeout.
         TIMED_OUT,
         /// Partitions that have yet to take a marker.
         MARKERS_WAITING,
-        /// Of these, the ones without a leader.
+        /// Partitions that have yet to take a marker, and have no leader.
         LEADERS_WAITING,
         MARKERS_RETRIED,
         /// Transactions that all partitions know to have ended, which could not be written down yet.

@@ -239,7 +239,7 @@ final class TransactionShard implements CoordinatorShard<CoordinatorRecord> {
         return transactions.get(id, offset);
     }
 
-    /// By transactional id.
+    /// The transactions by transactional id.
     Map<String, Transaction> allCommitted(TransactionFilter filter, long offset) {
         Map<String, Transaction> all = new HashMap<>();
         long nowMs = time.milliseconds();

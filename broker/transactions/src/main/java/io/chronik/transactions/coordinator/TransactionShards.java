@@ -160,7 +160,7 @@ final class TransactionShards implements CoordinatorShards {
                 "describe", partitionOf(id), (shard, offset) -> shard.committed(id, offset));
     }
 
-    /// Of all partitions that are led here. Fails while one of them is loaded.
+    /// The transactions of all partitions that are led here. Fails while one of them is loaded.
     CompletableFuture<Map<String, Transaction>> allCommitted(TransactionFilter filter) {
         List<CompletableFuture<Map<String, Transaction>>> parts =
                 runtime.scheduleReadAllOperation("list", (shard, offset) -> shard.allCommitted(filter, offset));

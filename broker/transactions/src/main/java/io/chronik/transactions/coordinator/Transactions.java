@@ -107,7 +107,7 @@ public final class Transactions {
                 .thenAccept(_ -> {});
     }
 
-    /// The same for a classic producer's own request, which came by the connection `connectionId`.
+    /// Like [#add], for a classic producer's own request, which came by the connection `connectionId`.
     public CompletableFuture<Void> addClassic(
             String id, ProducerAndEpoch producer, Set<TopicPartition> partitions, long connectionId) {
         var request = new AddPartitions(producer, partitions, Transaction.CLASSIC);
@@ -137,7 +137,7 @@ public final class Transactions {
         return ask(id, new EndTransaction(producer, commit, clientVersion));
     }
 
-    /// The same for a classic producer's own request, which can fail with [AbandonedConnectionException].
+    /// Like [#end], for a classic producer's own request, which can fail with [AbandonedConnectionException].
     public CompletableFuture<ProducerAndEpoch> endClassic(
             String id, ProducerAndEpoch producer, boolean commit, long connectionId) {
         var request = new EndTransaction(producer, commit, Transaction.CLASSIC);
@@ -154,7 +154,7 @@ public final class Transactions {
         return call(shards -> shards.committed(id).thenApply(Optional::ofNullable));
     }
 
-    /// By transactional id. Fails while a part of them is loaded.
+    /// The transactions by transactional id. Fails while a part of them is loaded.
     public CompletableFuture<Map<String, Transaction>> all(TransactionFilter filter) {
         return call(shards -> shards.allCommitted(filter));
     }

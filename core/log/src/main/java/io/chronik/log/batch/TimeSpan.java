@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 ///
 /// @param latenessMs the most by which a record is older than one before it; 0 if they are in order
 public record TimeSpan(long minMs, long maxMs, long latenessMs) {
-    /// Of no records.
+    /// The span of no records.
     public static final TimeSpan EMPTY = new TimeSpan(Long.MAX_VALUE, Long.MIN_VALUE, 0);
 
     /// The span of the stored batch at `at`. Decompresses the batch if necessary.
@@ -35,7 +35,7 @@ public record TimeSpan(long minMs, long maxMs, long latenessMs) {
                 Math.max(Math.max(latenessMs, later.latenessMs), excess(maxMs, later.minMs)));
     }
 
-    /// By how much `a` is greater than `b`, from 0 to `Long.MAX_VALUE`.
+    /// How much greater `a` is than `b`, from 0 to `Long.MAX_VALUE`.
     private static long excess(long a, long b) {
         if (a <= b) return 0;
         return a - b < 0 ? Long.MAX_VALUE : a - b;

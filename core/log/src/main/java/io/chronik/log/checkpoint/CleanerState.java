@@ -22,7 +22,8 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
         }
     }
 
-    /// For a log of which only the cleaner offset is known, because an older release wrote it or a file is lost.
+    /// The state for a log of which only the cleaner offset is known, because an older release wrote it or a file is
+    /// lost.
     public static CleanerState assumed(long cleanEndOffset) {
         return cleanEndOffset == 0
                 ? NONE
@@ -30,7 +31,8 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
                         cleanEndOffset, new CompactionLevel(cleanEndOffset, cleanEndOffset), FirstExpiry.UNKNOWN, -1);
     }
 
-    /// For a log whose files are both damaged: any tombstone may be missing, and any replaced record may be left.
+    /// The state for a log whose files are both damaged: any tombstone may be missing, and any replaced record may be
+    /// left.
     public static CleanerState unknownBelow(long endOffset) {
         return NONE.withCopied(new CompactionLevel(endOffset, 0));
     }
@@ -40,14 +42,14 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
         return Math.min(cleanEndOffset, level.dedupedEndOffset());
     }
 
-    /// After the log has got batches of another one, and so has the level `next`.
+    /// The state after the log has got batches of another one, and so has the level `next`.
     public CleanerState withCopied(CompactionLevel next) {
         long cleanEnd = Math.max(cleanEndOffset, next.purgedEndOffset());
         return new CleanerState(
                 cleanEnd, next, cleanEnd == 0 ? firstExpiry : FirstExpiry.anywhereBelow(cleanEnd), checkedEpoch);
     }
 
-    /// With a level that [CompactionLevel#usesFrom] every offset below `endOffset`.
+    /// The state with a level that [CompactionLevel#usesFrom] every offset below `endOffset`.
     public CleanerState usingBelow(long endOffset) {
         return new CleanerState(
                 cleanEndOffset,
@@ -56,7 +58,7 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
                 checkedEpoch);
     }
 
-    /// For a log that has empty batches. A backup, a link and a skip bring those without a level.
+    /// The state for a log that has empty batches. A backup, a link and a skip bring those without a level.
     public CleanerState withEmptyBatches() {
         return usingBelow(1);
     }
@@ -71,7 +73,7 @@ public record CleanerState(long cleanEndOffset, CompactionLevel level, FirstExpi
         return new CleanerState(cleanEndOffset, level, firstExpiry, uncleanEpoch);
     }
 
-    /// For a log whose offsets from `endOffset` on get other records.
+    /// The state for a log whose offsets from `endOffset` on get other records.
     public CleanerState below(long endOffset) {
         return new CleanerState(Math.min(cleanEndOffset, endOffset), level.below(endOffset), firstExpiry, checkedEpoch);
     }

@@ -35,7 +35,8 @@ public final class ClosedLogs {
     private final Path directory;
     private final CheckpointFile file;
 
-    /// By partition directory name: the logs that have not been opened yet, and those that have been closed again.
+    /// Keyed by partition directory name: the logs that have not been opened yet, and those that have been closed
+    /// again.
     private final Map<String, ClosedLog> logs = new HashMap<>();
 
     private final int maxLines;

@@ -10,15 +10,15 @@ package io.chronik.log.checkpoint;
 ///     election loses those offsets, because the records that they have removed do not come back.
 public record CompactionLevel(long purgedEndOffset, long dedupedEndOffset, long usedEndOffset) {
     public static final CompactionLevel NONE = new CompactionLevel(0, 0);
-    /// Of no batches at all, which change no level.
+    /// The level of no batches at all, which change no level.
     public static final CompactionLevel NEUTRAL = new CompactionLevel(0, Long.MAX_VALUE, 0);
 
-    /// From an older release, which knows only these two offsets.
+    /// A level from an older release, which knows only these two offsets.
     public CompactionLevel(long purgedEndOffset, long dedupedEndOffset) {
         this(purgedEndOffset, dedupedEndOffset, Math.max(purgedEndOffset, dedupedEndOffset));
     }
 
-    /// Of a log that has parts of both.
+    /// The level of a log that has parts of both.
     public CompactionLevel mixedWith(CompactionLevel other) {
         return new CompactionLevel(
                 Math.max(purgedEndOffset, other.purgedEndOffset),
@@ -31,7 +31,7 @@ public record CompactionLevel(long purgedEndOffset, long dedupedEndOffset, long 
         return purgedEndOffset <= other.dedupedEndOffset && other.purgedEndOffset <= dedupedEndOffset;
     }
 
-    /// Of the batches from `offset` on.
+    /// The level of the batches from `offset` on.
     public CompactionLevel from(long offset) {
         return new CompactionLevel(
                 purgedEndOffset > offset ? purgedEndOffset : 0, Math.max(dedupedEndOffset, offset), usedEndOffset);

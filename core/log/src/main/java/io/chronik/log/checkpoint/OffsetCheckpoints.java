@@ -38,7 +38,8 @@ public record OffsetCheckpoints(Disk disk, PartitionDirectory directory) {
                 WITH_OWNER, Long.toString(start.confirmedOffset()), directory.owner(), Long.toString(start.offset()));
     }
 
-    /// Its version tells the cleaner offset from an older release's start offset. All releases read the last line.
+    /// The file's version tells the cleaner offset from an older release's start offset. All releases read the last
+    /// line.
     private static List<String> lines(long offset) {
         return List.of(CLEAN_END_VERSION, Long.toString(offset));
     }

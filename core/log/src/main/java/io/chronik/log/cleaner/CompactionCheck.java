@@ -137,7 +137,7 @@ final class CompactionCheck {
     /// The records of a batch by their fate. A thread can read only one compressed batch at a time, so two batches are
     /// compared through this.
     private static final class Tally {
-        /// Of the fingerprints of the records that must stay.
+        /// The sum of the fingerprints of the records that must stay.
         long neededSum;
 
         int neededTombstones;

@@ -97,7 +97,7 @@ final class CompactionFilter {
         return left;
     }
 
-    /// Of the tombstones that were kept.
+    /// The first expiry of the tombstones that were kept.
     FirstExpiry firstExpiry() {
         return firstExpiry;
     }
@@ -176,7 +176,8 @@ final class CompactionFilter {
         return new Kept(records, tombstones, needsHorizon, maxTimestamp);
     }
 
-    /// To this compaction, or to one that has ended before it reached the tombstone in `batch`.
+    /// Whether the key may have lost a value to this compaction, or to one that has ended before it reached the
+    /// tombstone in `batch`.
     private boolean mayHaveLostAValue(ByteBuffer batch, int slot) {
         long offset = BatchHeader.baseOffset(batch, 0);
         return lostAValue.get(slot) || (offset >= before.dedupedEndOffset() && before.usesFrom(offset));

@@ -10,7 +10,7 @@ import io.chronik.log.segment.SegmentInfo;
 ///
 /// @param keptElsewhereBytes what another replica has behind the offsets in question, since `log` may lag
 public record ExpiredRecords(LogView log, LogSettings settings, long keptElsewhereBytes, long nowMs) {
-    /// At most `limitOffset`.
+    /// The end of the expired records, at most `limitOffset`.
     public long endOffset(long limitOffset) {
         if (!settings.retention().enabled()) return Math.min(log.startOffset(), limitOffset);
         long offset = bySize(limitOffset);

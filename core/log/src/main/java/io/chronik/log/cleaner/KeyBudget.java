@@ -14,7 +14,7 @@ final class KeyBudget {
 
     private KeyBudget() {}
 
-    /// For sources that span `offsets`. Small ones do not load the JVM's management classes.
+    /// The number of keys for sources that span `offsets`. Small ones do not load the JVM's management classes.
     static int keys(int maxKeys, long offsets, LongSupplier freeBytes) {
         int minKeys = Math.max(MIN_KEYS, maxKeys / MAX_SHRINKING);
         if (Math.min(maxKeys, offsets) <= minKeys) return maxKeys;

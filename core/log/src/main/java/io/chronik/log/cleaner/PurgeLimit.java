@@ -7,7 +7,7 @@ package io.chronik.log.cleaner;
 /// @param fetchedEndOffset every replica that is still fetching has the log below it
 /// @param wantedEndOffset the leader waits for this replica to be compacted below it
 public record PurgeLimit(long agreedEndOffset, long fetchedEndOffset, long wantedEndOffset) {
-    /// For the only replica.
+    /// The limit for the only replica.
     public static final PurgeLimit UNLIMITED = new PurgeLimit(Long.MAX_VALUE, Long.MAX_VALUE, 0);
 
     public static final PurgeLimit NOTHING = new PurgeLimit(0, 0, 0);

@@ -130,7 +130,7 @@ public final class SegmentCompaction implements Compaction {
         return withoutDeleted(sources.subList(firstIndex, endIndex));
     }
 
-    /// The same with all later segments whose keys have decided what goes. The log must still have them.
+    /// The [#sources], with all later segments whose keys have decided what goes. The log must still have them.
     public List<Segment> reliedOn() {
         return withoutDeleted(mapped().subList(firstIndex, mapped().size()));
     }

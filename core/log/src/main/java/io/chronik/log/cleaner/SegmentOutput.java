@@ -85,8 +85,8 @@ public final class SegmentOutput implements AutoCloseable {
         if (written - synced >= SYNC_BYTES) sync();
     }
 
-    /// For work that can wait. On a slow disk, it syncs what was added in small pieces, and at the pace of bulk I/O
-    /// unless it `isUrgent`.
+    /// Call it for work that can wait. On a slow disk, it syncs what was added in small pieces, and at the pace of bulk
+    /// I/O unless it `isUrgent`.
     void yieldToCommits(BooleanSupplier isUrgent) throws IOException {
         if (written - synced < PACED_SYNC_BYTES || !files.pacer().isPacing()) return;
         if (!isUrgent.getAsBoolean()) files.pacer().awaitTurn(written - synced);

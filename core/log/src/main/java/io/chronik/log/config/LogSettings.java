@@ -32,7 +32,7 @@ public record LogSettings(
             long timestampBeforeMaxMs,
             long timestampAfterMaxMs,
             boolean takesDeadLetters) {
-        /// As much as the largest request that can change a coordinator's state.
+        /// The limit is as much as the largest request that can change a coordinator's state.
         private static final int OWN_BATCH_BYTES = 16 << 20;
 
         /// The largest batch that the node may write for itself. A limit that is meant for clients must not keep it

@@ -13,7 +13,7 @@ public enum SyncRoute {
     /// One `syncfs` for all segment files.
     SYNCFS;
 
-    /// As in `chronik.commit.route` and in metrics.
+    /// The name, as in `chronik.commit.route` and in metrics.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

@@ -19,7 +19,7 @@ public final class BackgroundThread implements BackgroundExecutor {
     private final String name;
     private final ScheduledThreadPoolExecutor thread;
 
-    /// By owner, the routine tasks beyond [#QUEUED_ROUTINES]. Guarded by the monitor, as is the count.
+    /// Keyed by owner: the routine tasks beyond [#QUEUED_ROUTINES]. Guarded by the monitor, as is the count.
     private final SequencedMap<Object, Runnable> backlog = new LinkedHashMap<>();
 
     private int queuedRoutines;

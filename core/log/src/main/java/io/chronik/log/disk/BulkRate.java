@@ -13,7 +13,8 @@ final class BulkRate {
     /// A disk that has written faster than this lately has no budget to share.
     private static final long SLOW_JOURNAL_NS = 400_000;
 
-    /// The same for commits to the segment files, which decide until the journal is used.
+    /// A disk whose commits to the segment files, which decide until the journal is used, were faster than this has no
+    /// budget to share.
     private static final long SLOW_FILES_NS = 1_000_000;
 
     /// A queued commit stands for the time since the one before, up to this multiple of its duration.

@@ -53,7 +53,7 @@ public interface Disk {
         return exists(path);
     }
 
-    /// Both must exist. Follows symbolic links.
+    /// Both paths must exist. Follows symbolic links.
     default boolean areOnOneFileSystem(Path first, Path second) throws IOException {
         return true;
     }

@@ -45,7 +45,7 @@ public final class DiskPacer {
         limiter = new ByteRateLimiter(BulkRate.MIN_BYTES_PER_SECOND, BURST_MS, nowMs);
     }
 
-    /// For logs without group commits, where nothing waits.
+    /// A pacer for logs without group commits, where nothing waits.
     public static DiskPacer none() {
         return new DiskPacer(() -> 0, () -> 0);
     }

@@ -41,7 +41,7 @@ public final class OverlayDisk implements Disk {
     }
 
     private final Disk base;
-    /// By directory, the entries that differ from the underlying disk or have been opened.
+    /// Keyed by directory: the entries that differ from the underlying disk or have been opened.
     private final Map<Path, Map<String, Entry>> changed = new HashMap<>();
 
     public OverlayDisk(Disk base) {

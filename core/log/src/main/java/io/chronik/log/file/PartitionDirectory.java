@@ -40,7 +40,7 @@ public final class PartitionDirectory {
     /// Like all names with this ending, it is deleted when the log is opened.
     public static final String KEYS_SUFFIX = ".keys.tmp";
 
-    /// Of the lasting files of one segment.
+    /// The suffixes of the lasting files of one segment.
     public static final List<String> SEGMENT_SUFFIXES =
             List.of(LOG_SUFFIX, INDEX_SUFFIX, TIME_INDEX_SUFFIX, ABORTED_INDEX_SUFFIX);
 

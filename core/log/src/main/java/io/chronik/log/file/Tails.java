@@ -66,7 +66,7 @@ public final class Tails implements AutoCloseable {
         this.onSyncFailed = onSyncFailed;
     }
 
-    /// For logs that keep nothing in memory.
+    /// Tails for logs that keep nothing in memory.
     public static Tails none(Disk disk, Path directory, BackgroundExecutor background) {
         return new Tails(
                 disk, directory, DiskSpace.unlimited(), TailLimits.NONE, background, new AtomicReference<>(), _ -> {});

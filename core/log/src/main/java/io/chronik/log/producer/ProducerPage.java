@@ -23,7 +23,7 @@ final class ProducerPage {
         return Arrays.asList(packed);
     }
 
-    /// As in a binary search.
+    /// The index, as in a binary search.
     int indexOf(long producerId) {
         return Arrays.binarySearch(ids, producerId);
     }

@@ -83,7 +83,7 @@ final class ProducerTable {
         return new PackedProducers(packed());
     }
 
-    /// Those of [#all] that were last updated before `timeMs`. The others are not unpacked.
+    /// The entries of [#all] that were last updated before `timeMs`. The others are not unpacked.
     synchronized List<ProducerEntry> updatedBefore(long timeMs) {
         return new PackedProducers(packed().stream()
                 .filter(entry -> PackedProducers.updatedMs(entry) < timeMs)

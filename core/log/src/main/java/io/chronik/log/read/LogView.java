@@ -120,7 +120,7 @@ public interface LogView {
         return List.of();
     }
 
-    /// That comparison has ended. Blocks.
+    /// The comparison of the unconfirmed epochs with other replicas has ended. Blocks.
     default void confirmEpochs() {}
 
     /// Reads complete batches from one segment, starting with the batch that contains `fromOffset`. The slice ends
@@ -200,7 +200,7 @@ public interface LogView {
     /// of their markers. The list may include a few more.
     List<AbortedTransaction> aborted(long fromOffset, long toOffset);
 
-    /// The same for a consumer that gets only `slice`, which this view has returned.
+    /// The aborted transactions for a consumer that gets only `slice`, which this view has returned.
     default List<AbortedTransaction> aborted(LogSlice slice, long fromOffset, long toOffset) {
         return aborted(fromOffset, toOffset);
     }

@@ -116,7 +116,7 @@ final class SliceFinder {
         }
     }
 
-    /// For the last segment. Without a tail, the newest batches are taken to be in the page cache.
+    /// Call it for the last segment. Without a tail, the newest batches are taken to be in the page cache.
     boolean isInMemory(long offset) {
         if (offset < segment.baseOffset()) return false;
         long recent = recent(offset);
@@ -146,7 +146,7 @@ final class SliceFinder {
         }
     }
 
-    /// The same with an open reader. `recent` is from [#recent].
+    /// Like [#position(long)], with an open reader. `recent` is from [#recent].
     private int position(SegmentReader reader, long offset, long recent) throws IOException {
         if (recent >= 0) return RecentBatches.positionOf(recent);
         return reader.find(offset, state.files().indexes().floorPosition(segment, offset));

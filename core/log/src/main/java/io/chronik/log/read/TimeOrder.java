@@ -30,7 +30,7 @@ public final class TimeOrder {
         this.last = last;
     }
 
-    /// In the order of their offsets.
+    /// The zones in the order of their offsets.
     public List<Zone> zones() {
         return last == null
                 ? List.of()

@@ -23,14 +23,14 @@ public record Patch(long fromOffset, long toOffset, ByteBuffer batches) {
         }
     }
 
-    /// As far towards `limitOffset` as `batches` reach.
+    /// A patch that goes as far towards `limitOffset` as `batches` reach.
     public static Patch of(long fromOffset, long limitOffset, ByteBuffer batches) {
         if (!batches.hasRemaining()) return new Patch(fromOffset, fromOffset, batches);
         long endOffset = BatchHeader.lastOffset(batches, BatchHeader.lastBatch(batches)) + 1;
         return new Patch(fromOffset, Math.clamp(endOffset, fromOffset, limitOffset), batches.slice());
     }
 
-    /// With the whole of its first and last batch, as far as they are in `range`. The log start offset of a
+    /// The patch with the whole of its first and last batch, as far as they are in `range`. The log start offset of a
     /// source can be inside a batch.
     Patch widenedWithin(DamagedRange range) {
         if (!batches.hasRemaining()) return this;

@@ -55,7 +55,7 @@ public final class SegmentRepair implements AutoCloseable {
     /// The offsets below this one have been copied, patched or left damaged.
     private long doneOffset;
 
-    /// By first offset, the ends of the ranges that are given up.
+    /// Keyed by first offset: the ends of the ranges that are given up.
     private final Map<Long, Long> skipped = new HashMap<>();
     private final NavigableMap<Long, Long> gaps = new TreeMap<>();
 
@@ -300,7 +300,7 @@ public final class SegmentRepair implements AutoCloseable {
                 && ranges.stream().allMatch(range -> range.cause() == DamagedRange.Cause.CORRUPT);
     }
 
-    /// For a log with the state `cleaner`.
+    /// The swap for a log with the state `cleaner`.
     public CompactionSwap swap(CleanerState cleaner) {
         CleanerState next =
                 differsInCompaction() ? cleaner.withCopied(cleaner.level().mixedWith(patchLevel)) : cleaner;

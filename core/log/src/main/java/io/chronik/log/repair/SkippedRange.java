@@ -29,10 +29,10 @@ final class SkippedRange {
     private final long fromOffset;
     private final long toOffset;
 
-    /// By producer id, the transactions that are open at `fromOffset`.
+    /// Keyed by producer id: the transactions that are open at `fromOffset`.
     private final Map<Long, Open> open = new TreeMap<>();
 
-    /// By producer id, whether such a transaction goes on after the range, if the later batches show it.
+    /// Keyed by producer id: whether such a transaction goes on after the range, if the later batches show it.
     private final Map<Long, Boolean> continues = new HashMap<>();
 
     /// The producers whose first batch after the range has been read.

@@ -19,7 +19,7 @@ public final class WholeCopy {
         FITS,
         /// The segment does not fit those before it, which must be copied again.
         RESTART,
-        /// The same, but the segment stays damaged for now.
+        /// Like [#RESTART], but the segment stays damaged for now.
         WAIT
     }
 
@@ -35,7 +35,7 @@ public final class WholeCopy {
         return new WholeCopy();
     }
 
-    /// For a log that was opened with the level `stored`, perhaps in the middle of a copy.
+    /// The state for a log that was opened with the level `stored`, perhaps in the middle of a copy.
     public static WholeCopy resumed(CompactionLevel stored) {
         WholeCopy copy = new WholeCopy();
         copy.sources.add(UNKNOWN);

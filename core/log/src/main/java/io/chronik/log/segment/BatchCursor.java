@@ -21,7 +21,7 @@ public final class BatchCursor implements AutoCloseable {
             long endOffset,
             @Nullable SegmentIndex index,
             LeaderEpochHistory epochs) {
-        /// For a sealed segment, or on the log's lane.
+        /// Call it for a sealed segment, or on the log's lane.
         public static Expected of(Segment segment, @Nullable SegmentIndex index, LeaderEpochHistory epochs) {
             return new Expected(segment, segment.sizeBytes(), segment.nextOffset(), index, epochs);
         }

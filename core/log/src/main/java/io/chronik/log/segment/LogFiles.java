@@ -31,7 +31,7 @@ public record LogFiles(
         return new SegmentFile(openFiles, directory.file(baseOffset, PartitionDirectory.LOG_SUFFIX));
     }
 
-    /// For a sealed segment, or on the log's lane.
+    /// Call it for a sealed segment, or on the log's lane.
     public BatchCursor cursor(Segment segment, LeaderEpochHistory epochs) throws IOException {
         return BatchCursor.open(BatchCursor.Expected.of(segment, indexes.of(segment), epochs), damage);
     }

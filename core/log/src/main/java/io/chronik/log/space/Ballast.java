@@ -14,7 +14,7 @@ public record Ballast(Disk disk, Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger(Ballast.class);
     private static final int MAX_BYTES = 1 << 20;
 
-    /// Of the reserve. No writer of records goes below this.
+    /// The ballast is released below the reserve divided by this. No writer of records goes below this.
     private static final int RELEASE_SHARE = 4;
 
     public Path path() {

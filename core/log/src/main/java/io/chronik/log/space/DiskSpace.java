@@ -63,7 +63,7 @@ public final class DiskSpace {
         return new DiskSpace(() -> new Usage(disk.usableBytes(directory), disk.totalBytes(directory)));
     }
 
-    /// For a log that may fill the disk.
+    /// The space for a log that may fill the disk.
     public static DiskSpace unlimited() {
         return new DiskSpace(() -> Usage.UNKNOWN);
     }
@@ -98,12 +98,12 @@ public final class DiskSpace {
         }
     }
 
-    /// As of the last measurement.
+    /// The limits as of the last measurement.
     public SpaceLimits limits() {
         return limits(totalBytes < 0 ? usageOrUnknown() : new Usage(0, totalBytes));
     }
 
-    /// For a disk of that size with the same topics.
+    /// The limits for a disk of that size with the same topics.
     public SpaceLimits limits(Usage usage) {
         return new SpaceLimits(usage.totalBytes, compactedSegmentBytes.get(), tableBytes, hasDeadLetters, internalLogs);
     }
@@ -183,7 +183,7 @@ public final class DiskSpace {
                     "the disk is full except for the node's reserve (" + (usage.usableBytes - roomBytes) + " bytes)");
     }
 
-    /// The same for `work` that counts as waiting if it is refused; see [#require].
+    /// Accounts for `bytes` of `work` that counts as waiting if it is refused; see [#require].
     public void take(Writer writer, String work, long bytes) throws DiskFull {
         try {
             take(writer, bytes);
@@ -228,7 +228,7 @@ public final class DiskSpace {
         return claimedBytes.get();
     }
 
-    /// As of the last check. Does not block.
+    /// The waiting work as of the last check. Does not block.
     public List<WaitingWork.Wait> waits() {
         return waiting.all();
     }

@@ -29,7 +29,7 @@ public record SpaceLimits(
         this(totalBytes, compactedSegmentBytes, 0, false, 0);
     }
 
-    /// For internal topics, the metadata and checkpoints.
+    /// The reserve for internal topics, the metadata and checkpoints.
     public long reserveBytes() {
         return Math.min(MAX_RESERVE_BYTES, totalBytes / RESERVE_SHARE);
     }

@@ -11,7 +11,7 @@ public enum SpaceUse {
     UPLOADED("segments that are in the object store"),
     /// Compaction has yet to look at them, and may free less.
     UNCOMPACTED("uncompacted records"),
-    /// They can be rebuilt, but searches fail until then.
+    /// Search indexes can be rebuilt, but searches fail until then.
     SEARCH_INDEXES("search indexes"),
     TRASH("deleted topics"),
     QUARANTINE("quarantined files"),
@@ -24,12 +24,12 @@ public enum SpaceUse {
         this.text = text;
     }
 
-    /// Its name in a message.
+    /// The use's name in a message.
     public String text() {
         return text;
     }
 
-    /// Its name in metrics and JSON.
+    /// The use's name in metrics and JSON.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

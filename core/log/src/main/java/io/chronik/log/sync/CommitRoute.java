@@ -4,13 +4,13 @@ package io.chronik.log.sync;
 /// write to every file (`docs/design/log.md`). No measurement tells which limit the other way would meet. So while the
 /// disk holds producers back, it tries that way now and then, and keeps the faster one. Thread-safe.
 final class CommitRoute {
-    /// With less, rewriting each file's last block and its inode costs as much as the journal.
+    /// With fewer bytes for each log, rewriting each file's last block and its inode costs as much as the journal.
     private static final int MIN_BYTES_PER_LOG = 8 << 10;
 
     private static final int MIN_BYTES = 64 << 10;
     private static final long WINDOW_NS = 400_000_000;
 
-    /// Until the other way's late writes have ended, and the volume's saved allowance is spent.
+    /// The time until the other way's late writes have ended, and the volume's saved allowance is spent.
     private static final long SETTLE_NS = 200_000_000;
 
     private static final long SLOW_COMMIT_NS = 2_000_000;

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 final class CpuWait {
     private CpuWait() {}
 
-    /// Since the calling thread began. 0 where Linux's scheduler statistics are not there.
+    /// The wait since the calling thread began. 0 where Linux's scheduler statistics are not there.
     static long ofThisThreadNs() {
         try (FileInputStream in = new FileInputStream("/proc/thread-self/schedstat")) {
             // RUNNING-NS WAITING-NS TIME-SLICES

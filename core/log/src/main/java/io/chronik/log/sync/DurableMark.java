@@ -11,7 +11,7 @@ public final class DurableMark {
 
     private volatile Position reached;
 
-    /// At or beyond `reached`: how far the log will be durable when the journal writes in progress have ended.
+    /// How far the log will be durable when the journal writes in progress have ended; at or beyond `reached`.
     private volatile Position begun;
 
     /// The log's current truncation generation. A position from an earlier generation is invalid.

@@ -30,7 +30,7 @@ final class JournalFile implements AutoCloseable {
         /// The background thread fsyncs its segment files without the monitor, so nobody changes `half`.
         record Syncing(JournalHalf half) implements OtherHalf {}
 
-        /// Its records may be the only copy, so it is never overwritten.
+        /// The half's records may be the only copy, so it is never overwritten.
         record Failed(JournalHalf half) implements OtherHalf {}
     }
 
@@ -44,7 +44,7 @@ final class JournalFile implements AutoCloseable {
 
     private int halfBytes;
 
-    /// Above `halfBytes` if the file has been extended, and the larger halves are not in use yet.
+    /// This is above `halfBytes` if the file has been extended, and the larger halves are not in use yet.
     private int allocatedHalfBytes;
 
     private JournalHalf active = new JournalHalf(0, 0);
@@ -97,7 +97,7 @@ final class JournalFile implements AutoCloseable {
         return earlier.unsynced().isEmpty() ? active.neededFrom : earlier.neededFrom;
     }
 
-    /// Not done when the file is opened, where it would delay a restart after a crash.
+    /// This is not done when the file is opened, where it would delay a restart after a crash.
     void allocateFor(long recordBytes) throws IOException {
         if (recordBytes > buffer.capacity()) buffer = disk.uncachedBuffer(path, CommitJournal.MAX_RECORD_BYTES);
     }

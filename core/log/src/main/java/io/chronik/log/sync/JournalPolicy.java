@@ -10,7 +10,7 @@ final class JournalPolicy {
     /// are.
     private static final int CACHED_BYTES = 256 << 10;
 
-    /// The same minimum for logs that use direct I/O.
+    /// The minimum for logs that use direct I/O.
     private static final int DIRECT_BYTES = 96 << 10;
 
     /// More data accumulates during a large group commit, so the limits are doubled for the next one.

@@ -21,7 +21,7 @@ import java.util.TreeMap;
 public final class JournaledBytes {
     public static final JournaledBytes NONE = new JournaledBytes();
 
-    /// By position in the segment.
+    /// Keyed by position in the segment.
     private final NavigableMap<Long, ByteBuffer> pieces = new TreeMap<>();
 
     private record Piece(long position, ByteBuffer bytes) {}

@@ -185,7 +185,8 @@ public final class EffectiveConfig {
         return new EffectiveSetting(key, strongest.value(), strongest.source(), found);
     }
 
-    /// For `listener.name.NAME.[MECHANISM.]BASE`, which has the type and the secrecy of BASE; empty for other names.
+    /// The setting for `listener.name.NAME.[MECHANISM.]BASE`, which has the type and the secrecy of BASE; empty for
+    /// other names.
     private Optional<EffectiveSetting> listenerSetting(String name) {
         Matcher parts = OF_LISTENER.matcher(name);
         if (!parts.matches()) return Optional.empty();

@@ -11,7 +11,7 @@ public record EffectiveSetting(ConfigKey key, @Nullable String value, ConfigSour
         synonyms = List.copyOf(synonyms);
     }
 
-    /// With `computed` in the place of the catalog's default, unless it is null or the setting is set.
+    /// This setting with `computed` in the place of the catalog's default, unless it is null or the setting is set.
     public EffectiveSetting withDefault(@Nullable String computed) {
         if (computed == null || source != ConfigSource.DEFAULT_CONFIG) return this;
         return new EffectiveSetting(key, computed, source, List.of(new Synonym(key.name(), computed, source)));

@@ -66,7 +66,7 @@ public final class KafkaConfigCatalog implements ConfigCatalog {
         return entry(type, name).map(CatalogEntry::treatment);
     }
 
-    /// For nodes; the settings of topics and groups may always be changed.
+    /// The update mode of a setting of nodes; the settings of topics and groups may always be changed.
     public Optional<UpdateMode> updateMode(String nodeSetting) {
         return entry(ConfigResource.Type.BROKER, nodeSetting).map(CatalogEntry::updateMode);
     }

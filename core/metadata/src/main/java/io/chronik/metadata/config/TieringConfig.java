@@ -16,7 +16,7 @@ public final class TieringConfig {
     public static final String COPY_LAG_MS = "remote.copy.lag.ms";
     public static final String COPY_LAG_BYTES = "remote.copy.lag.bytes";
 
-    /// Not a setting of tiered storage, but a table needs the same store.
+    /// This is not a setting of tiered storage, but a table needs the same store.
     public static final String ICEBERG_ENABLE = "chronik.iceberg.enable";
 
     public static final List<String> TOPIC_SETTINGS = List.of(

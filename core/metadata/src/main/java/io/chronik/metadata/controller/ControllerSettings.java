@@ -24,7 +24,7 @@ public record ControllerSettings(
         MetadataVersions metadataVersions,
         MemoryLimits memory,
         Set<Integer> awaitedNodes) {
-    /// As many as there are [Members], at most three.
+    /// As many replicas as there are [Members], at most three.
     public static final int ALL_UP_TO_THREE = -1;
 
     private static final int NO_NODE = -1;
@@ -35,7 +35,7 @@ public record ControllerSettings(
         awaitedNodes = Set.copyOf(awaitedNodes);
     }
 
-    /// Without memory limits.
+    /// Settings without memory limits.
     public ControllerSettings(
             int numPartitions,
             int replicationFactor,
@@ -45,7 +45,7 @@ public record ControllerSettings(
         this(numPartitions, replicationFactor, topicDeletion, brokerProperties, levels, MemoryLimits.NONE, Set.of());
     }
 
-    /// Without memory limits, and with the metadata versions of this release.
+    /// Settings without memory limits, and with the metadata versions of this release.
     public ControllerSettings(
             int numPartitions, int replicationFactor, boolean topicDeletion, Map<String, String> brokerProperties) {
         this(numPartitions, replicationFactor, topicDeletion, brokerProperties, MetadataVersions.OF_THIS_RELEASE);
@@ -71,7 +71,7 @@ public record ControllerSettings(
         return Members.of(image, awaitedNodes);
     }
 
-    /// Of a topic that is created without one.
+    /// The replication factor of a topic that is created without one.
     public int defaultReplicationFactor(Members members) {
         return replicationFactor == ALL_UP_TO_THREE
                 ? members.replicasUpTo(MAX_DEFAULT_REPLICATION_FACTOR)

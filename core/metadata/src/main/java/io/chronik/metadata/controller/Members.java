@@ -15,7 +15,7 @@ public record Members(ClusterImage image, SortedSet<Integer> awaited) {
         awaited = Collections.unmodifiableSortedSet(new TreeSet<>(awaited));
     }
 
-    /// Only the registered nodes.
+    /// The members are only the registered nodes.
     public static Members of(ClusterImage image) {
         return of(image, Set.of());
     }

@@ -58,7 +58,7 @@ public sealed interface AccessEntry extends Comparable<AccessEntry> {
         return this instanceof Acl && !isAllow();
     }
 
-    /// For messages.
+    /// The text for messages.
     default String text() {
         return switch (this) {
             case Acl(AclBinding acl) ->

@@ -15,7 +15,7 @@ public record AccessOrigin(Kind kind, String clusterId) {
         OWN,
         /// The source has it from this cluster, which has removed it since. The link does not bring it back.
         REMOVED,
-        /// Only in a command: the link no longer knows it.
+        /// Appears only in a command: the link no longer knows it.
         FORGOTTEN
     }
 

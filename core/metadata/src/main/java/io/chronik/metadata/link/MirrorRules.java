@@ -13,7 +13,7 @@ import org.apache.kafka.common.errors.InvalidPartitionsException;
 
 /// What clients may not do to a mirror topic before its promotion, because its link would undo it or copy wrongly.
 public final class MirrorRules {
-    /// These describe the cluster that holds a topic, not the topic's records.
+    /// These configs describe the cluster that holds a topic, not the topic's records.
     private static final Set<String> LOCAL_CONFIGS = Set.of(
             TopicConfig.MIN_IN_SYNC_REPLICAS_CONFIG,
             TopicConfig.UNCLEAN_LEADER_ELECTION_ENABLE_CONFIG,

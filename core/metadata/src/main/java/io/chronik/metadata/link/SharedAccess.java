@@ -17,7 +17,7 @@ public record SharedAccess(Term term, PMap<AccessEntry, AccessOrigin> entries) {
     /// @param adoptedId the link of that cluster from this one whose entries were last taken over
     public record Term(Uuid linkId, boolean wasPromoted, Uuid adoptedId) {}
 
-    /// With what the existing links have recorded before metadata version 10.
+    /// The shared access, with what the existing links have recorded before metadata version 10.
     public static SharedAccess of(LinksImage image, String clusterId) {
         SharedAccess shared = image.access().getOrDefault(clusterId, NONE);
         for (Link link : image.linksFrom(clusterId)) {

@@ -36,12 +36,12 @@ public final class MetadataCosts {
     public static final Set<MemoryKind> KINDS =
             Set.of(MemoryKind.TOPICS, MemoryKind.CONFIGS, MemoryKind.ACLS, MemoryKind.USERS, MemoryKind.TOKENS);
 
-    /// On every node.
+    /// The cost of a topic on every node.
     private static final long TOPIC_BYTES = 1_500;
-    /// On every node: in the image, and in the group coordinator's copy of it.
+    /// The cost of a partition on every node: in the image, and in the group coordinator's copy of it.
     private static final long PARTITION_BYTES = 500;
-    /// On a node that has a replica: an open log that has been written to, with its first producer. Empty replicas
-    /// count the same, because a write to an existing partition is never rejected for lack of memory.
+    /// The cost on a node that has a replica: an open log that has been written to, with its first producer. Empty
+    /// replicas count the same, because a write to an existing partition is never rejected for lack of memory.
     static final long REPLICA_BYTES = 5_000;
 
     private static final long CLOSED_LOG_BYTES = 1_000;
@@ -61,7 +61,7 @@ public final class MetadataCosts {
     private static final long MEMBER_BYTES = 200;
     private static final long CLAIMED_GROUP_BYTES = 90;
     private static final long LOGIN_BYTES = 1_200;
-    /// With room for the problems that it reports.
+    /// The cost of a link, with room for the problems that it reports.
     private static final long LINK_BYTES = 50_000;
     private static final long MIRROR_BYTES = 500;
     private static final long TRACKED_ACL_BYTES = 400;
@@ -108,7 +108,7 @@ public final class MetadataCosts {
         };
     }
 
-    /// Without their replicas.
+    /// The cost of the topics without their replicas.
     static long topics(ClusterImage image) {
         return TrackedMap.of(image.topicsById()).sum(TOPIC_COST)
                 + sum(image.links().mirrors().values(), mirror -> MIRROR_BYTES + text(mirror.topic()));
@@ -124,7 +124,7 @@ public final class MetadataCosts {
                         one -> OUTCOME_BYTES * one.outcomes().size());
     }
 
-    /// By node id.
+    /// The counts by node id.
     static Map<Integer, Long> replicaCounts(ClusterImage image) {
         Map<Integer, Long> counts = new HashMap<>();
         image.replicas().byNode().forEach((node, replicas) -> counts.put(node, replicas.total()));
@@ -139,7 +139,7 @@ public final class MetadataCosts {
         return PARTITION_BYTES * count;
     }
 
-    /// Those of nodes are free: their number is bounded, and an operator needs them to raise a limit.
+    /// The configs of nodes are free: their number is bounded, and an operator needs them to raise a limit.
     static long configs(ConfigResource resource, Map<String, String> configs) {
         if (configs.isEmpty() || resource.type() == ConfigResource.Type.BROKER) return 0;
         long bytes = resource.type() == ConfigResource.Type.GROUP ? GROUP_CONFIGS_BYTES : TOPIC_CONFIGS_BYTES;

@@ -14,8 +14,8 @@ import org.pcollections.TreePMap;
 public record Losses(PMap<Uuid, PMap<Integer, List<Loss>>> byTopic) {
     public static final Losses NONE = new Losses(TreePMap.empty());
 
-    /// For each partition and cause. The oldest that is kept stands for those before it, so a follower may read more
-    /// again than it had to. All nodes must use the same number.
+    /// The limit for each partition and cause. The oldest that is kept stands for those before it, so a follower may
+    /// read more again than it had to. All nodes must use the same number.
     static final int MAX_KEPT = 8;
 
     public List<Loss> of(Uuid topicId, int partition) {
@@ -31,7 +31,7 @@ public record Losses(PMap<Uuid, PMap<Integer, List<Loss>>> byTopic) {
         return ofOnePartition.isEmpty() ? 0 : ofOnePartition.getLast().number();
     }
 
-    /// In the same order on every node.
+    /// The losses, in the same order on every node.
     public Stream<Loss> all() {
         return byTopic.values().stream()
                 .flatMap(topic -> topic.values().stream())
@@ -58,7 +58,7 @@ public record Losses(PMap<Uuid, PMap<Integer, List<Loss>>> byTopic) {
         return byTopic.containsKey(topicId) ? new Losses(byTopic.minus(topicId)) : this;
     }
 
-    /// For a topic that is restored under another id.
+    /// The losses for a topic that is restored under another id.
     public Losses moved(Uuid topicId, Uuid newId) {
         Losses moved = withoutTopic(topicId);
         for (List<Loss> ofPartition : partitionsOf(topicId).values()) {

@@ -21,7 +21,7 @@ public record Accounts(
     public static final Accounts EMPTY = new Accounts(HashTreePMap.empty(), HashTreePMap.empty(), HashTreePMap.empty());
     private static final String USER = KafkaPrincipal.USER_TYPE + ":";
 
-    /// Without revocations, for a client that has read the groups.
+    /// Accounts without revocations, for a client that has read the groups.
     public static Accounts ofGroups(Map<String, List<String>> groups) {
         Accounts accounts = EMPTY;
         for (var group : groups.entrySet())

@@ -29,7 +29,7 @@ public enum StateKind {
     GROUP_SETTINGS("group settings", Carried.YES, Carried.NO),
     QUEUES("share groups", Carried.YES, Carried.NO, Topic.SHARE_GROUP_STATE_TOPIC_NAME, InternalTopics.REDRIVE),
     SCHEMAS("schemas", Carried.YES, Carried.NO, InternalTopics.SCHEMAS),
-    /// They are in the object store, and are built again from the records.
+    /// Tables are in the object store, and are built again from the records.
     TABLES("Iceberg tables", Carried.PARTLY, Carried.NO),
     USERS("users", Carried.WITH_KEY, Carried.NO),
     TOKENS("delegation tokens", Carried.WITH_KEY, Carried.NO),
@@ -43,7 +43,7 @@ public enum StateKind {
     FEATURES("feature levels", Carried.YES, Carried.NO),
     TRASH("the trash", Carried.NO, Carried.NO),
     LINKS("cluster links", Carried.NO, Carried.NO),
-    /// With their settings, replicas and ids, and the history of their failures.
+    /// The nodes, with their settings, replicas and ids, and the history of their failures.
     NODES("nodes", Carried.NO, Carried.NO);
 
     public enum Carried {
@@ -68,7 +68,7 @@ public enum StateKind {
         this.topics = List.of(topics);
     }
 
-    /// Its name in a message.
+    /// The kind's name in a message.
     public String text() {
         return text;
     }

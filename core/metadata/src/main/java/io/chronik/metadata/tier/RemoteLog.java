@@ -33,7 +33,7 @@ public record RemoteLog(
         boolean compacted,
         long copiedMs) {
 
-    /// Of a partition that has never been copied.
+    /// The remote log of a partition that has never been copied.
     public static final RemoteLog NONE =
             new RemoteLog(0, Mode.BACKUP, 0, 0, -1, 0, -1, Optional.empty(), List.of(), false, false, -1);
 

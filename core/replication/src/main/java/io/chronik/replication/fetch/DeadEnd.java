@@ -9,6 +9,7 @@ public enum DeadEnd {
     OTHER_HISTORY,
     /// The leader has removed tombstones or transaction markers that it never got.
     MISSED_TOMBSTONES,
-    /// Its disk has no room for the records with which the leader has compacted its own log to a smaller size.
+    /// The follower's disk has no room for the records with which the leader has compacted its own log to a smaller
+    /// size.
     NO_ROOM
 }

@@ -29,7 +29,7 @@ public sealed interface FetchResult {
             LogHistory history,
             Optional<PurgeLimit> purgeLimit)
             implements FetchResult {
-        /// From a log that is not compacted.
+        /// Records from a log that is not compacted.
         public Records(long fetchId, MemoryRecords records, long leaderHighWatermark, LogStart leaderStart) {
             this(
                     fetchId,
@@ -53,7 +53,7 @@ public sealed interface FetchResult {
     record OutOfRange(
             long fetchId, LogStart leaderStart, long leaderRetainedBytes, long leaderEndOffset, LogHistory history)
             implements FetchResult {
-        /// From a leader that has not said what it retains.
+        /// The result from a leader that has not said what it retains.
         public OutOfRange(long fetchId, LogStart leaderStart, long leaderEndOffset, LogHistory history) {
             this(fetchId, leaderStart, 0, leaderEndOffset, history);
         }

@@ -10,7 +10,7 @@ public record FollowerPosition(
         int lastFetchedEpoch,
         long logStartOffset,
         long settledOffset) {
-    /// Without a report.
+    /// A position without a report.
     public FollowerPosition(
             int replica, long nodeEpoch, int leaderEpoch, long fetchOffset, int lastFetchedEpoch, long logStartOffset) {
         this(replica, nodeEpoch, leaderEpoch, fetchOffset, lastFetchedEpoch, logStartOffset, FetchPoint.NO_REPORT);

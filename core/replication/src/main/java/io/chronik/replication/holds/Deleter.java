@@ -22,7 +22,7 @@ public enum Deleter {
         this.text = text;
     }
 
-    /// Its name in a message.
+    /// The deleter's name in a message.
     public String text() {
         return text;
     }

@@ -6,7 +6,7 @@ import java.util.OptionalLong;
 /// Why data is held. The kind says which deleters a hold binds, and when it yields.
 public enum HoldKind {
     DELAYED_JOBS("delayed jobs"),
-    /// They wait, or have waited, for an earlier job of their key.
+    /// These jobs wait, or have waited, for an earlier job of their key.
     HELD_BACK_JOBS("held-back jobs"),
     RETRIED_JOBS("jobs in back-off"),
     /// Their dead letters are not written yet.
@@ -32,12 +32,12 @@ public enum HoldKind {
         this.text = text;
     }
 
-    /// Its name in a message.
+    /// The kind's name in a message.
     public String text() {
         return text;
     }
 
-    /// Its name in metrics and JSON.
+    /// The kind's name in metrics and JSON.
     public String label() {
         return name().toLowerCase(Locale.ROOT);
     }

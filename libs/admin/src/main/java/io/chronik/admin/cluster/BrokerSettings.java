@@ -16,7 +16,7 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// Reads and changes broker settings.
 public final class BrokerSettings {
-    /// In place of a node id, for the cluster-wide defaults.
+    /// Stands in place of a node id, for the cluster-wide defaults.
     public static final String ALL_NODES = "";
 
     private BrokerSettings() {}

@@ -19,7 +19,7 @@ public final class ConfigChanges {
                 .toList();
     }
 
-    /// For a dry run. It leaves out the values, which may be secret.
+    /// The effects, for a dry run. It leaves out the values, which may be secret.
     ///
     /// @param owner such as "the topic orders"
     public static List<String> effects(Map<String, Optional<String>> values, String owner) {

@@ -97,7 +97,7 @@ public record Quorum(int leader, long epoch, long highWatermark, List<Replica> v
                 .toList();
     }
 
-    /// As [#roleOf], but `lagging` for a voter that does not keep up.
+    /// Like [#roleOf], but `lagging` for a voter that does not keep up.
     public String roleOfActive(int node) {
         String role = roleOf(node);
         return role.equals("voter") && !workingVoters().contains(node) ? "lagging" : role;

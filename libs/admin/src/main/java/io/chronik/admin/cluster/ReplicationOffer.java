@@ -28,7 +28,7 @@ public record ReplicationOffer(int replicationFactor, List<WeakTopics.Topic> top
     private static final int NAMED = 20;
     private static final int REPORT_TIMEOUT_MS = 2_000;
 
-    /// For a report, which must not fail for this. `properties` are those of an admin client.
+    /// The offer for a report, which must not fail for this. `properties` are those of an admin client.
     public static ReplicationOffer of(
             ClusterNodes members, PartitionHealth partitions, Map<String, Object> properties) {
         return of(members, partitions, () -> {
@@ -38,7 +38,7 @@ public record ReplicationOffer(int replicationFactor, List<WeakTopics.Topic> top
         });
     }
 
-    /// The same, where `cluster` sends the request.
+    /// The offer for a report, where `cluster` sends the request.
     public static ReplicationOffer of(ClusterNodes members, PartitionHealth partitions, Supplier<WeakTopics> cluster) {
         ReplicationOffer none = new ReplicationOffer(SAFE_REPLICAS, List.of());
         if (members.nodes().size() < 2) return none;
@@ -49,7 +49,7 @@ public record ReplicationOffer(int replicationFactor, List<WeakTopics.Topic> top
         }
     }
 
-    /// For a repair. On a single node it has all topics, so that the repair fails and says why.
+    /// The offer for a repair. On a single node it has all topics, so that the repair fails and says why.
     public static ReplicationOffer toRepair(Admin admin, Supplier<WeakTopics> cluster) {
         try {
             WeakTopics weak = cluster.get();

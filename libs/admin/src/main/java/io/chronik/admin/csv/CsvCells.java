@@ -19,7 +19,7 @@ public final class CsvCells {
         return "\"" + (FORMULA.matcher(text).lookingAt() ? "'" : "") + inner.replace("\"", "\"\"") + "\"";
     }
 
-    /// Without apostrophes, for programs. The empty text has quotes, which tell it from a missing value.
+    /// The cell without apostrophes, for programs. The empty text has quotes, which tell it from a missing value.
     public static String exact(String text) {
         return text.isEmpty() || NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }

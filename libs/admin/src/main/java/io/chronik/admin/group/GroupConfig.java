@@ -48,8 +48,8 @@ public record GroupConfig(Admin admin, String group) {
                 .toList();
     }
 
-    /// Without the defaults that have no effect on a group of this type. `CONSUMER` may be a group that does not exist
-    /// yet (see [GroupTypes]), so it gets all.
+    /// The settings without the defaults that have no effect on a group of this type. `CONSUMER` may be a group that
+    /// does not exist yet (see [GroupTypes]), so it gets all.
     public List<Setting> settings(GroupType type) {
         return settings().stream()
                 .filter(setting -> type == GroupType.CONSUMER || setting.isOwn() || setting.appliesTo(type))

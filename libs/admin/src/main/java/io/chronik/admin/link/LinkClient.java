@@ -47,7 +47,7 @@ public final class LinkClient implements AutoCloseable {
         return send(new LinkRequest.PauseLink(name, topics), LinkSummary.class);
     }
 
-    /// Also tries failed topics again.
+    /// Resumes the topics, and tries failed ones again.
     public LinkSummary resume(String name, List<String> topics) {
         return send(new LinkRequest.ResumeLink(name, topics), LinkSummary.class);
     }

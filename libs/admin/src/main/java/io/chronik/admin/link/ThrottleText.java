@@ -31,7 +31,7 @@ public final class ThrottleText {
         return bytes.longValue();
     }
 
-    /// With the largest unit that keeps it exact.
+    /// The rate with the largest unit that keeps it exact.
     public static String text(long bytesPerSecond) {
         if (bytesPerSecond == 0) return "off";
         for (int power = PREFIXES.size(); power > 0; power--) {

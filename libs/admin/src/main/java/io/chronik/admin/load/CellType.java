@@ -9,7 +9,7 @@ import java.util.Set;
 enum CellType {
     TEXT,
     BOOLEAN,
-    /// Only a schema calls for it.
+    /// Only a schema calls for this type.
     INTEGER,
     NUMBER,
     /// An object or an array.

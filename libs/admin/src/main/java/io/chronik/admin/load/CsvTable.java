@@ -152,7 +152,7 @@ final class CsvTable {
         return texts;
     }
 
-    /// Without the spaces around it, including those that do not break.
+    /// The text without the spaces around it, including those that do not break.
     static String stripped(String text) {
         int start = 0;
         int end = text.length();

@@ -14,7 +14,7 @@ import java.nio.charset.CoderResult;
 final class TextCursor {
     static final int END = -1;
 
-    /// Of one line or row.
+    /// The limit of one line or row.
     static final int MAX_CHARS = 16 * 1024 * 1024;
 
     private static final char BYTE_ORDER_MARK = '\ufeff';

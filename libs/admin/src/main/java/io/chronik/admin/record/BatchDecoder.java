@@ -32,7 +32,7 @@ public class BatchDecoder {
     /// The largest record that a node or a search index decompresses. Either may have a heap of only 128 MiB.
     public static final int MAX_RECORD_BYTES = 32 << 20;
 
-    /// The same for a query, which cannot leave a record out, and whose process holds nothing else.
+    /// The largest record that a query decompresses. It cannot leave a record out, and its process holds nothing else.
     protected static final int MAX_QUERY_RECORD_BYTES = 128 << 20;
 
     /// What a header takes once it is decoded. Stored, it can have two bytes.
@@ -148,7 +148,7 @@ public class BatchDecoder {
         return false;
     }
 
-    /// Of the current record's headers, once they are decoded.
+    /// The size of the current record's headers, once they are decoded.
     private long headerBytes() {
         return hasHeaders()
                 ? (long) HEADER_BYTES

@@ -14,7 +14,7 @@ final class ChunkReader {
     /// After this many decompressed bytes, the rest of the chunk is left for the next read.
     private static final int ENOUGH_BYTES = 4 << 20;
 
-    /// In the place of the offset at which a read stops.
+    /// Stands in the place of the offset at which a read stops.
     private static final long GOES_ON = -1;
 
     private record Wanted(long from, long end, long enoughBytes, Predicate<RecordView> visitor) {}

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param reader throws the leader's error as an `ApiException`
 public record LeaderRequest<T>(AbstractRequest.Builder<?> builder, Function<AbstractResponse, T> reader) {
-    /// In the place of a wait. Records that the leader must download are then `OFFSET_NOT_AVAILABLE`, and not an
+    /// Stands in the place of a wait. Records that the leader must download are then `OFFSET_NOT_AVAILABLE`, and not an
     /// empty response.
     public static final int NO_WAIT = -1;
 

@@ -33,7 +33,7 @@ public record Retries(Duration patience, Class<? extends RetriableException> pas
         }
     }
 
-    /// The same with a failure that names `subject`, which is being read.
+    /// Runs `attempt` with retries, and throws a failure that names `subject`, which is being read.
     public <T> T run(String subject, Supplier<T> attempt) {
         try {
             return run(attempt);

@@ -4,7 +4,7 @@ package io.chronik.admin.record;
 final class ScanStats {
     long records;
 
-    /// After decompression.
+    /// The bytes after decompression.
     long bytes;
 
     /// An estimate of the heap that the matches occupy.

@@ -64,7 +64,7 @@ final class FingerprintSet {
         slots.set(JAVA_LONG, at + Long.BYTES, fingerprint.getLeastSignificantBits());
     }
 
-    /// Of its slot, or of the free one that it would get.
+    /// The position of the fingerprint's slot, or of the free one that it would get.
     private long positionOf(UUID fingerprint) {
         long mask = slots.byteSize() - SLOT_BYTES;
         long at = fingerprint.getLeastSignificantBits() & mask;

@@ -39,7 +39,7 @@ public final class Redrive {
     public record Cursor(int partition, long offset, long endOffset, long firstJobOffset, long lastJobOffset) {
         public static final Cursor START = new Cursor(0, 0, -1);
 
-        /// In the first round.
+        /// A cursor in the first round.
         public Cursor(int partition, long offset, long endOffset) {
             this(partition, offset, endOffset, 0, Long.MAX_VALUE);
         }

@@ -31,7 +31,7 @@ final class RepeatedFailures {
     private final NavigableSet<Redrive.Seen> byJob = new TreeSet<>(BY_JOB);
     private long lastJobOffset;
 
-    /// Those that have not been decided.
+    /// The failures that have not been decided.
     private final Map<Key, NavigableSet<Redrive.Seen>> byKey = new HashMap<>();
 
     RepeatedFailures(Redrive.Cursor round) {

@@ -63,7 +63,7 @@ public final class ClusterSource implements TopicSource {
     private final SchemaCache schemas = new SchemaCache();
     private final BoundedCache<Uuid, Double> bytesPerOffset = new BoundedCache<>(20_000);
 
-    /// Of the topics whose ends are fixed, by partition.
+    /// The tails of the topics whose ends are fixed, by partition.
     private final Map<Uuid, Map<Integer, OpenTail>> tails = new ConcurrentHashMap<>();
 
     /// `properties` are admin client properties.

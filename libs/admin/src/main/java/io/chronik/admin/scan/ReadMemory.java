@@ -20,7 +20,7 @@ public final class ReadMemory {
     private final long limitBytes;
     /// Oldest first.
     private final SequencedSet<Share> waiting = new LinkedHashSet<>();
-    /// Without the share that is beyond the limit.
+    /// The used memory, without the share that is beyond the limit.
     private long usedBytes;
 
     private @Nullable Share beyondLimit;

@@ -19,8 +19,8 @@ public interface TopicSource extends AutoCloseable {
     /// Empty if there is no topic of exactly this name. Fails unless the principal may read the topic.
     Optional<SourceTopic> find(String name);
 
-    /// From the log start offset to the last stable offset, for each partition in order. The ends include every
-    /// committed record that was acknowledged before the call.
+    /// The ranges from the log start offset to the last stable offset, for each partition in order. The ends include
+    /// every committed record that was acknowledged before the call.
     List<OffsetRange> ranges(SourceTopic topic, Collection<Integer> partitions);
 
     /// Fixes the ends that [#ranges] returns for these topics from now on. They are high watermarks, and a transaction

@@ -58,7 +58,8 @@ record BoundIds(
                 : Optional.empty();
     }
 
-    /// Also true if an alias has led to the subject, which the exact scope then does again.
+    /// Whether the subject is guessed. That is also true if an alias has led to it, which the exact scope then does
+    /// again.
     private boolean isGuessed(String subject) {
         return binding.isPresent()
                 && !scope().startsWith(":.")

@@ -34,7 +34,7 @@ public record FieldRenames(List<Version> versions) {
         return findDotted(path).orElse(path);
     }
 
-    /// The same in each type of event that has had the path. Empty if none has.
+    /// The present form of the path in each type of event that has had it. Empty if none has.
     public List<String> allPresent(String path) {
         return versions.stream()
                 .collect(Collectors.groupingBy(Version::event, LinkedHashMap::new, Collectors.toList()))

@@ -36,7 +36,7 @@ public final class LaterVersions {
     public record Found(List<ParsedSchema> versions, List<Basis> bases, String digest) {
         public static final Found NONE = new Found(List.of(), List.of(), SchemaLookup.digest(List.of()));
 
-        /// That of the schema's own subject.
+        /// The basis of the schema's own subject.
         public Optional<Basis> basis() {
             return bases.stream().findFirst();
         }
@@ -277,7 +277,7 @@ public final class LaterVersions {
         }
     }
 
-    /// Those of the versions that have the format of `schema`.
+    /// The `versions` that have the format of `schema`.
     private List<ParsedSchema> like(ParsedSchema schema, Stream<Parsed> versions) {
         return versions.flatMap(version -> version.schema.stream())
                 .filter(version -> version.type() == schema.type())

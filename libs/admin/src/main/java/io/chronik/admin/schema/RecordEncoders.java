@@ -28,13 +28,13 @@ public final class RecordEncoders {
     private final Map<Choice, RecordEncoder> bySubject = new HashMap<>();
     private final Map<SchemaCache.Key, ParsedSchema> byId = new HashMap<>();
 
-    /// For records that stay in the topic that they name.
+    /// Encoders for records that stay in the topic that they name.
     public RecordEncoders(RegistryClient client) {
         this.client = client;
         target = Optional.empty();
     }
 
-    /// For records that go to this topic, in which an id can mean another schema than in their own.
+    /// Encoders for records that go to this topic, in which an id can mean another schema than in their own.
     public RecordEncoders(RegistryClient client, String target) {
         this.client = client;
         this.target = Optional.of(target);

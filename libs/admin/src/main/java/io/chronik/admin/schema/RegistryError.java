@@ -44,7 +44,8 @@ public final class RegistryError extends RuntimeException implements HttpStatus 
         return new Failure(String.valueOf(error.getMessage()), error);
     }
 
-    /// For a request that the registry's responses do not settle. Unlike an outage, repeating it does not help.
+    /// The failure for a request that the registry's responses do not settle. Unlike an outage, repeating it does not
+    /// help.
     static Failure conflict(String message) {
         return new Failure(message, new RegistryError(409, 409, message));
     }

@@ -60,7 +60,7 @@ public final class SchemaLookups {
         return lookups.stream().allMatch(new Check(new LaterVersions(client, topic))::isCurrent);
     }
 
-    /// Those that fail [#areCurrent].
+    /// The lookups that fail [#areCurrent].
     public static Set<SchemaLookup> outdated(RegistryClient client, String topic, Set<SchemaLookup> lookups) {
         Check check = new Check(new LaterVersions(client, topic));
         return lookups.stream().filter(lookup -> !check.isCurrent(lookup)).collect(Collectors.toSet());

@@ -43,7 +43,7 @@ public record SchemaVersion(
                         && Subjects.resolve(reference.subject(), subject).equals(other.subject));
     }
 
-    /// For messages: `orders-value version 2`.
+    /// A label for messages: `orders-value version 2`.
     public String label() {
         return subject + " version " + version;
     }

@@ -14,7 +14,7 @@ import java.util.Optional;
 
 /// Manages user groups, logins and revoked users. Every method blocks, and throws a [Failure] with the node's message.
 public final class IdentityAdmin implements AutoCloseable {
-    /// That of Kafka, and of releases without groups.
+    /// The directory of Kafka, and of releases without groups.
     public static final Directory EMPTY_DIRECTORY = new Directory(Map.of(), Map.of(), Optional.empty());
 
     private static final Cap MEMBERS_PER_REQUEST = Cap.of("admin.members.page", 500, 1);

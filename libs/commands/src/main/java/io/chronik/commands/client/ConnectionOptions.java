@@ -125,7 +125,7 @@ public final class ConnectionOptions {
         return all;
     }
 
-    /// The same for a producer, which leaves the size of records to the topic's limit.
+    /// The properties for a producer, which leaves the size of records to the topic's limit.
     public Map<String, Object> producerProperties() {
         Map<String, Object> properties = clientProperties();
         int maxRequestBytes = 64 << 20;
@@ -226,7 +226,7 @@ public final class ConnectionOptions {
         return given;
     }
 
-    /// In order of precedence: `-X`, `-b`, the file of `--command-config`, `CHRONIK_BOOTSTRAP`, any other
+    /// The servers, in order of precedence: `-X`, `-b`, the file of `--command-config`, `CHRONIK_BOOTSTRAP`, any other
     /// properties file, and the default.
     BootstrapServers bootstrap(ClientProperties given, Map<String, String> environment) {
         String property = given.values().get(BOOTSTRAP_PROPERTY);

@@ -83,7 +83,8 @@ public final class ItemResults {
         }
     }
 
-    /// For a cluster that `contact` has not reached. That costs one timeout, not one for each request.
+    /// Shows the failure for a cluster that `contact` has not reached. That costs one timeout, not one for each
+    /// request.
     public int showAllFailed(Collection<String> names, Future<?> contact, Output output) {
         names.forEach(name -> succeeds(name, contact));
         return show(output);

@@ -30,7 +30,7 @@ record LoginConnection(StoredLogin login, LoginEndpoint endpoint) {
         return Optional.empty();
     }
 
-    /// They name only the confirmed address, because a client would send the secret to any other too.
+    /// The properties name only the confirmed address, because a client would send the secret to any other too.
     Map<String, String> properties() {
         login.requireUnexpired();
         Map<String, String> properties = login.javaProperties(endpoint);

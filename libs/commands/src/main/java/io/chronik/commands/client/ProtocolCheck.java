@@ -106,7 +106,8 @@ final class ProtocolCheck {
                 : new MetadataRequest(new MetadataRequestData().setTopics(List.of()), METADATA_VERSION);
     }
 
-    /// Not a TLS alert or a rejected certificate, which the client reports by itself.
+    /// Whether the peer hung up, other than by a TLS alert or a rejected certificate, which the client reports by
+    /// itself.
     private static boolean isHangUp(Throwable failure) {
         for (Throwable cause = failure; cause != null; cause = cause.getCause())
             if (cause instanceof EOFException || cause instanceof SocketException) return true;

@@ -11,7 +11,7 @@ public final class Version {
 
     private Version() {}
 
-    /// For example `0.2.0-SNAPSHOT`; `unknown` when the classes did not come from the build.
+    /// The version, for example `0.2.0-SNAPSHOT`; `unknown` when the classes did not come from the build.
     public static String text() {
         return property(VERSIONS, "version");
     }
@@ -21,7 +21,7 @@ public final class Version {
         return property(COMMIT, "commit");
     }
 
-    /// For example `0.2.0+56d5fe4c01`: one word, in the syntax of semantic versioning.
+    /// The version with its commit, for example `0.2.0+56d5fe4c01`: one word, in the syntax of semantic versioning.
     public static String withCommit() {
         String commit = commit();
         return commit.equals("unknown") ? text() : text() + "+" + commit;

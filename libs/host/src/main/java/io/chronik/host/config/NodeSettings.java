@@ -23,7 +23,7 @@ public final class NodeSettings {
         this(catalog, set, Set.of());
     }
 
-    /// For use during validation: reading one of `rejected` throws [InvalidSettingRead].
+    /// Settings for use during validation: reading one of `rejected` throws [InvalidSettingRead].
     public NodeSettings(KafkaConfigCatalog catalog, Map<String, String> set, Set<String> rejected) {
         this.catalog = catalog;
         this.set = Collections.unmodifiableMap(new TreeMap<>(set));

@@ -19,7 +19,8 @@ import org.slf4j.spi.LoggingEventBuilder;
 /// | anything else in a request ([#onRequestFailed]), which a client may have caused | that request |
 /// | its child process cannot start ([#onUnavailable]) | a finding, until a later attempt succeeds |
 public final class FeatureGuard {
-    /// For the core and for required features, whose failures [#run] and [#build] pass on. It is never disabled.
+    /// The guard for the core and for required features, whose failures [#run] and [#build] pass on. It is never
+    /// disabled.
     public static final FeatureGuard REQUIRED = new FeatureGuard("required", false);
 
     private static final Logger LOG = LoggerFactory.getLogger(FeatureGuard.class);

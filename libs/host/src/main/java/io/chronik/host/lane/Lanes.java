@@ -32,7 +32,7 @@ public final class Lanes implements AutoCloseable {
 
     private final ExecutorService workers;
 
-    /// Its thread exists only while there is work.
+    /// This executor's thread exists only while there is work.
     private final ThreadPoolExecutor background;
 
     /// The threads of both exist only while there is work. Their queues are bounded by the requests in flight.
@@ -79,24 +79,25 @@ public final class Lanes implements AutoCloseable {
         return new CallerRunsLane(name, this, this::schedule);
     }
 
-    /// The same, with timers that run on the thread of `clock`. Where a timer's work ends up on that thread anyway,
-    /// this saves an idle node from waking a second thread.
+    /// A lane whose timers run on the thread of `clock`. Where a timer's work ends up on that thread anyway, this saves
+    /// an idle node from waking a second thread.
     public Lane lane(String name, Lane clock) {
         return new CallerRunsLane(name, this, clock::after);
     }
 
-    /// For work that may block on the disk. Never interrupted.
+    /// Threads for work that may block on the disk. Never interrupted.
     public Executor workers() {
         return guarded(workers);
     }
 
-    /// For reads from the disk, which must delay neither the event loops nor the workers.
-    /// Never interrupted. Tasks that arrive after [#close] are dropped.
+    /// Threads for reads from the disk, which must delay neither the event loops nor the workers. Never interrupted.
+    /// Tasks that arrive after [#close] are dropped.
     public Executor diskReaders() {
         return guarded(diskReaders);
     }
 
-    /// The same for reads that may wait for their turn on a slow disk, so that urgent ones do not queue behind them.
+    /// Like [#diskReaders], for reads that may wait for their turn on a slow disk, so that urgent ones do not queue
+    /// behind them.
     public Executor pacedReaders() {
         return guarded(pacedReaders);
     }
@@ -136,9 +137,9 @@ public final class Lanes implements AutoCloseable {
         schedule(aligned(pauseMs), () -> background.execute(() -> runThen(task, () -> every(pauseMs, task))));
     }
 
-    /// The same for a task that can take minutes. Each run has a new thread, and is left out unless it `hasWork`.
-    /// A change of `pauseMs` applies within five seconds. Neither supplier may block.
-    /// Returns what makes the next run begin at once.
+    /// Like [#every], for a task that can take minutes. Each run has a new thread, and is left out unless it `hasWork`.
+    /// A change of `pauseMs` applies within five seconds. Neither supplier may block. Returns what makes the next run
+    /// begin at once.
     public Runnable everyOnOwnThread(String name, LongSupplier pauseMs, BooleanSupplier hasWork, Runnable task) {
         LongTask repeated = new LongTask(this, named("chronik-" + name + "-"), pauseMs, hasWork, task);
         repeated.pause(0);

@@ -18,12 +18,13 @@ public record ThreadCounts(int cores, long heapBytes) {
         return Math.clamp(cores / 4, 1, MAX_THREADS);
     }
 
-    /// They block on the disk, so even one core has two.
+    /// Workers block on the disk, so even one core has two.
     public int workers() {
         return Math.clamp(cores / 2, 2, MAX_THREADS);
     }
 
-    /// Also the number of reads that a group commit can find ahead of it at the disk.
+    /// The number of disk readers, which is also the number of reads that a group commit can find ahead of it at the
+    /// disk.
     public int diskReaders() {
         return Math.clamp(cores, 2, MAX_THREADS);
     }

@@ -44,7 +44,7 @@ public final class LoadMonitor {
         return withoutPauses;
     }
 
-    /// Also runs slower while the machine is overloaded.
+    /// A clock that also runs slower while the machine is overloaded.
     public LoadAwareClock loadAware() {
         return loadAware;
     }

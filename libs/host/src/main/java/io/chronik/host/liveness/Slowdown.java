@@ -16,7 +16,7 @@ final class Slowdown {
 
     private static final double RUNNABLE_PER_STEP = 2;
     private static final double LATE_MS_PER_STEP = 15;
-    /// Per sample: halves the factor in about ten samples.
+    /// The decay for each sample, which halves the factor in about ten samples.
     private static final double DECAY = 0.93;
 
     private final double[] recent = new double[SAMPLES];

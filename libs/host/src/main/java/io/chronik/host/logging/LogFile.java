@@ -82,7 +82,7 @@ public final class LogFile {
         }
     }
 
-    /// Only up to the first gap, so that a rotation that keeps failing does not push out more and more files.
+    /// Rotates only up to the first gap, so that a rotation that keeps failing does not push out more and more files.
     private void rotate() throws IOException {
         int last = 1;
         while (last < backupCount && Files.exists(backup(last))) last++;
@@ -94,7 +94,7 @@ public final class LogFile {
         return Path.of(path + "." + number);
     }
 
-    /// Not with a channel, which an interrupt would close.
+    /// Appends without a channel, which an interrupt would close.
     private static void append(Path file, byte[] line) throws IOException {
         try {
             if (!Files.exists(file)) Files.createFile(file, PosixFilePermissions.asFileAttribute(OWNER_ONLY));

@@ -12,7 +12,7 @@ final class LogText {
 
     private LogText() {}
 
-    /// At most `maxChars` of `text`, with control characters, quotes and backslashes written as JSON does.
+    /// Appends at most `maxChars` of `text`, with control characters, quotes and backslashes written as JSON does.
     static void appendEscaped(StringBuilder line, String text, int maxChars) {
         int end = Math.min(text.length(), maxChars);
         for (int i = 0; i < end; i++) appendEscaped(line, text.charAt(i));

@@ -20,7 +20,7 @@ public enum AnonymousAccess {
         return of(config, config.listeners().http());
     }
 
-    /// For the port that is bound to `http`.
+    /// The access for the port that is bound to `http`.
     public static AnonymousAccess of(NodeConfig config, @Nullable HostPort http) {
         List<Listener> listeners = config.listeners().clients();
         if (listeners.stream().anyMatch(listener -> requiresAuthentication(listener, config.settings()))) return NOBODY;
@@ -40,7 +40,7 @@ public enum AnonymousAccess {
         return clients.isWildcard() || (http != null && clients.host().equals(http.host()));
     }
 
-    /// For a direct connection from `peer`.
+    /// Whether it admits a direct connection from `peer`.
     public boolean admits(InetAddress peer) {
         return this == EVERYBODY || (this == FROM_THIS_MACHINE && peer.isLoopbackAddress());
     }

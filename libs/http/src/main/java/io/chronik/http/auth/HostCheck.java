@@ -18,7 +18,7 @@ public final class HostCheck {
 
     private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     private static final Pattern IPV6 = Pattern.compile("\\[[0-9a-f:.]+(%[^]]*)?]");
-    /// With or without a port: some clients leave the brackets out, and no name has a colon.
+    /// An IPv6 address with or without a port: some clients leave the brackets out, and no name has a colon.
     private static final Pattern BARE_IPV6 = Pattern.compile("[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
 
     private final Set<String> names = new HashSet<>();

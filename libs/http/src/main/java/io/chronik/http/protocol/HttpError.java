@@ -38,7 +38,7 @@ public final class HttpError extends RuntimeException {
         return Optional.ofNullable(details.get(name));
     }
 
-    /// For a format of another API, which passes these on.
+    /// The details for a format of another API, which passes these on.
     public Map<String, Object> details() {
         return Collections.unmodifiableMap(details);
     }
@@ -55,7 +55,7 @@ public final class HttpError extends RuntimeException {
         return new Response(status, text.type(), false, headers, text.body());
     }
 
-    /// For a request that no route handles: JSON if the path belongs to the API, otherwise text.
+    /// The response for a request that no route handles: JSON if the path belongs to the API, otherwise text.
     public Response toResponse(String path) {
         return path.contains("/v1/") ? toJson() : toText();
     }

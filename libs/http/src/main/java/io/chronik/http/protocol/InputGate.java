@@ -63,7 +63,8 @@ final class InputGate extends ChannelInboundHandlerAdapter {
         passOn();
     }
 
-    /// Not passed on: a decoder that has produced nothing would ask for more bytes, even while reading is paused.
+    /// The event is not passed on: a decoder that has produced nothing would ask for more bytes, even while reading is
+    /// paused.
     @Override
     public void channelReadComplete(ChannelHandlerContext ignored) {}
 

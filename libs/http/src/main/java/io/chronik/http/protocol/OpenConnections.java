@@ -13,7 +13,7 @@ import java.util.Set;
 /// accepted. At the limit, it replaces the one that has been without an admitted request for longest. Runs on the
 /// port's only event loop.
 final class OpenConnections {
-    /// For probes, and as many for monitoring.
+    /// The connections that are reserved for probes, and as many for monitoring.
     static final int RESERVED = 32;
 
     private final int maxRequests;

@@ -47,7 +47,7 @@ public record Request(
         return headers.contains("If-Match") && !header("If-Match").equals("*");
     }
 
-    /// Likewise, `If-None-Match` fails only as `*`, for a resource that exists (RFC 9110, section 13.1.2).
+    /// `If-None-Match` fails only as `*`, for a resource that exists (RFC 9110, section 13.1.2).
     public boolean failsIfNoneMatch() {
         return header("If-None-Match").equals("*");
     }

@@ -19,7 +19,8 @@ import java.util.regex.Pattern;
 /// Each proxy appends the peer that it saw, and a client can send anything before that. So the list is read from its
 /// end, and the first address that is not a trusted proxy is the client.
 public record TrustedProxies(List<Subnet> subnets) {
-    /// For a client whose address the proxy withholds. The proxy's own address would grant the proxy's permissions.
+    /// The address of a client whose address the proxy withholds. The proxy's own address would grant the proxy's
+    /// permissions.
     private static final InetAddress UNKNOWN = InetAddress.ofLiteral("0.0.0.0");
 
     private static final Pattern WITH_PORT = Pattern.compile("(\\[.*]|[^:]*):[\\w.-]+");

@@ -65,7 +65,7 @@ public final class FrameReader {
         this(settings.maxRequestBytes(), settings.maxOtherRequestBytes(), budget, allocator);
     }
 
-    /// For responses: accepts frames of any API up to `maxBytes`.
+    /// A reader for responses: accepts frames of any API up to `maxBytes`.
     public FrameReader(int maxBytes, MemoryBudget budget, ByteBufAllocator allocator) {
         this(maxBytes, maxBytes, budget, allocator);
     }

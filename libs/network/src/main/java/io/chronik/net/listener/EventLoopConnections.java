@@ -45,7 +45,7 @@ final class EventLoopConnections {
         open.remove(connection);
     }
 
-    /// On the loop.
+    /// Call it on the loop.
     List<KafkaConnection> open() {
         return List.copyOf(open);
     }

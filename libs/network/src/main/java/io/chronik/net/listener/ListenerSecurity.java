@@ -20,7 +20,7 @@ public record ListenerSecurity(
     public static final ListenerSecurity NONE =
             new ListenerSecurity(SecurityProtocol.PLAINTEXT, Encryption.NONE, ConnectionAuthenticator.NONE);
 
-    /// Without connection limits.
+    /// Security without connection limits.
     public ListenerSecurity(SecurityProtocol protocol, Encryption encryption, ConnectionAuthenticator authenticator) {
         this(protocol, encryption, authenticator, ConnectionAdmission.ANYBODY);
     }

@@ -21,7 +21,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 /// [KafkaListener] accepts connections. [KafkaConnection] parses the frames that a [FrameReader] delivers and calls
 /// the handler. [ResponseQueue] sends the responses in request order, encoded by [ResponseEncoder].
 public final class SocketServer {
-    /// Of all servers, because handlers keep state by connection id, and also serve the internal listener.
+    /// All servers share the ids, because handlers keep state by connection id, and also serve the internal listener.
     private static final AtomicLong LAST_ID = new AtomicLong();
 
     private static final long CLOSE_MS = 1000;

@@ -43,7 +43,7 @@ final class PeerLink implements PeerConnection {
     static final int MAX_IN_FLIGHT = 8;
     static final int MAX_WAITING = 1_000;
     static final Backoff BACKOFF = new Backoff(20, 500);
-    /// From the first packet until the peer's ApiVersions response.
+    /// The timeout from the first packet until the peer's ApiVersions response.
     static final long OPEN_TIMEOUT_MS = 1_500;
 
     static final int MAX_FRAME_BYTES = 100 * 1024 * 1024;

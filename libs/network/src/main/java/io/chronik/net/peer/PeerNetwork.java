@@ -42,7 +42,7 @@ public interface PeerNetwork extends AutoCloseable {
         REGISTRY_PROBES,
         /// Requests for the progress of a cluster link's partitions.
         LINK_STATUS,
-        /// The same where the leader first waits for the link's source.
+        /// Like [#LINK_STATUS], where the leader first waits for the link's source.
         LINK_PROBES,
         /// The demands by which nodes divide a link's throttle, and the keys of its credentials.
         LINK_THROTTLE,
@@ -101,7 +101,7 @@ public interface PeerNetwork extends AutoCloseable {
         return to(nodeId, purpose);
     }
 
-    /// The same for a node whose id is not known yet.
+    /// The connection to a node whose id is not known yet.
     PeerConnection to(HostPort address, Purpose purpose);
 
     /// Closes all connections, and fails their requests.

@@ -40,7 +40,7 @@ public final class SliceLoader {
         }
     }
 
-    /// For a slice that begins in the file and ends in memory.
+    /// Call it for a slice that begins in the file and ends in memory.
     private static void read(LogSlice slice) throws IOException {
         ByteBuffer scratch = ByteBuffer.allocate(Math.min(SCRATCH_BYTES, slice.sizeBytes()));
         for (int at = 0; at < slice.sizeBytes(); at += scratch.capacity()) slice.copyTo(at, scratch.clear());

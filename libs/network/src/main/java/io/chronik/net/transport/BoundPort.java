@@ -40,7 +40,7 @@ public final class BoundPort {
         server.config().setAutoRead(true);
     }
 
-    /// With the actual port if port 0 was requested.
+    /// The address, with the actual port if port 0 was requested.
     public InetSocketAddress address() {
         return (InetSocketAddress) server.localAddress();
     }

@@ -46,7 +46,7 @@ public final class EventLoops implements AutoCloseable {
         return start(threads, "chronik-loop", epoll);
     }
 
-    /// The same, with a given thread name.
+    /// Starts lazily, with a given thread name.
     public static EventLoops start(int threads, String name) {
         return start(threads, name, Epoll.isAvailable());
     }
@@ -67,7 +67,7 @@ public final class EventLoops implements AutoCloseable {
         return dialer(HostNames.SYSTEM, OutboundTls.NONE);
     }
 
-    /// The same with connections that `tls` may encrypt.
+    /// Picks one of the threads for outbound connections that `tls` may encrypt.
     public Dialer dialer(HostNames names, OutboundTls tls) {
         return new NettyDialer(group.next(), clientChannel(), names, tls);
     }

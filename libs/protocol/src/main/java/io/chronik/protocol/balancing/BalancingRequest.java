@@ -29,7 +29,7 @@ public sealed interface BalancingRequest {
             boolean dryRun,
             Optional<Integer> assumedMinInSync)
             implements BalancingRequest {
-        /// As `assumedMinInSync`: the topics' own setting would have been deleted.
+        /// This value of `assumedMinInSync` means that the topics' own setting would have been deleted.
         public static final int DEFAULT_MIN_IN_SYNC = 0;
 
         public Resize(List<String> topics, int replicationFactor, Optional<Long> throttle, boolean dryRun) {

@@ -12,7 +12,7 @@ import org.apache.kafka.common.config.ConfigResource;
 
 /// A change that a client considers.
 public sealed interface Proposal {
-    /// Those of one request are judged together.
+    /// The proposals of one request are judged together.
     sealed interface OfAccess extends Proposal {}
 
     /// @param name of a topic, a group or a node; empty for all nodes

@@ -36,7 +36,7 @@ public final class BootstrapConnection implements AutoCloseable {
         this.properties.put(REQUEST_TIMEOUT_MS_CONFIG, timeoutMs);
     }
 
-    /// For a request that may be sent twice. Tries the servers in turn.
+    /// Use it for a request that may be sent twice. Tries the servers in turn.
     public DescribeClusterResponseData sendToAny(DescribeClusterRequestData request) {
         // The server may have closed the connection since the last request, so that attempt does not count.
         int attempt = wasConnected ? 0 : 1;
@@ -55,7 +55,7 @@ public final class BootstrapConnection implements AutoCloseable {
         }
     }
 
-    /// For a change, which must not be sent twice. A request without effect finds a live server first.
+    /// Use it for a change, which must not be sent twice. A request without effect finds a live server first.
     public DescribeClusterResponseData sendOnce(DescribeClusterRequestData request) {
         sendToAny(new DescribeClusterRequestData());
         return sendToFirst(request);

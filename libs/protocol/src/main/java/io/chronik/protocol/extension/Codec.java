@@ -33,7 +33,7 @@ public sealed interface Codec<T> {
         }
     }
 
-    /// For messages that carry batches, or that are too frequent for JSON.
+    /// A codec for messages that carry batches, or that are too frequent for JSON.
     record Binary<T>(Writer<T> writer, Function<ByteBuffer, T> reader) implements Codec<T> {
         @Override
         public byte[] write(T message) {

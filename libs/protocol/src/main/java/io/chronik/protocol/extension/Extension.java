@@ -22,8 +22,8 @@ public record Extension<Q, A>(int tag, String feature, Codec<Q> requests, Codec<
         }
     }
 
-    /// With [JSON][Codec.Json]. An unknown field of a request is an error, because the node would otherwise ignore what
-    /// the client asked for.
+    /// An extension with [JSON][Codec.Json]. An unknown field of a request is an error, because the node would
+    /// otherwise ignore what the client asked for.
     public Extension(int tag, String feature, Class<Q> requestType, Class<A> responseType) {
         this(tag, feature, new Codec.Json<>(requestType, false), new Codec.Json<>(responseType, true));
     }

@@ -29,7 +29,7 @@ public final class ExtensionClient implements AutoCloseable {
         this(properties, TIMEOUT_MS);
     }
 
-    /// For requests that take the node long.
+    /// A client for requests that take the node long.
     public ExtensionClient(Map<String, Object> properties, int timeoutMs) {
         connection = new BootstrapConnection(properties, timeoutMs);
     }

@@ -34,7 +34,7 @@ final class AvroType {
         this(schema, schema, LogicalForm.of(schema), null);
     }
 
-    /// For [TypedAvro].
+    /// A constructor for [TypedAvro].
     AvroType(Schema schema, Schema shownAs, @Nullable LogicalForm logicalForm, @Nullable ConnectType connectType) {
         this.schema = schema;
         this.shownAs = shownAs;

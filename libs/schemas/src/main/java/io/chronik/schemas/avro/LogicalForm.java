@@ -44,7 +44,7 @@ sealed interface LogicalForm permits DecimalForm, TimeForm, LogicalForm.UuidForm
             return new UUID(buffer.getLong(), buffer.getLong()).toString();
         }
 
-        /// Also takes the 16 bytes of Avro's own JSON encoding, unless they read as text.
+        /// Encodes the text, and also takes the 16 bytes of Avro's own JSON encoding, unless they read as text.
         byte[] encode(String text) throws Mismatch {
             if (text.length() == 16
                     && text.chars().anyMatch(c -> Character.isISOControl(c) && !Character.isWhitespace(c))) {

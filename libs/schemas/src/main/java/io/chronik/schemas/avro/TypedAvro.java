@@ -147,7 +147,7 @@ final class TypedAvro {
         type.completeWithBranches(branches, named);
     }
 
-    /// As in the latest version that has the branch, so that all versions have one shape.
+    /// Decides as in the latest version that has the branch, so that all versions have one shape.
     private static boolean needsName(AvroType branch, Place place) {
         List<AvroType> matches = matches(branch, place.readers);
         if (matches.isEmpty())

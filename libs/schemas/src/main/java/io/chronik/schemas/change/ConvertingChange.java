@@ -59,7 +59,7 @@ public record ConvertingChange(Conversion root, Map<List<String>, String> rename
         return text.toString();
     }
 
-    /// With all digits. A missing node if the text is not JSON.
+    /// Parses numbers with all digits. A missing node if the text is not JSON.
     public static JsonNode parse(String json) {
         try (JsonParser parser = new ExactNumberParser(MAPPER.createParser(json))) {
             JsonNode value = MAPPER.readTree(parser);

@@ -31,10 +31,10 @@ final class ConnectSchema {
     private final @Nullable ConnectType logical;
     private final Map<String, ConnectSchema> fields = new LinkedHashMap<>();
 
-    /// Of an array's items, or of a map's values.
+    /// The schema of an array's items, or of a map's values.
     private final @Nullable ConnectSchema element;
 
-    /// Of a map whose keys are not strings. It is written as an array of pairs.
+    /// The key's schema in a map whose keys are not strings. It is written as an array of pairs.
     private final @Nullable ConnectSchema key;
 
     private ConnectSchema() {

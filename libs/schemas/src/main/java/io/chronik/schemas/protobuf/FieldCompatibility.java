@@ -28,7 +28,7 @@ final class FieldCompatibility {
     private final Findings findings;
     private final BiConsumer<Descriptor, Descriptor> compareMessages;
 
-    /// By the reader's and the writer's enum: many fields can share one large enum.
+    /// Keyed by the reader's and the writer's enum: many fields can share one large enum.
     private final Map<List<Object>, Boolean> hasAllConstants = new HashMap<>();
 
     /// @param compareMessages takes the reader's and the writer's type of a message field

@@ -22,7 +22,7 @@ public record Caller(
                 request.header().apiKey().name);
     }
 
-    /// For what happens on a connection outside of a request. The listener's name stands for the API.
+    /// The caller for what happens on a connection outside of a request. The listener's name stands for the API.
     public static Caller ofConnection(ClientConnection connection) {
         return new Caller(connection.principal(), connection.peer(), connection.protocol(), "", connection.listener());
     }

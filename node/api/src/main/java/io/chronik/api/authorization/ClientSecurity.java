@@ -20,7 +20,7 @@ public interface ClientSecurity {
     /// The users who can log in over HTTP.
     UserDirectory httpUsers();
 
-    /// For a port that runs SCRAM-SHA-256 itself, for the same users as [#httpUsers].
+    /// A login for a port that runs SCRAM-SHA-256 itself, for the same users as [#httpUsers].
     ScramLogin scramLogin(String user);
 
     /// Whether a client certificate is revoked whose validity starts at `notBeforeMs`.

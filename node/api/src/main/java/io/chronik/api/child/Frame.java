@@ -25,7 +25,7 @@ record Frame(long id, Kind kind, byte[] body) {
         FAILURE,
         /// The child has met a linkage error.
         BROKEN,
-        /// The same, but another child may not meet it.
+        /// Like [#BROKEN], but another child may not meet the error.
         UNAVAILABLE,
         /// The node asks for a clean stop, and the child confirms it.
         STOP

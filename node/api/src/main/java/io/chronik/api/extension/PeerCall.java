@@ -55,7 +55,7 @@ public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purp
                                 + " is starting, or runs a release without " + extension.feature() + ".")));
     }
 
-    /// The same, but `local` serves a request to this node. It may block.
+    /// Sends the request to a node; `local` serves one to this node. It may block.
     public CompletableFuture<A> send(ServiceCluster cluster, int nodeId, Q request, Function<Q, A> local) {
         return nodeId == cluster.nodeId()
                 ? CompletableFuture.supplyAsync(() -> local.apply(request), Thread::startVirtualThread)
@@ -81,7 +81,7 @@ public record PeerCall<Q, A>(Extension<Q, A> extension, PeerNetwork.Purpose purp
         return all;
     }
 
-    /// The same for all nodes. Those that are fenced count as missing without being asked.
+    /// Like [#sendToEach], for all nodes. Those that are fenced count as missing without being asked.
     public Responses<A> sendToAll(ServiceCluster cluster, Q request, Function<Q, A> local) {
         Collection<NodeImage> nodes = cluster.metadata().image().nodes().values();
         List<Integer> unfenced =

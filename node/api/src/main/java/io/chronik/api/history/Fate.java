@@ -29,7 +29,7 @@ public sealed interface Fate {
 
     record Range(long fromOffset, long toOffset) {}
 
-    /// For a follower that keeps no records. Only those that it has not read yet count as removed.
+    /// The fate for a follower that keeps no records. Only those that it has not read yet count as removed.
     static Fate of(LogPosition position, LogFacts log) {
         Seen all = log.seen();
         return of(position, new Seen(all.topic(), position.offset(), all.purgedEndOffset(), all.lossCount()), log);

@@ -61,7 +61,7 @@ public record LeaderState(
         return of(partition, view, isCompacted, view.whole());
     }
 
-    /// Without the epochs of records that are only in the object store. `view` must lead.
+    /// The state without the epochs of records that are only in the object store. `view` must lead.
     public static LeaderState ofLocalLog(int partition, PartitionView view) {
         return of(partition, view, false, view.log());
     }

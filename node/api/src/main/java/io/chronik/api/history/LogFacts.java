@@ -43,8 +43,8 @@ public record LogFacts(
                 image.recovery().losses().of(topic.id(), leader.partition()));
     }
 
-    /// Without the epochs of records that are only in the object store, so it never waits. Empty unless `replica`
-    /// leads.
+    /// The facts without the epochs of records that are only in the object store, so it never waits. Empty unless
+    /// `replica` leads.
     public static Optional<LogFacts> ofLocalLog(ClusterImage image, ReadOnlyReplica replica) {
         PartitionView view = replica.view();
         TopicIdPartition id = replica.id();
@@ -53,8 +53,8 @@ public record LogFacts(
                 .map(topic -> of(image, topic, LeaderState.ofLocalLog(id.partition(), view)));
     }
 
-    /// From a partition's recorded losses alone, for a follower that cannot wait for the leader. They show where
-    /// history has diverged, and no other records count as missing.
+    /// The facts from a partition's recorded losses alone, for a follower that cannot wait for the leader. They show
+    /// where history has diverged, and no other records count as missing.
     public static LogFacts ofLosses(Uuid topicId, int partition, List<Loss> losses) {
         List<LeaderState.EpochStart> epochs = new ArrayList<>(List.of(new LeaderState.EpochStart(0, 0)));
         for (Loss loss : losses) {
@@ -73,8 +73,8 @@ public record LogFacts(
         return new LogPosition(topicId, leader.partition(), offset, leader.epochAt(offset - 1));
     }
 
-    /// For a follower that knows only in which leader epoch it has read up to `offset`. As with Kafka's consumers, it
-    /// does not notice an elected replica's records that were never committed before.
+    /// The position for a follower that knows only in which leader epoch it has read up to `offset`. As with Kafka's
+    /// consumers, it does not notice an elected replica's records that were never committed before.
     public LogPosition positionInEpoch(long offset, int leaderEpoch) {
         int epoch = LogPosition.NO_EPOCH;
         for (LeaderState.EpochStart start : leader.epochs()) {
@@ -86,7 +86,7 @@ public record LogFacts(
         return new LogPosition(topicId, leader.partition(), offset, epoch < 0 || isOfOtherBranch ? leaderEpoch : epoch);
     }
 
-    /// For a follower that knows only when it has stored `offset`.
+    /// The position for a follower that knows only when it has stored `offset`.
     public LogPosition positionAtTime(long offset, long storedMs) {
         return positionInEpoch(
                 offset,

@@ -33,7 +33,8 @@ public final class ChildMemory {
     private final LongFunction<OptionalLong> residentBytes;
     private final List<Reservation> granted = new ArrayList<>();
 
-    /// At most the concurrent queries, the two writers of Parquet files and the search process.
+    /// The waiting reservations are at most the concurrent queries, the two writers of Parquet files and the search
+    /// process.
     private final Deque<Reservation> waiting = new ArrayDeque<>();
 
     private boolean hasWarned;

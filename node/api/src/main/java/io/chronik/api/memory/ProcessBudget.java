@@ -17,7 +17,7 @@ public record ProcessBudget(long totalBytes, long heapBytes, long bufferBytes, E
 
     private static final long MIB = 1 << 20;
 
-    /// For the sentinel, and one `chronik` command or probe.
+    /// The memory for the sentinel, and one `chronik` command or probe.
     public static final long TOOLS_BYTES = 72 * MIB;
 
     /// A JVM's classes, compiler, compiled code and thread stacks.

@@ -81,7 +81,7 @@ public final class MetricFamilies {
         return isCutOff;
     }
 
-    /// Its samples are dropped while the node [is cut off][#isCutOff], because they may be outdated.
+    /// A gauge whose samples are dropped while the node [is cut off][#isCutOff], because they may be outdated.
     public Family gauge(String name, String help, String... labelNames) {
         Family family = localGauge(name, help, labelNames);
         return isCutOff ? new Family(labelNames, (_, _) -> {}) : family;

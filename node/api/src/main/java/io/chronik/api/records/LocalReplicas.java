@@ -11,7 +11,7 @@ import org.apache.kafka.common.TopicIdPartition;
 public interface LocalReplicas {
     Optional<ReadOnlyReplica> readOnly(TopicIdPartition id);
 
-    /// For a service that keeps its state in an internal topic.
+    /// The writer for a service that keeps its state in an internal topic.
     Optional<ReplicaWriter> writer(TopicIdPartition id);
 
     /// `source` is asked before each deletion of records.

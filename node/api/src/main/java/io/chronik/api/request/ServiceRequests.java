@@ -15,6 +15,7 @@ public interface ServiceRequests {
     /// Checks produced batches before they are appended. Only one feature can do so.
     void checkBatchesWith(BatchCheck.Source checks);
 
-    /// For handlers that use none of their feature's state. Other nodes can go on using them if it is disabled here.
+    /// The requests for handlers that use none of their feature's state. Other nodes can go on using them if it is
+    /// disabled here.
     ServiceRequests stateless();
 }

@@ -28,7 +28,7 @@ public final class ApiVersionsHandler implements ApiHandler {
     /// metadata offset that they come from), and the level of each feature.
     public record Identity(
             String clusterId, int nodeId, LongSupplier featuresEpoch, ToIntFunction<String> featureLevel) {
-        /// With all features at their default levels.
+        /// An identity with all features at their default levels.
         public Identity(String clusterId, int nodeId, LongSupplier featuresEpoch) {
             this(clusterId, nodeId, featuresEpoch, feature -> FeatureUpdates.level(ClusterImage.EMPTY, feature));
         }

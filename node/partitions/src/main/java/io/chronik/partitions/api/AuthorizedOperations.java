@@ -10,7 +10,7 @@ import org.apache.kafka.common.resource.ResourceType;
 public final class AuthorizedOperations {
     public static final int NOT_ASKED = Integer.MIN_VALUE;
 
-    /// Those that exist for each kind of resource.
+    /// The operations that exist for each kind of resource.
     public static final Map<ResourceType, Set<AclOperation>> OF = Map.of(
             ResourceType.TOPIC,
             Set.of(

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 final class CoordinatorElections implements LeadershipListener {
     private final String topic;
     private final ElectionListener coordinator;
-    /// By partition number, as the coordinator counts. Guarded by this.
+    /// Keyed by partition number, as the coordinator counts. Guarded by this.
     private final Map<Integer, Gate> gates = new HashMap<>();
 
     CoordinatorElections(String topic, ElectionListener coordinator) {

@@ -64,7 +64,7 @@ public record CoordinatorRequest(ClientRequest request, short firstWithFenced) {
         });
     }
 
-    /// The same, but asks for the answer when `topic` serves.
+    /// Replies with `answer`, which it asks for when `topic` serves.
     public void replyWith(CoordinatorTopic topic, Supplier<CompletableFuture<? extends AbstractResponse>> answer) {
         replyWith(() -> topic.ready().thenCompose(_ -> answer.get()));
     }

@@ -108,7 +108,7 @@ record FindCoordinatorHandler(Coordinators available, AdvertisedAddress addresse
                 .setPort(Node.noNode().port());
     }
 
-    /// Before version 4, where Kafka fills in the message of the error, and of none.
+    /// The response before version 4, where Kafka fills in the message of the error, and of none.
     private static FindCoordinatorResponseData single(Coordinator found) {
         String message = found.errorMessage();
         return new FindCoordinatorResponseData()

@@ -47,7 +47,7 @@ public final class ReplicaCoordinatorLog implements CoordinatorLog {
     /// One for each coordinator that is up, from before it reads its partition.
     private final Map<TopicPartition, Watch> watches = new ConcurrentHashMap<>();
 
-    /// By topic. Asked for with every batch, and it takes a while to find out.
+    /// Keyed by topic. Asked for with every batch, and it takes a while to find out.
     private final Map<String, MessageLimit> messageLimits = new ConcurrentHashMap<>();
 
     private record MessageLimit(ClusterImage image, int bytes) {}

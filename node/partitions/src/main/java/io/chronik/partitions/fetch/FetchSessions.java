@@ -19,7 +19,7 @@ final class FetchSessions {
 
     private record Slot(FetchSession session, long lastUsedMs, long bytes) {}
 
-    /// In order of last use.
+    /// The sessions in order of last use.
     private final Map<Integer, Slot> slots = new LinkedHashMap<>();
     private final RandomGenerator random;
     private final MemoryPool memory;

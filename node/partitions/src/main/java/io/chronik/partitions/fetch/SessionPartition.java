@@ -71,7 +71,7 @@ final class SessionPartition implements Runnable {
                 || offset < read.view().log().startOffset();
     }
 
-    /// In `leaderEpoch`, the log has only empty batches in [fromOffset, toOffset).
+    /// A range [fromOffset, toOffset) in which the log has only empty batches in `leaderEpoch`.
     private record EmptyRange(int leaderEpoch, long fromOffset, long toOffset) {}
 
     void onEmpty(FetchTarget read, int leaderEpoch, long toOffset) {

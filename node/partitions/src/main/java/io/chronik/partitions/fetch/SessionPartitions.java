@@ -25,7 +25,7 @@ final class SessionPartitions {
 
     private final boolean byId;
     private final SessionChanges changes;
-    /// By topic id or by name.
+    /// Keyed by topic id or by name.
     private final Map<Object, SessionTopic> topics = new HashMap<>();
 
     private final List<SessionPartition> pending = new ArrayList<>();

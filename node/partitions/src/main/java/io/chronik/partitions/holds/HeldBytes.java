@@ -13,7 +13,7 @@ public final class HeldBytes {
         return fromOffset >= endOffset ? 0 : from(view.log(), fromOffset) - from(view.log(), endOffset);
     }
 
-    /// Of the records that are only in the object store, estimated from their average size.
+    /// The size of the records that are only in the object store, estimated from their average size.
     public static long remote(PartitionView view, long fromOffset, long endOffset) {
         RemotePart remote = view.remote();
         long count =

@@ -67,7 +67,7 @@ public final class HoldReport {
         return last != null && last.stop.stall.equals(stall) ? last.stop.sinceMs : nowMs;
     }
 
-    /// Since when each of `holds` has been the same. A young hold does not inherit the wait of a lower one.
+    /// The time since which each of `holds` has been the same. A young hold does not inherit the wait of a lower one.
     synchronized Map<Hold, Long> firstSeenMs(ReadOnlyReplica partition, Deleter deleter, List<Hold> holds, long nowMs) {
         Seen last = stops.get(new Key(partition, deleter));
         Map<Hold, Long> times = new HashMap<>();
@@ -137,7 +137,7 @@ public final class HoldReport {
         return stops.values().stream().filter(seen -> !seen.stop.clearance.isComplete());
     }
 
-    /// At most two for each kind of hold. One that has yielded is reported for a day.
+    /// The findings, at most two for each kind of hold. One that has yielded is reported for a day.
     public synchronized List<String> findings(long nowMs) {
         List<String> findings = new ArrayList<>();
         for (Yield last : yields.values()) if (nowMs - last.atMs <= YIELD_FINDING_MS) findings.add(last.finding);

@@ -136,7 +136,7 @@ public final class Lease {
         return confirmed;
     }
 
-    /// As of the voters' last responses.
+    /// The lag as of the voters' last responses.
     public Lag lag() {
         return lag;
     }

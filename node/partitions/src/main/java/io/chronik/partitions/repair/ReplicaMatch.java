@@ -20,7 +20,7 @@ record ReplicaMatch(LogView log, long toOffset, long committedEndOffset, int unc
         return log.seenFrom(toOffset - 1);
     }
 
-    /// For two ISR members, neither of which has anything that an unclean election has replaced.
+    /// The match for two ISR members, neither of which has anything that an unclean election has replaced.
     ReplicaMatch inOneHistory() {
         return new ReplicaMatch(log, toOffset, committedEndOffset, -1);
     }

@@ -78,7 +78,7 @@ public final class IsrProposals {
         return this;
     }
 
-    /// Also true for a process that another has replaced. Any thread.
+    /// Whether the member is fenced, which is also true for a process that another has replaced. Any thread.
     public boolean isFenced(IsrProposal.Member member) {
         return nodes.apply(member.replica())
                 .filter(node ->

@@ -40,7 +40,7 @@ final class PartitionFetch {
     /// Whether [ColdFetches] has read its records from the disk.
     volatile boolean loaded;
 
-    /// Those records. Set before `loaded`.
+    /// The records that [ColdFetches] has read. Set before `loaded`.
     @Nullable
     VerifiedRange verified;
 

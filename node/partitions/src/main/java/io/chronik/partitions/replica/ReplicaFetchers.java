@@ -24,7 +24,7 @@ public final class ReplicaFetchers implements PartitionPeers, AutoCloseable {
     private final ReplicationMeter meter;
     private final ReplicationThrottle throttle;
 
-    /// By leader id. An unused fetcher does no work, so it is never removed.
+    /// Keyed by leader id. An unused fetcher does no work, so it is never removed.
     private final Map<Integer, ReplicaFetcher> fetchers = new ConcurrentHashMap<>();
 
     /// The fetcher that each partition currently uses.

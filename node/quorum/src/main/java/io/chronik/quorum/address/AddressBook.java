@@ -59,7 +59,7 @@ public final class AddressBook {
         this.clockMs = clockMs;
     }
 
-    /// For a node whose address has never changed.
+    /// The addresses for a node whose address has never changed.
     public static AddressBook unmoved(NodeAddress self, LongSupplier clockMs) {
         return new AddressBook(self, Configured.NOTHING, List.of(), false, clockMs);
     }

@@ -37,7 +37,7 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
                 api, new Work.Decide<>(decider), (result, _) -> response.apply(result), answered, timeoutMs);
     }
 
-    /// For requests without a timeout field.
+    /// The timeout for requests without a timeout field.
     static int defaultTimeoutMs(ApiMessage request) {
         return TIMEOUT_MS;
     }
@@ -64,7 +64,7 @@ public record ControllerRequest<Q extends ApiMessage, A extends ApiMessage>(
             Map<Integer, DiskReport> disks,
             LogEnds logs,
             long nowMs) {
-        /// Before any node has reported its disk.
+        /// A context before any node has reported its disk.
         public Context(ClusterImage newest, ControllerSettings settings, ConfigCatalog catalog, MutationQuotas limits) {
             this(newest, settings, catalog, limits, Map.of(), new LogEnds(), System.currentTimeMillis());
         }

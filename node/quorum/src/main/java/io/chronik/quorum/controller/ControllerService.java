@@ -81,7 +81,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
     private final AwaitedVoters awaitedVoters = new AwaitedVoters();
     private volatile LogEnds logEnds = new LogEnds();
 
-    /// By node id, from the heartbeats of this term.
+    /// Keyed by node id, from the heartbeats of this term.
     private final Map<Integer, DiskReport> disks = new ConcurrentHashMap<>();
 
     private Role role = new Role.Starting(new ArrayList<>());
@@ -371,7 +371,7 @@ public final class ControllerService implements MetadataService, RaftHost.Events
             });
         }
 
-        /// For a decision that may take long.
+        /// Use it for a decision that may take long.
         CompletableFuture<Boolean> decideOffLane(Function<ClusterImage, Decision<Boolean>> decision) {
             return ControllerService.this.decide(Origin.CLIENT, newest -> {
                 if (leadingEpoch != epoch) throw notController();

@@ -173,7 +173,7 @@ public final class MetadataDirectory {
         return reset(known().identity().quorum());
     }
 
-    /// The same, to join `quorum`.
+    /// Like [#reset()], to join `quorum`.
     public synchronized NodeIdentity reset(QuorumId quorum) {
         NodeIdentity old = known().identity();
         NodeIdentity identity = new NodeIdentity(quorum, old.nodeId(), Uuid.randomUuid());

@@ -59,7 +59,7 @@ public record NodeProperties(
         List<Integer> pendingSurvivors) {
     public static final String FILE_NAME = "node.properties";
 
-    /// Without a pending recovery.
+    /// Properties without a pending recovery.
     public NodeProperties(
             NodeIdentity identity,
             boolean bootstrapped,
@@ -98,8 +98,8 @@ public record NodeProperties(
         return new NodeProperties(identityIn(quorum), bootstrapped, wasVoter, registeredEpoch, addresses, survivors);
     }
 
-    /// After that recovery. The survivor that `votes` stands for the node that bootstrapped the cluster, and the others
-    /// become voters like nodes that have just joined.
+    /// The properties after the pending recovery. The survivor that `votes` stands for the node that bootstrapped the
+    /// cluster, and the others become voters like nodes that have just joined.
     public NodeProperties recovered(QuorumId quorum, boolean votes) {
         return new NodeProperties(identityIn(quorum), votes, votes, -1, addresses);
     }
@@ -173,7 +173,7 @@ public record NodeProperties(
         PropertiesCopies.in(dataDir).write(text);
     }
 
-    /// The same for any small file.
+    /// Replaces any small file atomically and durably.
     public static void write(Path file, String text) throws IOException {
         Path temporary = file.resolveSibling(file.getFileName() + ".tmp");
         try (FileChannel channel = FileChannel.open(

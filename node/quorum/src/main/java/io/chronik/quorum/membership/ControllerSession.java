@@ -103,7 +103,7 @@ public final class ControllerSession {
 
     private volatile Optional<Impairment> handedOver = Optional.empty();
     private volatile boolean reportedServing;
-    /// In real time, so that it also passes while the lane is blocked.
+    /// A time in real time, so that it also passes while the lane is blocked.
     private volatile long connectedUntilMs = Long.MIN_VALUE;
 
     private boolean isCutOff;

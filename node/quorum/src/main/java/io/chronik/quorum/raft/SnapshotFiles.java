@@ -34,7 +34,7 @@ final class SnapshotFiles implements AutoCloseable {
     private final Path directory;
     private final Executor background;
 
-    /// By snapshot id. A reader is opened on first use.
+    /// Keyed by snapshot id. A reader is opened on first use.
     private final TreeMap<OffsetAndEpoch, Entry> complete = new TreeMap<>();
 
     private long partCount;

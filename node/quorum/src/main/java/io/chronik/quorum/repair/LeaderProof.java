@@ -29,7 +29,8 @@ enum LeaderProof {
         return following == others.size() ? ALL_VOTERS : MAJORITY;
     }
 
-    /// Its fetch time is the time of the report. A leader that is removing itself is listed as an observer.
+    /// The leader's state, whose fetch time is the time of the report. A leader that is removing itself is listed as an
+    /// observer.
     static ReplicaState leader(PartitionData report) {
         return Stream.concat(report.currentVoters().stream(), report.observers().stream())
                 .filter(replica -> replica.replicaId() == report.leaderId())

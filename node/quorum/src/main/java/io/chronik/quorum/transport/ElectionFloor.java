@@ -41,7 +41,7 @@ public final class ElectionFloor {
         return isComplete;
     }
 
-    /// For the operator, if this has kept a candidate from being elected.
+    /// A text for the operator, if this has kept a candidate from being elected.
     public synchronized Optional<String> obstacle() {
         if (floor == null || !hasRejected) return Optional.empty();
         return Optional.of("Only a voter with the metadata that node " + floor.nodeId + " has committed (offset "

@@ -9,12 +9,12 @@ import io.chronik.quorum.address.NodeAddress;
 /// What the Raft host needs to reach other nodes: the transport, their addresses, the clock for its timeouts, and
 /// what they have committed.
 public record RaftPeers(RaftTransport transport, AddressBook addresses, LoadAwareClock clock, ElectionFloor floor) {
-    /// For a node that hears nothing of what other nodes have committed.
+    /// The peers for a node that hears nothing of what other nodes have committed.
     public RaftPeers(RaftTransport transport, AddressBook addresses, LoadAwareClock clock) {
         this(transport, addresses, clock, new ElectionFloor());
     }
 
-    /// For a quorum of one.
+    /// The peers for a quorum of one.
     public static RaftPeers none(int nodeId, RaftSettings settings) {
         HostPort own = new HostPort(
                 settings.address().getHostString(), settings.address().getPort());

@@ -30,7 +30,7 @@ public final class RoutedTransport implements RaftTransport {
     private final RaftTransport transport;
     private final AddressBook addresses;
     private final ElectionFloor floor;
-    /// By node id; addresses whose node is not known have negative ids.
+    /// Keyed by node id; addresses whose node is not known have negative ids.
     private final Map<Integer, Contact> contacts = new ConcurrentSkipListMap<>();
 
     public RoutedTransport(RaftTransport transport, AddressBook addresses, ElectionFloor floor) {
@@ -94,7 +94,7 @@ public final class RoutedTransport implements RaftTransport {
         return fetch.setNodeEndpoints(current);
     }
 
-    /// In the order of the ids.
+    /// The contacts in the order of the ids.
     public List<Contact> contacts() {
         return List.copyOf(contacts.values());
     }

@@ -15,8 +15,8 @@ import org.apache.kafka.common.utils.internals.LogContext;
 import org.apache.kafka.raft.internals.KRaftControlRecordStateMachine;
 import org.apache.kafka.server.common.serialization.RecordSerde;
 
-/// In a package of Kafka, because the Raft client's public constructor fixes the wait of a fetch at
-/// 500 ms, its dice and its queue, and only its package knows whether a node votes.
+/// Lives in a package of Kafka, because the Raft client's public constructor fixes the wait of a fetch at 500 ms, its
+/// random numbers and its queue, and only its package knows whether a node votes.
 public final class ChronikRaftClients {
     private static final VarHandle CONTROL_RECORDS = controlRecords();
 
@@ -37,7 +37,7 @@ public final class ChronikRaftClients {
         return Set.copyOf(voterSet(client).voterIds());
     }
 
-    /// The same set with the voters' directory ids.
+    /// The set of voters with their directory ids.
     public static VoterSet voterSet(KafkaRaftClient<?> client) {
         return ((KRaftControlRecordStateMachine) CONTROL_RECORDS.getVolatile(client)).lastVoterSet();
     }

@@ -26,7 +26,7 @@ public final class AuthorizationTable {
         return entry;
     }
 
-    /// In the order of the API keys.
+    /// The entries in the order of the API keys.
     public List<ApiAuthorization<?, ?>> entries() {
         return List.copyOf(entries.values());
     }

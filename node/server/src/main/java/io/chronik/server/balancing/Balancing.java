@@ -86,7 +86,7 @@ public final class Balancing {
         report();
     }
 
-    /// Not a task of the background thread, which compaction can occupy for minutes.
+    /// This is not a task of the background thread, which compaction can occupy for minutes.
     private void report() {
         timer.after(REPORT_MS, () -> {
             try {

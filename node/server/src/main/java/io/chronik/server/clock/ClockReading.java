@@ -21,7 +21,7 @@ record ClockReading(long wallMs, long retentionMs, boolean isAgreed) {
         out.writeBoolean(isAgreed);
     }
 
-    /// As offsets to a monotonic clock, which stay the same as time passes.
+    /// The reading as offsets to a monotonic clock, which stay the same as time passes.
     ClockReading relativeTo(long steadyMs) {
         return new ClockReading(wallMs - steadyMs, retentionMs - steadyMs, isAgreed);
     }

@@ -25,7 +25,7 @@ import org.apache.kafka.common.resource.ResourceType;
 final class Findings {
     private record Key(int question, String topic) {}
 
-    /// Both are [Cost#UNCOUNTED] unless every partition was counted, for a client that may know it.
+    /// Both counts are [Cost#UNCOUNTED] unless every partition was counted, for a client that may know it.
     private record Count(long affected, long all) {
         static final Count UNKNOWN = new Count(Cost.UNCOUNTED, Cost.UNCOUNTED);
 

@@ -175,7 +175,7 @@ final class LocalSurvey {
                         .orElse(end));
     }
 
-    /// Those who wait for records that an explicit deletion takes anyway.
+    /// The users who wait for records that an explicit deletion takes anyway.
     private CompletableFuture<List<TopicUser>> holders(ReadOnlyReplica replica, long end) {
         String topic = replica.id().topic();
         return cluster.replicas()

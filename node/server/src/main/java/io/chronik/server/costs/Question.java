@@ -17,7 +17,7 @@ sealed interface Question {
 
     record Trimmed(List<String> topics, Map<Integer, Long> startOffsets) implements Question {}
 
-    /// Those that `source` holds now, and no longer if the own settings of a topic or a group become `after`.
+    /// The records that `source` holds now, and no longer if the own settings of a topic or a group become `after`.
     ///
     /// @param cause such as `changing group workers ends the hold on its unfinished jobs`
     record Released(

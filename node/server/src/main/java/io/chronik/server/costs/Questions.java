@@ -44,7 +44,7 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
 
     private record Node(int id, Map<String, String> defaults) {}
 
-    /// Those of a node's settings that topics inherit.
+    /// The settings of a node that topics inherit.
     static Map<String, String> defaultsIn(NodeConfig node) {
         Map<String, String> defaults = new TreeMap<>(node.settings().set());
         defaults.keySet()
@@ -174,7 +174,7 @@ record Questions(Proposed change, IntFunction<Optional<Map<String, String>>> def
         return setting -> effective.topicValue(topic, setting).orElse("");
     }
 
-    /// For a topic that does not exist now, and has `own`.
+    /// The settings for a topic that does not exist now, and has `own`.
     private UnaryOperator<String> settings(Map<String, String> own, Node node) {
         UnaryOperator<String> inherited = settings(change.before(), "", node);
         return setting -> own.getOrDefault(setting, inherited.apply(setting));

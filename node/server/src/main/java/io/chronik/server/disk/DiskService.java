@@ -33,7 +33,7 @@ import org.apache.kafka.common.resource.ResourceType;
 record DiskService(ClusterContext cluster, NodeDisk disk) implements ExtensionService<DiskRequest, DiskStatus> {
     private static final long MEASURE_TIMEOUT_MS = 3_000;
 
-    /// On a connection of its own, because it may wait for a disk.
+    /// The call runs on a connection of its own, because it may wait for a disk.
     private static final PeerCall<DiskRequest, DiskStatus> CALL = new PeerCall<>(
             new Extension<>(Tags.PEER_DISK_STATUS, "disk reports", DiskRequest.class, DiskStatus.class),
             PeerNetwork.Purpose.USAGE,

@@ -45,7 +45,7 @@ final class FillForecast {
         for (Window window : windows) window.add(nowMs - firstMs + JITTER_MS, bytes);
     }
 
-    /// As of the last sample: the earliest firm forecast, or else that of the longest window. Empty if the disk is not
+    /// The earliest firm forecast as of the last sample, or else that of the longest window. Empty if the disk is not
     /// filling.
     Optional<Forecast> forecast() {
         List<Forecast> all =

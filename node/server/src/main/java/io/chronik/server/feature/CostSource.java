@@ -39,7 +39,7 @@ public interface CostSource {
         return List.of();
     }
 
-    /// Those that this node knows of. Every node is asked.
+    /// The users that this node knows of. Every node is asked.
     default CompletableFuture<List<TopicUser>> usersOf(Set<String> topics) {
         return CompletableFuture.completedFuture(List.of());
     }

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 public final class Features {
     private final List<Feature> all;
 
-    /// Those of the optional features, by name. [#enabledBy] makes them anew for each start.
+    /// The guards of the optional features, by name. [#enabledBy] makes them anew for each start.
     private final Map<String, FeatureGuard> guards;
 
     private interface Phase {
@@ -83,7 +83,7 @@ public final class Features {
         return new Features(List.copyOf(enabled), fresh);
     }
 
-    /// Only valid on the result of [#enabledBy].
+    /// It is only valid on the result of [#enabledBy].
     public SecurityProvider securityProvider() {
         return (SecurityProvider) all.getFirst();
     }

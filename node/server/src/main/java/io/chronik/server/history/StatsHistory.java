@@ -65,7 +65,7 @@ public final class StatsHistory implements Sampler.Probe {
                 disk.totalBytes());
     }
 
-    /// Also drops samples that are newer than this one, because the clock may have been set back.
+    /// Stores the sample, and drops those that are newer, because the clock may have been set back.
     private void remember(StatsSample sample) {
         long oldestMs = sample.timeMs() - StatsSample.STEPS * StatsSample.STEP_MS;
         history = Stream.concat(

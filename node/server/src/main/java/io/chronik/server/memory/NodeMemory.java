@@ -75,7 +75,7 @@ public final class NodeMemory implements ServiceMemory, ImageListener {
         return children.get();
     }
 
-    /// For the controller.
+    /// The limits for the controller.
     public MemoryLimits limits() {
         return limits;
     }

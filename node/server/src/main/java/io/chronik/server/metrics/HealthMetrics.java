@@ -62,7 +62,7 @@ public record HealthMetrics(
                 + (kind == FindingKind.MEMORY ? memory.warnings().size() : 0);
     }
 
-    /// Only the controller knows them.
+    /// The failing voters, which only the controller knows.
     private List<Integer> failingVoters() {
         if (metadata.controllerId() != config.nodeId()
                 || log.position().voters().size() < 2) return List.of();

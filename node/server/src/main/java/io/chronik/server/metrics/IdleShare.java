@@ -16,7 +16,7 @@ final class IdleShare {
         newer = first;
     }
 
-    /// From 0 (always busy) to 1.
+    /// The idle share, from 0 (always busy) to 1.
     synchronized double at(Sample now, int threads) {
         if (now.atNs() - newer.atNs() >= WINDOW_NS) {
             older = newer;

@@ -147,7 +147,7 @@ public final class NodeMetrics implements MetricRegistry {
         register(families -> MemoryMetrics.collect(families, limited.children()));
     }
 
-    /// For [io.chronik.net.listener.SocketServer].
+    /// The meter for [io.chronik.net.listener.SocketServer].
     public NetworkMeter network() {
         return requests;
     }
@@ -208,7 +208,7 @@ public final class NodeMetrics implements MetricRegistry {
         return topics.bytesIn();
     }
 
-    /// For one thread only.
+    /// Use it for one thread only.
     public TrafficTotals traffic() {
         if (source.haveReplicasChanged()) messages = led.messages();
         return new TrafficTotals(System.nanoTime(), messages, topics.bytesIn(), topics.bytesOut(), storage.fsyncs());

@@ -15,7 +15,7 @@ final class RequestMeters implements NetworkMeter {
     private static final double NS_PER_MS = 1e6;
     private static final String PREFIX = "kafka_network_requestmetrics_";
 
-    /// From 10 us to about 5 minutes.
+    /// The buckets go from 10 us to about 5 minutes.
     private static Distribution times() {
         return Distribution.exponential(10_000, 1.5, 43);
     }

@@ -10,9 +10,9 @@ import java.util.concurrent.atomic.LongAdder;
 
 /// The duration and size of group commits, each of which makes the appends to several partitions durable.
 final class StorageMeters {
-    /// From 50 us to about 50 s.
+    /// The buckets go from 50 us to about 50 s.
     private final Distribution fsyncNs = Distribution.exponential(50_000, 2, 21);
-    /// From 256 bytes to 1 GiB.
+    /// The buckets go from 256 bytes to 1 GiB.
     private final Distribution batchBytes = Distribution.exponential(256, 4, 12);
 
     private final Distribution partitions = Distribution.exponential(1, 2, 13);

@@ -151,7 +151,7 @@ public final class ClusterRecovery implements AutoCloseable {
         }
     }
 
-    /// Without the addresses that a moved node must not contact (`docs/design/membership.md`).
+    /// The other nodes, without the addresses that a moved node must not contact (`docs/design/membership.md`).
     private List<NodeAddress> otherNodes(SurvivorDirectory newest) {
         return addresses(newest.metadata())
                 .filter(node -> directories.stream().noneMatch(survivor -> survivor.nodeId() == node.nodeId()))

@@ -56,7 +56,8 @@ public final class OffsetRewinds {
         };
     }
 
-    /// For a commit that is about to lose its leader epoch, by which its consumer would find an earlier election.
+    /// The offset for a commit that is about to lose its leader epoch, by which its consumer would find an earlier
+    /// election.
     long ofCommit(String group, TopicIdPartition id, InternalFormats.Offsets.Commit commit) {
         int partition = id.partition();
         long offset = Math.min(

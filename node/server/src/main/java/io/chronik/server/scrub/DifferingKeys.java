@@ -15,7 +15,7 @@ final class DifferingKeys {
 
     private final int replicaCount;
     private final int maxKeys;
-    /// By hash, the offset of the latest value on each replica.
+    /// Keyed by hash: the offset of the latest value on each replica.
     private final Map<Long, long[]> latest = new HashMap<>();
 
     DifferingKeys(int replicaCount, int maxKeys) {

@@ -32,7 +32,7 @@ final class DisputedRanges {
 
     private final Predicate<TopicIdPartition> isOnThisNode;
     private final List<Range> earlier = new ArrayList<>();
-    /// By the latest pass.
+    /// The ranges that the latest pass has found.
     private final List<Range> found = new ArrayList<>();
 
     DisputedRanges(Predicate<TopicIdPartition> isOnThisNode) {

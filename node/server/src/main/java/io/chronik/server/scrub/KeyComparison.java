@@ -18,7 +18,7 @@ import java.util.function.ToLongFunction;
 ///
 /// Only keys that differ take memory. If there are too many, another pass continues with the rest.
 final class KeyComparison {
-    /// For a replica that does not respond, or has not heard of the high watermark.
+    /// The patience for a replica that does not respond, or has not heard of the high watermark.
     private static final int MAX_STALLS = 20;
 
     private static final int MAX_REPEATS = 3;

@@ -27,7 +27,7 @@ import java.util.Set;
 record KeyPage(Offsets offsets, long nextOffset, int readBytes, List<Key> keys) {
     static final Cap MAX_KEYS = Cap.of("scrub.key-page", 50_000, 8);
 
-    /// Of the replica.
+    /// The offsets of one replica.
     ///
     /// @param compacted records may be missing below it
     /// @param purged tombstones and markers may be missing below it

@@ -19,7 +19,7 @@ record ScrubState(
 
     private static final String VERSION = "version 1";
 
-    /// Of [#lines]. The file goes on with the [DisputedRanges].
+    /// The number of [#lines]. The file goes on with the [DisputedRanges].
     static final int LINE_COUNT = 7;
 
     /// A start in the future came from a wrong clock, and must not put scrubs off.

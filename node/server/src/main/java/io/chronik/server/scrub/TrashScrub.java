@@ -43,7 +43,7 @@ final class TrashScrub {
         this.image = image;
     }
 
-    /// By the ids of their directories, which keep a former one if this node was down during a restore.
+    /// The replicas by the ids of their directories, which keep a former one if this node was down during a restore.
     List<TopicIdPartition> replicas() {
         var trash = image.get().trash();
         List<TopicIdPartition> replicas = new ArrayList<>();

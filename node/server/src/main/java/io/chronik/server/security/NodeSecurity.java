@@ -18,8 +18,8 @@ public interface NodeSecurity extends ClientSecurity {
     /// Authorizes the topics of a fetch session, which the request itself need not name.
     ReadAuthorizer readAuthorizer();
 
-    /// For Kafka's group coordinator, which hides the topics that match a member's regular expression but that the
-    /// member may not describe.
+    /// The authorizer for Kafka's group coordinator, which hides the topics that match a member's regular expression
+    /// but that the member may not describe.
     Authorizer topicAuthorizer();
 
     /// The TLS, authentication and quotas of a client listener. Call it once for each listener.

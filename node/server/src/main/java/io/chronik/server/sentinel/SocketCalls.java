@@ -17,8 +17,8 @@ import java.util.OptionalInt;
 
 /// The Linux system calls that the sentinel needs and Java lacks. Used by one thread.
 final class SocketCalls {
-    /// The same on all architectures. They are called by number, because C libraries have had wrappers only since
-    /// 2022.
+    /// The call numbers are the same on all architectures. They are called by number, because C libraries have had
+    /// wrappers only since 2022.
     private static final long PIDFD_OPEN = 434;
 
     private static final long PIDFD_GETFD = 438;

@@ -64,8 +64,8 @@ record TrashCopies(Map<Uuid, Map<Integer, TrashFiles.Copy>> byTopic, List<Intege
                 .sum();
     }
 
-    /// By node id, the partitions whose files are gone there. A node with a new disk does not know that it had any,
-    /// so a replica that was not in sync also counts if it is empty and another is not.
+    /// Keyed by node id: the partitions whose files are gone there. A node with a new disk does not know that it had
+    /// any, so a replica that was not in sync also counts if it is empty and another is not.
     Map<Integer, Set<Integer>> missing(TrashedTopic topic) {
         Map<Integer, TrashFiles.Copy> copies = of(topic.id());
         Set<Integer> withRecords = new HashSet<>();

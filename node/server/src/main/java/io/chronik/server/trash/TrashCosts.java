@@ -32,7 +32,7 @@ record TrashCosts(ClusterContext cluster, TrashRelief relief) {
             PeerNetwork.Purpose.TRASH,
             2_000);
 
-    /// Those that would be deleted, and in the response those that a node would not keep.
+    /// The topics that would be deleted, and in the response those that a node would not keep.
     private record Topics(List<String> topics) {}
 
     /// Asks the nodes with a replica of a topic. One that would not keep it purges it everywhere. Blocks.
@@ -80,7 +80,7 @@ record TrashCosts(ClusterContext cluster, TrashRelief relief) {
         return costs;
     }
 
-    /// Its default depends on the disk, so setting it for the first time counts too.
+    /// The setting's default depends on the disk, so setting it for the first time counts too.
     private static boolean raisesMinFree(Proposal proposal, ClusterImage before) {
         if (!(proposal instanceof Proposal.Configure configure)) return false;
         String value = configure.set().get(TrashSettings.MIN_FREE_BYTES);

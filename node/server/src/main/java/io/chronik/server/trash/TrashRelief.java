@@ -85,7 +85,7 @@ final class TrashRelief {
         return files.get();
     }
 
-    /// Those of `topics` that this node would purge for its disk if they were deleted now. Blocks on the disk.
+    /// The `topics` that this node would purge for its disk if they were deleted now. Blocks on the disk.
     List<TopicImage> wouldPurge(List<TopicImage> topics) {
         DiskSpace space = replicas.space();
         if (space.relief().wouldKeep(SpaceUse.TRASH)) return List.of();
@@ -180,7 +180,7 @@ final class TrashRelief {
     }
 
     private final class Uploaded implements SpaceUser {
-        /// They count as deleted topics.
+        /// These files count as deleted topics.
         @Override
         public long sizeBytes() {
             return 0;
@@ -240,7 +240,7 @@ final class TrashRelief {
 
     /// A purge would also delete all that they have in the object store, so they yield only as held records do.
     private final class TopicsWithHistory implements SpaceUser {
-        /// They count as deleted topics.
+        /// These files count as deleted topics.
         @Override
         public long sizeBytes() {
             return 0;

@@ -59,7 +59,7 @@ final class TrashSweeper {
         });
     }
 
-    /// By reason.
+    /// The counts by reason.
     Map<String, Long> purgedCounts() {
         return purgedCounts;
     }

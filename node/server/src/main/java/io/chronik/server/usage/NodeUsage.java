@@ -32,7 +32,7 @@ public record NodeUsage(long sizeBytes, List<Led> led) {
     /// @param generation changes when something other than an append may have changed `sizeBytes`
     public record Led(Uuid topicId, int partition, long startOffset, long endOffset, long sizeBytes, int generation) {}
 
-    /// By node id, for the nodes that respond. Blocks.
+    /// The usage by node id, for the nodes that respond. Blocks.
     public static Map<Integer, NodeUsage> ofAll(ClusterContext cluster, Request request) {
         return CALL.sendToAll(cluster, request, _ -> local(cluster, request)).byNode();
     }

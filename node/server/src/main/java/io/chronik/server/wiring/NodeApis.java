@@ -66,7 +66,7 @@ record NodeApis(JoinedNode node, Coordinators coordinators, StatsHistory stats, 
                 new LibrdkafkaMetadataHandler(node.metadata(), metadataHandler(), leaderChecks()));
     }
 
-    /// For nodes that act as clients. No ACL applies, and their fetches do not count as consumer traffic.
+    /// The APIs for nodes that act as clients. No ACL applies, and their fetches do not count as consumer traffic.
     Apis forNodes() {
         return build(RequestInterceptor.OPEN, ReadAuthorizer.ALL, FetchMeter.NONE, metadataHandler());
     }

@@ -89,8 +89,7 @@ final class NodeMetricsSource implements MetricsSource {
                 raft(now));
     }
 
-    /// Those of whose partitions that have a leader the first is led here: then one node of the cluster tells of
-    /// each.
+    /// The topics whose first partition with a leader is led here, so that one node of the cluster reports each.
     private List<Topic> topics(ClusterImage image) {
         List<Topic> topics = new ArrayList<>();
         for (TopicImage topic : image.topicsById().values()) {

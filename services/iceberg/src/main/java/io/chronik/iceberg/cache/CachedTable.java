@@ -36,7 +36,7 @@ public final class CachedTable {
     private final CommitContext node;
     private final Path directory;
 
-    /// By key.
+    /// Keyed by key.
     private final Map<String, CachedVersion.LocalFile> files = new HashMap<>();
 
     /// Tells a refresh that its limit is out of date.

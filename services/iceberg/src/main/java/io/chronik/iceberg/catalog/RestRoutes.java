@@ -62,7 +62,7 @@ public record RestRoutes(
                         .raw(json, fromStore(this::load)));
     }
 
-    /// For a request that no route takes.
+    /// The response for a request that no route takes.
     public static Response reject(Request request) {
         return error(
                 request.isRead()

@@ -35,7 +35,7 @@ public record Columns(
                     Field.MAP,
                     List.of(fixed(11, "value", DataType.Scalar.STRING))));
 
-    /// They follow in a table with [Origins], and say what a row without a raw value cannot otherwise tell.
+    /// These columns follow in a table with [Origins], and say what a row without a raw value cannot otherwise tell.
     private static final List<Field> FIXED_WITHOUT_RAW = List.of(
             fixed(12, "_tombstone", DataType.Scalar.BOOLEAN),
             fixed(13, "_format", DataType.Scalar.STRING),
@@ -101,7 +101,7 @@ public record Columns(
         return having(ids.adopt(stored, Naming.named(fields, fixed())), ids);
     }
 
-    /// With a new id for each field whose type has changed in a way that Iceberg cannot express.
+    /// The columns with a new id for each field whose type has changed in a way that Iceberg cannot express.
     public Columns withNewIdsSince(Columns former) {
         FieldIds ids = new FieldIds(lastId);
         return having(ids.renew(former.stored, stored), ids);

@@ -76,7 +76,7 @@ public final class Evolution {
         digests.put(Origins.keyOf(format, subject.orElse("")), "");
     }
 
-    /// For a table of latest rows.
+    /// Call it for a table of latest rows.
     ///
     /// @param digest of the schema by which such keys are decoded
     public synchronized void addKeyForm(KeyForm form, Optional<String> digest) {
@@ -95,7 +95,7 @@ public final class Evolution {
         return hasOtherSchema;
     }
 
-    /// For a field that has none yet. It gets the most frequent one.
+    /// Call it for a field that has none yet. It gets the most frequent one.
     public synchronized void addNotation(Field field, String notation) {
         notations.computeIfAbsent(Origins.keyOf(field), _ -> new TreeMap<>()).merge(notation, 1L, Long::sum);
     }
@@ -150,7 +150,7 @@ public final class Evolution {
         return result(extended());
     }
 
-    /// The same, but a column also follows its schemas to another kind of type.
+    /// Like [#widened], but a column also follows its schemas to another kind of type.
     ///
     /// @param isComplete whether the schemas of all rows were added
     public synchronized Columns redeclared(boolean isComplete) {

@@ -82,7 +82,7 @@ public record Field(int id, Optional<String> member, String label, String type, 
         return children.getFirst();
     }
 
-    /// With the names of the records.
+    /// The type, with the names of the records.
     public DataType dataType() {
         return dataType(Field::name, (_, _) -> {});
     }

@@ -46,13 +46,13 @@ public record StoredKeys(Map<String, String> notations) {
                 form.isInHeader()));
     }
 
-    /// For a raw form that finds no room.
+    /// The entry for a raw form that finds no room.
     static Map.Entry<String, String> groupEntry(KeyForm form) {
         return Map.entry(GROUP + groupOf(form), "");
     }
 
-    /// Those with raw keys that are not recorded singly. Each has a digest of its ids that had a schema then, which is
-    /// empty until [#withGroup].
+    /// The groups with raw keys that are not recorded singly. Each has a digest of its ids that had a schema then,
+    /// which is empty until [#withGroup].
     public Map<String, String> groups() {
         return forms(GROUP).stream()
                 .collect(Collectors.toMap(group -> group, group -> notations.getOrDefault(GROUP + group, "")));
@@ -70,7 +70,7 @@ public record StoredKeys(Map<String, String> notations) {
                 || !notations.getOrDefault(DECODED + textOf(form), digest).equals(digest);
     }
 
-    /// With the digest of each form's schema.
+    /// The decoded forms, with the digest of each form's schema.
     public Map<KeyForm, String> decoded() {
         return forms(DECODED).stream()
                 .collect(Collectors.toMap(StoredKeys::parse, form -> notations.getOrDefault(DECODED + form, "")));

@@ -37,7 +37,7 @@ interface Batches {
         }
     }
 
-    /// Its record has a value only if the row has kept the raw bytes.
+    /// A row whose record has a value only if the row has kept the raw bytes.
     interface StoredRow {
         /// Empty if it had none.
         String error();

@@ -93,7 +93,7 @@ public record ColumnSurvey(Workspace workspace, Write write, Decoding known, boo
                 .orElse(known);
     }
 
-    /// Those of the table's rows. If it has not recorded them, they can be any version of its subjects.
+    /// The formats of the table's rows. If it has not recorded them, they can be any version of its subjects.
     private List<ValueFormat> formats(TopicSchemas former) {
         return known.columns()
                 .origins()

@@ -36,10 +36,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Fields within lists and maps have none, because Iceberg has no filters on them.
 final class FileStatistics {
-    /// For the top level, and again for the members of structs. Each adds to every entry of the manifests.
+    /// The limit for the top level, and again for the members of structs. Each adds to every entry of the manifests.
     private static final int MAX_FIELDS = 100;
 
-    /// In code points or bytes. That is less than the 256 bytes at which DuckDB truncates.
+    /// The limit in code points or bytes. That is less than the 256 bytes at which DuckDB truncates.
     private static final int MAX_BOUND_LENGTH = 48;
 
     /// Nobody filters by the order of whole records.

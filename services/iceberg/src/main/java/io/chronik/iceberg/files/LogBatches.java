@@ -99,7 +99,7 @@ final class LogBatches implements Batches {
         return response == null ? source.read(write.topic(), range, FETCH_BYTES.value()) : reads.await(response);
     }
 
-    /// Only in a backlog, and never before a part's last record has been checked.
+    /// Reads ahead only in a backlog, and never before a part's last record has been checked.
     private void readAhead() {
         Write.Part part = unread.peek();
         if (part != null && part.last().isEmpty() && decodedBytes.get() >= FETCH_BYTES.value())

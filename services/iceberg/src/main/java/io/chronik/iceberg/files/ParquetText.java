@@ -20,7 +20,8 @@ final class ParquetText {
                 .collect(Collectors.joining(", ", "read_parquet([", "], hive_partitioning = false" + options + ")"));
     }
 
-    /// The same, with columns that are matched by their ids. A typed one is named by its [#alias].
+    /// A table function with columns that are matched by their ids. A typed one is named by its
+    /// [#alias].
     static String files(List<Path> paths, List<Field> fields) {
         return files(
                 paths,

@@ -28,7 +28,7 @@ record Partitioner(Workspace workspace, Database database, Columns columns, List
     /// A sort or a join needs memory for each field.
     private static final int MAX_SORTED_FIELDS = 300;
 
-    /// By the values of the partitions, which are empty for the rows that have none.
+    /// The files by the values of the partitions, which are empty for the rows that have none.
     Map<List<PartitionFile.Value>, Database.LocalFile> split(Database.LocalFile file) {
         Optional<List<PartitionFile.Value>> single = partitionOf(file);
         if (single.isPresent()) return Map.of(single.get(), file);

@@ -225,7 +225,7 @@ final class RowDecoder implements DuckDBTableFunctionState {
         return bytes + writeShown(row, from.record(), json.shown(from.record()));
     }
 
-    /// For a row without a raw value, or whose schema has been deleted.
+    /// Writes a row without a raw value, or whose schema has been deleted.
     private long writeRestored(int row, Batches.Batch from, Batches.StoredRow stored, Batches.Restored restored) {
         Batches.TypedValue value = restored.value();
         if (value.hasFields()) JsonScanner.object(value.json(), value.start(), value.end(), members);

@@ -72,7 +72,7 @@ record ValueFormat(String text) {
         }
     }
 
-    /// For a binary format. Empty if the registry no longer has the schema.
+    /// Call it for a binary format. Empty if the registry no longer has the schema.
     Optional<Set<String>> laterNamesIn(TopicSchemas schemas) {
         try {
             return Optional.of(schemas.laterNames(Origins.schemaIdIn(text).orElseThrow(), messagePath()));

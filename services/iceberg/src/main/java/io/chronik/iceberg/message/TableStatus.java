@@ -30,7 +30,7 @@ public record TableStatus(
         List<String> notes) {
     public static final String STARTING = "starting";
     public static final String ACTIVE = "active";
-    /// Its files are being written again for other columns.
+    /// The table's files are being written again for other columns.
     public static final String CONVERTING = "converting";
 
     /// The node keeps trying.

@@ -39,7 +39,7 @@ public final class CatalogSettings {
         }
     }
 
-    /// With the node's AWS credentials, if it needs them.
+    /// The catalog, with the node's AWS credentials, if it needs them.
     static Optional<Job.ExternalCatalog> resolve(NodeSettings settings) {
         return read(settings)
                 .map(catalog -> SIGNER.equals(catalog.properties().get(AUTH_TYPE))

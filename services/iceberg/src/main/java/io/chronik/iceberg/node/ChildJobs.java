@@ -35,7 +35,7 @@ final class ChildJobs {
     /// Jobs take turns with DuckDB, and a conversion has two databases.
     private static final int MAX_DATABASES = 2;
 
-    /// For one step of a job, such as writing a file.
+    /// The timeout for one step of a job, such as writing a file.
     private static final long TIMEOUT_MINUTES = 10;
 
     /// A new child keeps its memory this long, so that it does not start again for each job.

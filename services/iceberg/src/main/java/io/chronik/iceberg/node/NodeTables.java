@@ -49,7 +49,7 @@ public final class NodeTables implements AutoCloseable {
     private final TableHolds holds;
     private final Lazy<TableCaches> caches;
 
-    /// By topic id. Changed under this object's monitor.
+    /// Keyed by topic id. Changed under this object's monitor.
     private final Map<Uuid, TableTask> tasks = new ConcurrentHashMap<>();
 
     /// The topics that have a table on any node. Guarded by this object's monitor.
@@ -183,7 +183,7 @@ public final class NodeTables implements AutoCloseable {
                         .isPresent();
     }
 
-    /// Of the topic that has the name now, if any.
+    /// The id of the topic that has the name now, if any.
     Uuid topicIdOf(TableState.Source source) {
         return cluster.metadata()
                 .image()

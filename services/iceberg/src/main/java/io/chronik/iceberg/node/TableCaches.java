@@ -59,7 +59,7 @@ public final class TableCaches implements ExtensionService<IcebergFiles.Request,
     /// One refresh at a time leaves the child's other slots to commits.
     private final ReentrantLock turn = new ReentrantLock(true);
 
-    /// By topic id.
+    /// Keyed by topic id.
     private final Map<Uuid, Refresher> refreshers = new ConcurrentHashMap<>();
 
     private volatile boolean isClosed;

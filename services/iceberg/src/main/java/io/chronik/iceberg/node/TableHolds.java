@@ -22,7 +22,7 @@ public final class TableHolds {
     private final CommitContext node;
     private final TableLogs leaders;
 
-    /// By table. The partitions of one check share the request that is in flight.
+    /// Keyed by table. The partitions of one check share the request that is in flight.
     private final Map<String, CompletableFuture<Optional<TableState>>> asked = new ConcurrentHashMap<>();
 
     TableHolds(CommitContext node, TableLogs leaders) {

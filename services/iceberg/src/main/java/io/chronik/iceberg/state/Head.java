@@ -6,7 +6,7 @@ import java.util.Optional;
 ///
 /// @param version empty if the table was dropped
 public record Head(TableState.Source source, Optional<TableVersion> version) {
-    /// Its ACLs apply to the table.
+    /// The topic whose ACLs apply to the table.
     public String topic() {
         return source.topic();
     }

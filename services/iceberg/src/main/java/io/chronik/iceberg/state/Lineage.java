@@ -74,7 +74,7 @@ public record Lineage(
                 .findFirst();
     }
 
-    /// By partition, the offset below which the table has neither read nor counted records, unless that is 0.
+    /// Keyed by partition: the offset below which the table has neither read nor counted records, unless that is 0.
     Map<Integer, Long> firstOffsets() {
         Map<Integer, Long> offsets = new TreeMap<>();
         beganMs()
@@ -166,7 +166,7 @@ public record Lineage(
                 .orElseThrow(() -> new Failure("the leader of partition " + partition + " does not respond"));
     }
 
-    /// By cluster id, including the log that the table is leaving.
+    /// Keyed by cluster id, including the log that the table is leaving.
     private Map<String, EarlierLog> logsOf(int partition, Position position) {
         Map<String, EarlierLog> logs = new TreeMap<>();
         earlier.forEach((id, partitions) -> {

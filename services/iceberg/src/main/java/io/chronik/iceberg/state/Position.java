@@ -16,7 +16,7 @@ import java.util.OptionalLong;
 /// @param compactedEnd below this offset, compaction and skips preceded the table or have been counted
 public record Position(
         long endOffset, long originOffset, int originEpoch, Optional<Fingerprint> last, long compactedEnd) {
-    /// Of a partition that is younger than the table, which needs all its records.
+    /// The position of a partition that is younger than the table, which needs all its records.
     static final Position ADDED = new Position(0, -1, -1, Optional.empty(), 0);
 
     // As an `originOffset`, either is ahead of every log.

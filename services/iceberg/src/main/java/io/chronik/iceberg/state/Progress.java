@@ -61,7 +61,7 @@ public record Progress(
         return logs.stream().filter(log -> log.partition() < restored).count() == restored ? next.with(first) : next;
     }
 
-    /// With the truncations that these logs show.
+    /// The progress with the truncations that these logs show.
     public Progress noting(Collection<LeaderLog> logs) {
         Map<Integer, Position> next = new TreeMap<>(positions);
         logs.forEach(log -> next.computeIfPresent(log.partition(), (_, position) -> position.noting(log)));
@@ -204,14 +204,14 @@ public record Progress(
         return logs.stream().mapToLong(log -> of(log).lagIn(log)).sum();
     }
 
-    /// By partition, from 0 on.
+    /// The end offsets by partition, from 0 on.
     public List<Long> endOffsetList() {
         return IntStream.rangeClosed(0, positions.keySet().stream().reduce(0, Math::max))
                 .mapToObj(this::endOffsetOf)
                 .toList();
     }
 
-    /// As in `0:123,1:456`.
+    /// The end offsets, as in `0:123,1:456`.
     public String endOffsets() {
         return new TreeMap<>(positions)
                 .entrySet().stream()

@@ -66,7 +66,7 @@ public record TableKeys(String storeUrl, String table, String term) {
         return storeUrl + "/" + key;
     }
 
-    /// Also takes Hadoop's spellings of a URL.
+    /// The key of a URL, which may have one of Hadoop's spellings.
     public String keyOf(String url) {
         String normal = url.replaceFirst("^s3[an]:", "s3:").replaceFirst("^(file:)?/+", "file:///");
         if (!(normal + "/").startsWith(location(storeUrl, table) + "/") || normal.contains("/../"))

@@ -63,7 +63,7 @@ public record TableState(int format, Source source, long commit, long records, P
         return new TableState(isFormat2 ? 2 : 1, source, commit, records, newProgress, newDecoding);
     }
 
-    /// With the conversion that an earlier release has made necessary, if any. The result needs format 2.
+    /// The decoding with the conversion that an earlier release has made necessary, if any. The result needs format 2.
     public Decoding upgradedDecoding() {
         if (!progress.hasBegun() && decoding.equals(Decoding.NONE)) return decoding.with(Columns.NONE_WITHOUT_RAW);
         // It has written Debezium's deletes as rows.
@@ -103,7 +103,7 @@ public record TableState(int format, Source source, long commit, long records, P
         return next;
     }
 
-    /// Of the topic that its positions refer to.
+    /// The id of the topic that its positions refer to.
     public Uuid topicId() {
         return progress.lineage().map(Lineage::topicId).orElse(source.topicId());
     }

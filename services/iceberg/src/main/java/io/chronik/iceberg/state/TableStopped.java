@@ -12,19 +12,19 @@ public final class TableStopped extends RuntimeException {
         return diverged("the table's file " + url + " is missing, and it cannot go on unless that is restored");
     }
 
-    /// For a drop that could destroy another table.
+    /// The failure for a drop that could destroy another table.
     public static TableStopped mayBeInUse(String cause) {
         return new TableStopped(
                 cause + ", so its files may still be in use; if they are not, repeat the drop with --force");
     }
 
-    /// For a table that no longer follows from its topic.
+    /// The failure for a table that no longer follows from its topic.
     public static TableStopped diverged(String cause) {
         return new TableStopped(
                 cause + "; set " + TableSettings.NAME + " to start another table, which keeps this one");
     }
 
-    /// For a table that can go on, if the operator accepts that it differs from its topic.
+    /// The failure for a table that can go on, if the operator accepts that it differs from its topic.
     public static TableStopped resumable(String cause) {
         return new TableStopped(cause + "; chronik iceberg resume keeps its rows and continues with the present log");
     }

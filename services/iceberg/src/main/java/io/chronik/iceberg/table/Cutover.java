@@ -32,7 +32,7 @@ final class Cutover {
     private final Draft draft;
     private final StoreFiles files;
     private final List<LiveFile> sources;
-    /// By the URL of the source.
+    /// Keyed by the URL of the source.
     private final Map<String, FileConverter.Copy> copies = new HashMap<>();
 
     Cutover(Job.OnTable job, Draft draft, StoreFiles files, List<LiveFile> sources, StagedFiles staged) {
@@ -130,7 +130,7 @@ final class Cutover {
                 TableMetadata.buildFrom(draft.current()).removeSnapshots(empty).build());
     }
 
-    /// For the queries that are still reading them.
+    /// Keeps the files for the queries that are still reading them.
     private void keepFilesOf(TableMetadata former) {
         String url = draft.metadataFileLocation(UUID.randomUUID() + ".former");
         files.upload(url, TableMetadataParser.toJson(former).getBytes(UTF_8));

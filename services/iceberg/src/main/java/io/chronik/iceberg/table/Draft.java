@@ -48,7 +48,8 @@ final class Draft implements TableOperations {
     static final String STATE = "chronik.state";
     static final String SNAPSHOT = "chronik.snapshot";
     static final String COMMIT = "chronik.commit";
-    /// In a snapshot's summary, the table's metadata before a conversion. Its files stay for as long as that snapshot.
+    /// The key in a snapshot's summary of the table's metadata before a conversion. Its files stay for as long as that
+    /// snapshot.
     static final String FORMER = "chronik.former-metadata";
 
     static final String TERM = "chronik.term";
@@ -155,7 +156,7 @@ final class Draft implements TableOperations {
                 file.file(), keys, metadata.schema(), spec, PartitionSpecs.tuple(spec, file.values()));
     }
 
-    /// In the partition of `source`.
+    /// Describes the file in the partition of `source`.
     DataFile describe(NewFile file, DataFile source) {
         return IcebergTypes.dataFile(file, keys, metadata.schema(), metadata.spec(source.specId()), source.partition());
     }

@@ -44,7 +44,7 @@ final class IcebergTypes {
         return schema(columns, new Schema());
     }
 
-    /// With the comments that `former` has for the same names.
+    /// The schema, with the comments that `former` has for the same names.
     static Schema schema(Columns columns, Schema former) {
         return new Schema(fields(columns.all(), former.asStruct()));
     }
@@ -124,7 +124,7 @@ final class IcebergTypes {
                 .build();
     }
 
-    /// Also reads DuckDB's notation of times, which nodes of an older release send.
+    /// Parses a bound, also in DuckDB's notation of times, which nodes of an older release send.
     private static Optional<ByteBuffer> bound(Type type, String text) {
         try {
             Object value = switch (type.typeId()) {

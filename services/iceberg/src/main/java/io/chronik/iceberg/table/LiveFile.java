@@ -26,7 +26,7 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
                         .toList());
     }
 
-    /// Those that apply to no other data file.
+    /// The delete files that apply to no other data file.
     List<DeleteFile> ownDeletes() {
         return deletes.stream().filter(ContentFileUtil::isFileScoped).toList();
     }
@@ -41,7 +41,7 @@ record LiveFile(DataFile data, List<DeleteFile> deletes) {
                 : data.recordCount() - data.nullValueCounts().getOrDefault(Columns.ERROR_ID, data.recordCount());
     }
 
-    /// Above all its offsets, in any partition.
+    /// An offset above all of the file's, in any partition.
     long endOffset() {
         return bound(data.upperBounds(), Columns.OFFSET_ID)
                 .map(last -> last + 1)

@@ -55,7 +55,7 @@ record Maintenance(Draft draft, Workspace workspace, TableSettings settings) {
         if (!old.isEmpty()) draft.replace(old, copy(mixed, unless(before(cutoffMs))), false);
     }
 
-    /// Also erases rows that were replaced, and the bounds that manifests keep of deleted files.
+    /// Purges, and also erases rows that were replaced, and the bounds that manifests keep of deleted files.
     void purge(Job.Purge purge) {
         if (!Draft.mayDeleteFiles(draft.current()))
             throw new Failure("its property gc.enabled=false forbids deleting files; remove that, and purge again");

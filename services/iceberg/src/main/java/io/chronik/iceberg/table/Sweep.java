@@ -64,7 +64,7 @@ record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
                 .toList();
     }
 
-    /// Those that an earlier version needed. They are no orphans, so another engine's have no grace period.
+    /// The files that an earlier version needed. They are no orphans, so another engine's have no grace period.
     List<String> findRemovedSince(TableMetadata earlier) {
         long[] needed = needed();
         return filesKeptBy(earlier)
@@ -136,7 +136,7 @@ record Sweep(Workspace workspace, StoreFiles files, TableMetadata metadata) {
         return urls.stream();
     }
 
-    /// Of the file's name alone, because engines spell a URL in several ways.
+    /// The hash of the file's name alone, because engines spell a URL in several ways.
     private static long hash(String url) {
         return UUID.nameUUIDFromBytes(url.substring(url.lastIndexOf('/') + 1).getBytes(UTF_8))
                 .getMostSignificantBits();

@@ -32,7 +32,7 @@ final class NamedTopics {
     private final int from;
     private final int end;
 
-    /// For the SELECT whose FROM clause has the token at `table`.
+    /// The topics for the SELECT whose FROM clause has the token at `table`.
     private NamedTopics(SqlText sql, List<Argument> arguments, SortedMap<String, Integer> ids, int table) {
         this.sql = sql;
         this.arguments = arguments;

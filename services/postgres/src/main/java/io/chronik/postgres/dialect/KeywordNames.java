@@ -37,14 +37,14 @@ public record KeywordNames(SqlText sql) {
         };
     }
 
-    /// As in `(DESCRIBE FROM t)`.
+    /// Whether a statement starts at this token, as in `(DESCRIBE FROM t)`.
     private boolean startsStatement(int at) {
         return at == 0
                 || sql.get(at - 1).is("explain", "analyze")
                 || (sql.has(at - 1, "(") && !sql.get(at - 2).is("substring", "trim", "overlay"));
     }
 
-    /// Or a table. A name after it is then its alias.
+    /// Whether the token must be an operand or a table. A name after it is then its alias.
     private boolean mustBeOperand(int at) {
         return sql.get(at - 1).is("select", "distinct", "from", "join", ",", "+", "-", "/", "%", "|", "=", "<", ">")
                 || (sql.has(at - 1, "*") && !sql.get(at - 2).is("select", ",", "."));

@@ -48,7 +48,8 @@ final class OperatorRewrite {
             literals.rewrite(pieces, i, term.value().get());
     }
 
-    /// As in `typreceive != 0`. The catalog has a `regproc` as its text, which is `-` for the OID 0.
+    /// Whether this compares with the oid of no function, as in `typreceive != 0`. The catalog has a `regproc` as its
+    /// text, which is `-` for the OID 0.
     private boolean isNoFunction(Pieces pieces, int at) {
         if (!readsTypes || !pieces.get(at).term().text().equals("0") || !pieces.is(at - 1, "=", ">")) return false;
         int column = pieces.is(at - 2, "!", "<") ? at - 3 : at - 2;

@@ -17,7 +17,7 @@ record Term(String text, String name, boolean isOperand, Optional<Constant> cons
     /// @param isUntyped whether it takes its type from its place, as a string literal does
     record Constant(Optional<String> value, boolean isUntyped) {}
 
-    /// Both are SQL.
+    /// Both parts are SQL.
     record CatalogObject(String oid, String name) {}
 
     static Term operand(String text, String name) {

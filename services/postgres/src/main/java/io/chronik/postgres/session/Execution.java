@@ -175,7 +175,7 @@ final class Execution {
         }
     }
 
-    /// At the end of a transaction.
+    /// Call it at the end of a transaction.
     void closePortals() {
         portals.removeIf(portal -> !portal.isHeld);
     }

@@ -9,7 +9,7 @@ public final class SessionMemory {
     /// Enough to parse and bind the largest message.
     private static final long MIN_BYTES = 48 << 20;
 
-    /// Of each account, so that short statements still run when other sessions have taken everything.
+    /// A part of each account, so that short statements still run when other sessions have taken everything.
     private static final long UNCOUNTED_BYTES = 64 << 10;
 
     private final long limitBytes;

@@ -13,7 +13,7 @@ final class TransactionBlock {
     private static final int MAX_SAVEPOINTS = 1_000;
     private static final int MAX_NAME_LENGTH = 256;
 
-    /// With two copies of the settings.
+    /// The size of a savepoint, with two copies of the settings.
     private static final long SAVEPOINT_BYTES = 6 << 10;
 
     /// @param committed the settings after a commit, which lack those of SET LOCAL
@@ -43,7 +43,7 @@ final class TransactionBlock {
         return !savepoints.isEmpty();
     }
 
-    /// As in ReadyForQuery.
+    /// The status, as in ReadyForQuery.
     char status() {
         return hasFailed ? 'E' : isOpen() ? 'T' : 'I';
     }

@@ -156,7 +156,7 @@ public final class CommandParser {
         return new PgCommand.Query("SELECT " + columns + " FROM " + table);
     }
 
-    /// As in `CSV HEADER DELIMITER AS ';'`, without brackets.
+    /// Parses an option as in `CSV HEADER DELIMITER AS ';'`, without brackets.
     private void addOlderOption(Map<String, List<String>> options) {
         if (take("csv", "binary"))
             addOption(options, "format", List.of(sql.get(at - 1).value()));

@@ -11,7 +11,7 @@ public record Token(Kind kind, String value, int start, int end) {
         QUOTED_NAME,
         STRING,
         NUMBER,
-        /// Its value is the number after `$`.
+        /// A parameter, whose value is the number after `$`.
         PARAMETER,
         SYMBOL
     }

@@ -28,7 +28,7 @@ public record PgType(Scalar scalar, boolean isArray, int modifier) {
         return ALL.stream().filter(type -> type.oid() == oid).findFirst();
     }
 
-    /// By any of its names in PostgreSQL, in lower case.
+    /// Finds a type by any of its names in PostgreSQL, in lower case.
     public static Optional<PgType> ofName(String name) {
         String usual = switch (name) {
             case "int" -> "int4";
@@ -84,12 +84,12 @@ public record PgType(Scalar scalar, boolean isArray, int modifier) {
         return isArray ? -1 : scalar.sizeBytes;
     }
 
-    /// As in `pg_type`, such as `int8` or `_int8`.
+    /// The name as in `pg_type`, such as `int8` or `_int8`.
     public String name() {
         return (isArray ? "_" : "") + scalar.name().toLowerCase(Locale.ROOT);
     }
 
-    /// As in SQL, such as `bigint` or `bigint[]`.
+    /// The name as in SQL, such as `bigint` or `bigint[]`.
     public String sqlName() {
         return scalar.sqlName + (isArray ? "[]" : "");
     }

@@ -49,7 +49,7 @@ public final class PgError extends RuntimeException {
                         new PgError(each, error.message().substring(prefix(each).length())));
     }
 
-    /// For the way from a query's child to the node. The message carries the state.
+    /// The error for the way from a query's child to the node. The message carries the state.
     public SqlError toSqlError() {
         return new SqlError(SqlError.Kind.INVALID, prefix(state) + getMessage());
     }

@@ -37,7 +37,7 @@ final class Candidate {
     /// Why the schema may be looked up but not registered. An imported schema can have such a flaw.
     private final @Nullable InvalidSchemaException flaw;
 
-    /// With canonical text, and the request's own metadata and rules.
+    /// The content, with canonical text, and the request's own metadata and rules.
     private final SchemaContent content;
 
     /// Like [#content], with the metadata and rules that it inherits.

@@ -17,6 +17,6 @@ public interface Permissions {
     /// @param subject with its context, unless that is the default one: `orders-value`, `:.staging:orders-value`
     boolean allows(Access access, String subject);
 
-    /// For the config and the mode of the whole registry or of a context.
+    /// The permission for the config and the mode of the whole registry or of a context.
     boolean allowsGlobally(Access access);
 }

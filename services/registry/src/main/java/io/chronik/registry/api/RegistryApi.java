@@ -39,7 +39,7 @@ public final class RegistryApi {
         return handle(request, state, IdLosses.NONE, permissions, nowMs);
     }
 
-    /// The same in a cluster that may have lost schemas.
+    /// Handles a request in a cluster that may have lost schemas.
     public Decision handle(
             RegistryRequest request, RegistryState state, IdLosses losses, Permissions permissions, long nowMs) {
         try {

@@ -60,7 +60,7 @@ public final class RegistryLimits {
         }
     }
 
-    /// Also rejects text that UTF-8 cannot hold, which would not be stored as it was sent.
+    /// Checks the size, and rejects text that UTF-8 cannot hold, which would not be stored as it was sent.
     static void checkSize(String text, int maxBytes, String what, ErrorCode error) {
         int sizeBytes = text.getBytes(UTF_8).length;
         if (sizeBytes > maxBytes) {

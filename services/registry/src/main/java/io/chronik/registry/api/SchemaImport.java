@@ -87,7 +87,7 @@ final class SchemaImport {
                 .orElseThrow(() -> ErrorCode.INVALID_SCHEMA.because("The field 'guid' must be a UUID.")));
     }
 
-    /// Without a number in the request: the live version that has the id, or else the next one.
+    /// The version number if the request has none: the live version that has the id, or else the next one.
     private static int number(Exchange exchange, SchemaRequest request) {
         int requested = request.body().integer("version");
         if (requested > 0) return requested;

@@ -162,7 +162,7 @@ final class SchemaReads {
                 .resolveAlias(SubjectName.parse(subject, exchange.call().context()));
     }
 
-    /// At least one schema.
+    /// Returns at least one schema.
     private static List<Schema> findByGuid(Exchange exchange) {
         String text = exchange.variable("guid");
         List<Schema> all =

@@ -48,7 +48,7 @@ public final class RegistryTopic {
                 LostHistory.branchedMs(image));
     }
 
-    /// Of the topic itself.
+    /// The loss count of the topic itself.
     public int lossCount() {
         return id().map(id -> Losses.count(metadata.image().recovery().losses().of(id, 0)))
                 .orElse(0);

@@ -73,7 +73,7 @@ final class ContractJson {
         return array;
     }
 
-    /// Also takes a number or a boolean, as its text.
+    /// A string, or a number or a boolean as its text.
     static String string(JsonNode node, String path) throws InvalidSchemaException {
         if (isAbsent(node) || node.isContainerNode()) throw new InvalidSchemaException(path + " must be a string");
         return node.asText();

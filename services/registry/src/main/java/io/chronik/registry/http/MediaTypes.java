@@ -8,7 +8,7 @@ import java.util.Locale;
 final class MediaTypes {
     static final String V1 = "application/vnd.schemaregistry.v1+json";
 
-    /// In the order of preference.
+    /// The types in the order of preference.
     private static final List<String> JSON = List.of(V1, "application/vnd.schemaregistry+json", "application/json");
 
     private MediaTypes() {}

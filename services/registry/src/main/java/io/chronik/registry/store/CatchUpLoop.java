@@ -29,12 +29,12 @@ public final class CatchUpLoop implements AutoCloseable {
 
     private final Attempt attempt;
     private final RateLimitedLogger failures = new RateLimitedLogger(LOG, Level.ERROR);
-    /// Those who waited before the current attempt began. Used by the loop's thread only.
+    /// The readers who waited before the current attempt began. Used by the loop's thread only.
     private final List<Waiters> served = new ArrayList<>();
 
     private volatile boolean isStarted;
     private volatile boolean isClosed;
-    /// Those who wait for the next attempt. Guarded by this.
+    /// The readers who wait for the next attempt. Guarded by this.
     private @Nullable Waiters next;
 
     public CatchUpLoop(Attempt attempt) {

@@ -20,7 +20,7 @@ public record Deadline(long atNs) {
         return new Deadline(System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delayMs));
     }
 
-    /// For a client's request that begins now.
+    /// The deadline for a client's request that begins now.
     public static Deadline ofRequest() {
         return in(REQUEST_MS);
     }

@@ -25,10 +25,10 @@ final class BatchScan {
 
     /// How much decompressed data a scan takes on. A batch that exceeds one effort is tried again with the next.
     enum Effort {
-        /// On an event loop.
+        /// The limits on an event loop.
         QUICK(256 << 10, 256 << 10, ID_BYTES),
         ORDINARY(16 << 20, 4 << 20, 1 << 20),
-        /// For one batch at a time, which bounds the memory.
+        /// The limits for one batch at a time, which bounds the memory.
         LARGE(256 << 20, 64 << 20, MAX_FIELD_BYTES);
 
         private final int batchBytes;

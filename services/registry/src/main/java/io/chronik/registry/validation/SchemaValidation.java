@@ -27,7 +27,7 @@ public final class SchemaValidation implements BatchCheck.Source, ImageListener,
     private final Supplier<RegistryView> registry;
     private final Lazy<ValidationThreads> threads = new Lazy<>(() -> ValidationThreads.forThisMachine());
 
-    /// As of the last image that the listener has seen.
+    /// The topics as of the last image that the listener has seen.
     private final Set<String> validatedTopics = ConcurrentHashMap.newKeySet();
 
     /// The configs of that image, if they validate no topic. Images share them until a config changes.

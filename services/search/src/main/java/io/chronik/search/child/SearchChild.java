@@ -85,7 +85,7 @@ public final class SearchChild implements ChildServer.Handler<SearchCall, Search
                 .orElse(List.of());
     }
 
-    /// Without retries, so that one partition's failure does not hold up the others.
+    /// Connects without retries, so that one partition's failure does not hold up the others.
     private static ClusterSource connect(ClusterAccess access) {
         Map<String, Object> properties = access.clientProperties();
         properties.put("request.timeout.ms", INDEXING_TIMEOUT_MS);

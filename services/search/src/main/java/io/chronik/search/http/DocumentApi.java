@@ -13,7 +13,7 @@ import java.util.List;
 final class DocumentApi {
     static final Parameter ID = Parameter.text("id", "The _id of a hit: PARTITION-OFFSET.");
 
-    /// Of `_doc`.
+    /// The parameters of `_doc`.
     static final List<Parameter> PARAMETERS = UrlParameters.OF_SEARCH.stream()
             .filter(parameter -> parameter.name().startsWith("_source") || parameter.equals(UrlParameters.PRETTY))
             .toList();

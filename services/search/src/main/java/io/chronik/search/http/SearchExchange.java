@@ -30,14 +30,14 @@ record SearchExchange(Call call, UrlParameters parameters, NodeSearch node) {
         return text.startsWith("\uFEFF") ? text.substring(1) : text;
     }
 
-    /// Those of the path, or all.
+    /// The topics of the path, or all.
     TopicSelector topics() {
         return new TopicSelector(
                 call.parameters().find(TOPICS.name()).map(UrlParameters::list).orElse(List.of("*")),
                 parameters.isSet(UrlParameters.IGNORE_UNAVAILABLE));
     }
 
-    /// For a route that takes exactly one topic.
+    /// Use it for a route that takes exactly one topic.
     String topic() {
         String topic = call.parameters().text(TOPIC.name());
         if (topic.contains("*") || topic.contains(",") || topic.equals("_all"))
@@ -45,7 +45,7 @@ record SearchExchange(Call call, UrlParameters parameters, NodeSearch node) {
         return topic;
     }
 
-    /// For a route that reshapes the result.
+    /// Use it for a route that reshapes the result.
     ///
     /// @throws SearchRefused if the search fails
     ObjectNode search(TopicSelector topics, ObjectNode body) {
@@ -75,7 +75,8 @@ record SearchExchange(Call call, UrlParameters parameters, NodeSearch node) {
                 : response;
     }
 
-    /// Not compressed: whoever can write some records could otherwise guess others from the length of the response.
+    /// The response is not compressed: whoever can write some records could otherwise guess others from the length of
+    /// the response.
     Response respond(int status, String json) {
         boolean isPretty = parameters.isSet(UrlParameters.PRETTY);
         return new Response(status, Response.JSON, false, Map.of(), out -> {

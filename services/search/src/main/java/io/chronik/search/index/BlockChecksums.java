@@ -17,7 +17,8 @@ final class BlockChecksums {
 
     /// Shared by the files of an index.
     static final class Round {
-        /// Not volatile, because every read needs it. A thread sees at least the round that it has begun itself.
+        /// The field is not volatile, because every read needs it. A thread sees at least the round that it has begun
+        /// itself.
         private int number = 1;
 
         private volatile boolean hasFoundDamage;

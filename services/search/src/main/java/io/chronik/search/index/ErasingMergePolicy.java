@@ -10,8 +10,8 @@ import org.apache.lucene.index.SegmentCommitInfo;
 import org.apache.lucene.index.SegmentInfos;
 import org.jspecify.annotations.Nullable;
 
-/// Also rewrites the segments that are due, because a deleted document stays in its segment's files until
-/// that is merged. It rewrites one at a time, so that indexing never waits for a queue of merges. Thread-safe.
+/// A merge policy that also rewrites the segments that are due, because a deleted document stays in its segment's files
+/// until that is merged. It rewrites one at a time, so that indexing never waits for a queue of merges. Thread-safe.
 final class ErasingMergePolicy extends FilterMergePolicy {
     private final FittingMergePolicy fitting;
     private final Set<String> due;

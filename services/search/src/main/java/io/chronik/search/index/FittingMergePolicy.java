@@ -40,7 +40,7 @@ final class FittingMergePolicy extends FilterMergePolicy {
         return room.startMerge(index, sizeBytes(segments));
     }
 
-    /// Without the share of their deleted documents.
+    /// The size of the segments without the share of their deleted documents.
     private static long sizeBytes(Collection<SegmentCommitInfo> segments) throws IOException {
         double bytes = 0;
         for (SegmentCommitInfo segment : segments)

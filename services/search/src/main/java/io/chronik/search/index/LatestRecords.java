@@ -28,7 +28,7 @@ final class LatestRecords {
     /// All entries of the keys whose changes the store's reader may lack.
     private final Map<BytesRef, List<KeyEntry>> unrefreshed = new HashMap<>();
 
-    /// By partition, the offsets of shadowed records that have become the latest, and so must be read again.
+    /// Keyed by partition: the offsets of shadowed records that have become the latest, and so must be read again.
     private final Map<Integer, NavigableSet<Long>> returning = new HashMap<>();
 
     private boolean isReaderStale = true;

@@ -46,7 +46,7 @@ final class PreviousIndex implements Closeable {
 
     private final KnownEmbeddings embeddings = new KnownEmbeddings();
 
-    /// By partition, the offset below which no record replaces or deletes one of the index.
+    /// Keyed by partition: the offset below which no record replaces or deletes one of the index.
     private final Map<Integer, Long> harmlessEnds = new HashMap<>();
 
     private @Nullable Served served;
@@ -91,7 +91,7 @@ final class PreviousIndex implements Closeable {
                 && oldFields.stream().allMatch(field -> RecordMapper.isSelected(spec.fields(), field));
     }
 
-    /// For the indexer's thread only.
+    /// Use it on the indexer's thread only.
     KnownEmbeddings embeddings() {
         return embeddings;
     }

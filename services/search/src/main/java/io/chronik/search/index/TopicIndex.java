@@ -26,7 +26,7 @@ final class TopicIndex {
 
     private enum Freshness {
         CURRENT,
-        /// At most [SearchWaits#MAX_AGE_MS] old.
+        /// The results are at most [SearchWaits#MAX_AGE_MS] old.
         RECENT,
         BEHIND
     }
@@ -46,7 +46,8 @@ final class TopicIndex {
     /// Every reader that is acquired later has at least these records.
     private volatile List<LogPosition> visibleEnds = List.of();
 
-    /// Those at the end of the last round that a search waited for. A later round can end them before it refreshes.
+    /// The omissions at the end of the last round that a search waited for. A later round can end them before it
+    /// refreshes.
     private volatile List<String> servedOmissions = List.of();
 
     private volatile boolean isReady;

@@ -15,7 +15,7 @@ final class VerifiedInput extends IndexInput implements RandomAccessInput {
     private final BlockChecksums blocks;
     private final IndexInput in;
     private final RandomAccessInput random;
-    /// Of `in` within `file`.
+    /// The start of `in` within `file`.
     private final long start;
 
     /// Closing it closes `file`.

@@ -21,7 +21,7 @@ public final class FieldQueries {
 
     private FieldQueries() {}
 
-    /// For `LONG`, `DATE` and `BOOLEAN`. The bounds are inclusive.
+    /// A range query for `LONG`, `DATE` and `BOOLEAN`. The bounds are inclusive.
     public static Query range(FieldKind kind, String path, long min, long max) {
         return SortedNumericDocValuesField.newSlowRangeQuery(kind.luceneName(path), min, max);
     }

@@ -48,7 +48,7 @@ public record Mapping(
         return kinds(path).contains(kind);
     }
 
-    /// In alphabetical order.
+    /// The paths in alphabetical order.
     public List<String> paths(FieldKind kind) {
         return fields.keySet().stream().filter(path -> has(path, kind)).toList();
     }

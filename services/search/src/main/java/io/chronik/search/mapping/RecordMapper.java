@@ -124,7 +124,7 @@ public final class RecordMapper {
         return skipped;
     }
 
-    /// For the paths of an envelope.
+    /// Use it for the paths of an envelope.
     private static boolean isInPayloadToo(String path) {
         return !isWithin(path, "schema") && !isWithin(path, "payload") && !isWithin(path, Mapping.HEADERS);
     }

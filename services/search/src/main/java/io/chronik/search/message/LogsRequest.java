@@ -6,12 +6,12 @@ import io.chronik.protocol.extension.Extension;
 import java.util.List;
 import org.apache.kafka.common.Uuid;
 
-/// From a search process to its node, to learn what has become of its positions. It is no [SearchRequest], because
-/// searches wait for it, and could take all of that extension's slots.
+/// A request from a search process to its node, to learn what has become of its positions. It is no [SearchRequest],
+/// because searches wait for it, and could take all of that extension's slots.
 public record LogsRequest(Uuid topicId, List<Integer> partitions) {
     public static final Extension<LogsRequest, Logs> EXTENSION =
             new Extension<>(Tags.SEARCH_LOGS, "search indexes", LogsRequest.class, Logs.class);
 
-    /// Without the partitions whose leaders have not responded, and empty without READ on the topic.
+    /// The logs, without the partitions whose leaders have not responded, and empty without READ on the topic.
     public record Logs(List<LogFacts> logs) {}
 }

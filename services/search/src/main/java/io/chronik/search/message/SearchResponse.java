@@ -9,7 +9,7 @@ public sealed interface SearchResponse {
     /// One entry for each topic and each node that keeps its index.
     record Indexes(List<IndexStatus> indexes) implements SearchResponse {}
 
-    /// From the search process to its node only.
+    /// Sent from the search process to its node only.
     ///
     /// @param waitingMergeBytes the disk space for which a merge waits, or 0
     record Assigned(List<IndexStatus> indexes, long waitingMergeBytes) implements SearchResponse {}

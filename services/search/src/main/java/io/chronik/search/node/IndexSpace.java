@@ -208,7 +208,7 @@ final class IndexSpace implements SpaceUser {
         return list(root.resolve(name)).mapToLong(File::length).sum();
     }
 
-    /// With less, an index would pause and resume with each read.
+    /// With less room, an index would pause and resume with each read.
     private long minGrowthBytes() {
         return Math.max(MIN_GROWTH_BYTES, space.limits().reserveBytes() / 4);
     }

@@ -29,7 +29,7 @@ final class IndexedTopics {
         this.settings = settings;
     }
 
-    /// By name.
+    /// The topics by name.
     Map<String, Placed> current() {
         ClusterImage image = metadata.get();
         Snapshot known = snapshot;

@@ -12,7 +12,7 @@ sealed interface PeerReply {
 
     record Copies(List<IndexCopy> copies) implements PeerReply {}
 
-    /// For the client, also if it is an error.
+    /// The reply for the client, also if it is an error.
     record Executed(SearchResponse.Reply reply) implements PeerReply {}
 
     /// The node could not run the search, but another one may.

@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.TopicConfig;
 
 /// A node's settings for search.
 public final class SearchSettings {
-    /// In the data directory.
+    /// A path in the data directory.
     public static final String DIRECTORY = "search";
 
     public static final String EMBEDDING_URL = "chronik.search.embedding.url";

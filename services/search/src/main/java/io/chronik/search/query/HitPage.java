@@ -64,7 +64,7 @@ record HitPage(SearchScope scope, TopicSource log, SortOrder order, HitFormat fo
         return List.copyOf(hits.values());
     }
 
-    /// With the digits of a `float`. Null for NaN, which stands for no score.
+    /// The score with the digits of a `float`. Null for NaN, which stands for no score.
     static Json.@Nullable Raw score(float score) {
         return Float.isNaN(score) ? null : new Json.Raw(Float.toString(Math.min(score, Float.MAX_VALUE)));
     }

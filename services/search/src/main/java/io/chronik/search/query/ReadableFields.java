@@ -112,7 +112,7 @@ record ReadableFields(IndexView index, TopicSource log, SourceTopic topic, Deadl
         return samples;
     }
 
-    /// From the last segment that has one, because retention deletes old records first.
+    /// A sample from the last segment that has one, because retention deletes old records first.
     private Optional<RecordAddress> sample(IndexSearcher searcher, String path, Predicate<RecordAddress> mayBeInLog)
             throws IOException {
         List<Query> havingField = new ArrayList<>();

@@ -87,7 +87,7 @@ record Completions(Supplier<List<String>> topics, Function<String, List<String>>
                 .map(Completions::quotedIfNeeded);
     }
 
-    /// In the case that the user has begun to type.
+    /// The keywords, in the case that the user has begun to type.
     private static Stream<String> keywords(String prefix) {
         boolean isLower = Character.isLowerCase(prefix.charAt(0));
         return Stream.concat(KEYWORDS.stream(), FUNCTIONS.stream())

@@ -36,7 +36,8 @@ record SqlScript(String text, List<SqlScript.Token> tokens) {
         return new SqlScript(text, List.copyOf(tokens));
     }
 
-    /// Without their semicolons and the comments around them. An unclosed comment is kept, so that the node reports it.
+    /// The statements without their semicolons and the comments around them. An unclosed comment is kept, so that the
+    /// node reports it.
     List<ScriptStatement> statements() {
         List<ScriptStatement> statements = new ArrayList<>();
         int start = -1;

@@ -51,7 +51,7 @@ record CutCheck(ClusterImage image, List<CommitPause.Shard> before, List<Cut.End
                 >= topics.stream().mapToInt(topic -> topic.partitions().size()).sum();
     }
 
-    /// Without those of leaders that have been replaced.
+    /// The ends, without those of leaders that have been replaced.
     List<Cut.End> currentEnds() {
         return ends.stream()
                 .filter(end -> image.topic(end.topicId())

@@ -24,7 +24,7 @@ record BoundQuery(String sql, Rewrite rewrite, QueryParameters parameters, List<
 
     private static final Pattern MACRO = Pattern.compile(MACRO_PREFIX + "\\w+\\(([^()]*)\\)");
 
-    /// For messages, and for the names that DuckDB gives to columns.
+    /// The text for messages, and for the names that DuckDB gives to columns.
     static String withoutSchemas(String text) {
         return MACRO.matcher(SCHEMA.matcher(text).replaceAll("")).replaceAll("$1");
     }

@@ -108,7 +108,7 @@ public final class QueryDatabase implements AutoCloseable {
         return statement;
     }
 
-    /// For small results. NULL is an empty text.
+    /// Use it for small results. NULL is an empty text.
     List<List<String>> rows(String sql, List<Optional<String>> arguments) throws SQLException {
         List<List<String>> rows = new ArrayList<>();
         try (DuckDBPreparedStatement statement = prepare(sql, arguments);

@@ -115,7 +115,7 @@ final class QueryParameters {
                 : 0;
     }
 
-    /// For the rewritten statement.
+    /// The values for the rewritten statement.
     List<Optional<String>> values() {
         return numbers.stream().map(number -> arguments.get(number - 1).text()).toList();
     }

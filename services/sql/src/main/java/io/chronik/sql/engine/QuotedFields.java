@@ -52,7 +52,7 @@ final class QuotedFields {
 
     private final Map<String, Integer> aliasCounts = new HashMap<>();
 
-    /// Those that also name columns, such as `r(a, b)`.
+    /// The aliases that also name columns, such as `r(a, b)`.
     private final Set<String> renamingAliases = new HashSet<>();
 
     private final ToIntFunction<List<String>> schemaNames;
@@ -189,7 +189,8 @@ final class QuotedFields {
         return hasUnknownUse(isTaken) || isHidden(field, isTaken);
     }
 
-    /// As in `x."T"`, `x['T']` or `struct_extract(x, 'T')`, where only the type of `x` tells.
+    /// Whether this may be a packed column, as in `x."T"`, `x['T']` or `struct_extract(x, 'T')`, where only the type of
+    /// `x` tells.
     private boolean mayBePackedColumn(int at) {
         if (!packsColumns || qualifiers.containsKey(at)) return false;
         return isQuoted(at)
@@ -235,7 +236,7 @@ final class QuotedFields {
         }
     }
 
-    /// Of a column reference; otherwise -1.
+    /// The last token of a column reference; otherwise -1.
     private int lastToken(SyntaxNode node) {
         int first = text.indexOf(node).orElse(-1);
         return first < 0 || !node.has("column_names")

@@ -46,7 +46,7 @@ final class QuotedFractions {
         return found;
     }
 
-    /// Without an exponent, which would make it a DOUBLE.
+    /// The number without an exponent, which would make it a DOUBLE.
     static String numberOf(SyntaxNode text) {
         return new BigDecimal(textOf(text)).toPlainString();
     }

@@ -31,7 +31,7 @@ record HttpQueries(Supplier<SqlQueries> queries) {
                 .toList();
     }
 
-    /// Of the topic that the call names.
+    /// The columns of the topic that the call names.
     List<SqlColumn> columns(Call call) {
         String topic = call.parameters().text("topic");
         return rows(call, "DESCRIBE \"" + topic.replace("\"", "\"\"") + "\"").stream()
@@ -39,7 +39,7 @@ record HttpQueries(Supplier<SqlQueries> queries) {
                 .toList();
     }
 
-    /// Only for statements whose result is small.
+    /// Use it only for statements whose result is small.
     List<List<@Nullable String>> rows(Call call, String statement) {
         return QueryResponse.rowsOf(start(call, SqlQuery.of(statement)), call.request());
     }

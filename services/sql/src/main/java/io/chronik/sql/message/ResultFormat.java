@@ -10,7 +10,7 @@ public enum ResultFormat {
     JSON_LINES("application/x-ndjson"),
     /// RFC 4180, with a header. NULL is an empty cell, and the empty string is `""`.
     CSV("text/csv; charset=utf-8"),
-    /// The same without the apostrophes that keep a spreadsheet from running text as a formula.
+    /// Like [#CSV], without the apostrophes that keep a spreadsheet from running text as a formula.
     EXACT_CSV("text/csv; charset=utf-8"),
     PARQUET("application/vnd.apache.parquet");
 

@@ -138,7 +138,7 @@ public final class EngineProcesses implements AutoCloseable {
         }
     }
 
-    /// Of a query whose process has that much memory.
+    /// The threads of a query whose process has that much memory.
     public static int defaultThreads(long residentBytes) {
         return new EngineMemory(residentBytes)
                 .defaultThreads(Runtime.getRuntime().availableProcessors());

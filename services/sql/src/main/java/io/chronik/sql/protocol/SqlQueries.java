@@ -9,7 +9,7 @@ public interface SqlQueries {
     /// Authorizes, audits and queues the query, which reads with the caller's ACLs and quotas. Does not wait for it.
     RunningQuery start(Caller caller, SubmittedQuery query);
 
-    /// For a query in DuckDB's SQL.
+    /// Starts a query in DuckDB's SQL.
     default RunningQuery start(Caller caller, SqlQuery query) {
         return start(caller, new SubmittedQuery(query, Optional.empty()));
     }

@@ -60,7 +60,7 @@ record Lineage(List<Column> columns, boolean isComplete) {
         return columns.stream().filter(column -> column.name().equals(name)).findFirst();
     }
 
-    /// As in `FROM t AS u(a, b)`.
+    /// The lineage after a renaming, as in `FROM t AS u(a, b)`.
     Lineage renamed(List<String> names) {
         if (names.isEmpty()) return this;
         List<Column> renamed = new ArrayList<>(columns);

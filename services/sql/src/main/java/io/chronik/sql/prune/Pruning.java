@@ -20,7 +20,7 @@ public final class Pruning {
     /// CTEs that refer to each other twice would take exponential time.
     private static final int MAX_STEPS = 20_000;
     private static final Set<String> ROW_KEEPING_MODIFIERS = Set.of("ORDER_MODIFIER", "DISTINCT_MODIFIER");
-    /// These can make several columns of one item of a select list.
+    /// These functions can make several columns of one item of a select list.
     private static final Set<String> EXPANDING_FUNCTIONS = Set.of("unnest", "unlist");
 
     /// What pruning needs to know beyond the statement.

@@ -11,7 +11,7 @@ public final class ColumnUses {
     private static final Pattern READS_JSON = Pattern.compile(
             "->>|(from_json|json_(extract|exists|value|type|keys|array_length|structure|transform|contains|each|tree))\\w*");
 
-    /// They return one of their arguments, whatever its type.
+    /// These functions return one of their arguments, whatever its type.
     private static final Set<String> KEEPS_TYPE = Set.of(
             "min",
             "max",

@@ -13,7 +13,7 @@ public record Lexeme(Kind kind, String text, int start, int end) {
         STRING,
         /// Any other single character.
         SYMBOL,
-        /// Before the first and after the last token.
+        /// The kind before the first and after the last token.
         NONE
     }
 

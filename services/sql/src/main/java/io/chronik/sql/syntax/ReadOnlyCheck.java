@@ -41,7 +41,8 @@ public final class ReadOnlyCheck {
             "pg_timezone_names",
             "icu_calendar_names");
 
-    /// These read settings or the catalog, show the generated SQL, write, or bind SQL that is hidden in a string.
+    /// These functions read settings or the catalog, show the generated SQL, write, or bind SQL that is hidden in a
+    /// string.
     private static final Set<String> DENIED_FUNCTIONS = Set.of(
             "current_setting",
             "current_query",

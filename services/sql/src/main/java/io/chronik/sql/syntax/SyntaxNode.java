@@ -104,7 +104,7 @@ public final class SyntaxNode {
         return texts("column_names").stream().map(SqlNames::fold).toList();
     }
 
-    /// In lower case.
+    /// The name in lower case.
     public String functionName() {
         return SqlNames.fold(text("function_name"));
     }

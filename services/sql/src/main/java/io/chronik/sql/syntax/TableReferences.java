@@ -16,7 +16,7 @@ public final class TableReferences {
     ///
     /// @param query the SELECT in whose FROM clause it is
     public record Use(SyntaxNode table, SyntaxNode query) {
-        /// In lower case.
+        /// The alias in lower case.
         public String alias() {
             return aliasOf(table);
         }

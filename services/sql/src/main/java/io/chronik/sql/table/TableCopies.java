@@ -15,7 +15,7 @@ public interface TableCopies {
     /// @param ranges the offsets that the query needs; a partition can have several ranges
     List<Replacement> replace(SourceTopic topic, List<OffsetRange> ranges, Use use);
 
-    /// The same with the files of the topic's Iceberg table.
+    /// Like [#replace], with the files of the topic's Iceberg table.
     default List<Replacement> replaceFromIceberg(SourceTopic topic, List<OffsetRange> ranges, IcebergUse use) {
         return List.of();
     }

@@ -39,6 +39,6 @@ public interface TopicTable {
     /// What the scans of this table could not decode so far.
     DecodingCounts counts();
 
-    /// For the scans so far.
+    /// The facts from the scans so far.
     ColumnFacts facts();
 }

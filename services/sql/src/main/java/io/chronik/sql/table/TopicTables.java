@@ -43,12 +43,12 @@ public final class TopicTables {
     private int widenings;
     private boolean hasWidened;
 
-    /// For a copy. Registers the table function.
+    /// The tables for a copy. Registers the table function.
     public TopicTables(DuckDBConnection connection, TopicSource source) throws SQLException {
         this(connection, source, TableCopies.NONE, 1, false);
     }
 
-    /// For a query. Registers the table function.
+    /// The tables for a query. Registers the table function.
     public TopicTables(DuckDBConnection connection, TopicSource source, TableCopies copies, int threads)
             throws SQLException {
         this(connection, source, copies, threads, true);

@@ -47,7 +47,7 @@ final class OlderZones {
             new LinkedBlockingQueue<>(),
             Thread.ofPlatform().daemon().name("chronik-sql-times").factory());
 
-    /// Of committed records below `endOffset`, which can change only with the leader epoch.
+    /// The order of committed records below `endOffset`, which can change only with the leader epoch.
     private record Learned(int leaderEpoch, long endOffset, TimeOrder order) {}
 
     OlderZones(LocalReplicas replicas, FeatureGuard guard) {

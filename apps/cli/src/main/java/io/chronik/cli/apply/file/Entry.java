@@ -78,7 +78,7 @@ record Entry(Place place, Map<String, Tree> fields) {
         return List.copyOf(values);
     }
 
-    /// Without fields if it is absent or null.
+    /// The named entry, which has no fields if it is absent or null.
     Entry entry(String name) {
         Tree value = fields.get(name);
         return value == null || value instanceof Tree.Null ? new Entry(place, Map.of()) : of(value, name);

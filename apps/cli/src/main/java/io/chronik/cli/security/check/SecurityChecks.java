@@ -43,7 +43,7 @@ final class SecurityChecks {
     private final ObservedSecurity observed;
     private final Instant now;
     private final List<SecurityFinding> findings = new ArrayList<>();
-    /// These are for names that may not exist yet.
+    /// The ACLs of teams, whose names may not exist yet.
     private final Set<AclBinding> ofTeams = new HashSet<>();
 
     private SecurityChecks(ObservedSecurity observed, Instant now) {

@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 /// @param librdkafka for kcat's `-F` and other clients built on librdkafka
 /// @param python the same as a dictionary for confluent-kafka
 record ClientSettings(String java, String librdkafka, String python) {
-    /// For mutual TLS. `identity` holds both the key and the certificate.
+    /// Settings for mutual TLS. `identity` holds both the key and the certificate.
     static ClientSettings byCertificate(String bootstrap, Path authority, Path identity) {
         Map<String, String> java = new LinkedHashMap<>(Map.of("bootstrap.servers", bootstrap));
         java.putAll(javaByCertificate(authority, identity));
@@ -30,7 +30,7 @@ record ClientSettings(String java, String librdkafka, String python) {
         return java;
     }
 
-    /// For SCRAM over TLS.
+    /// Settings for SCRAM over TLS.
     static ClientSettings byPassword(String bootstrap, Path authority, String user, String password) {
         Map<String, String> java = java(bootstrap, "SASL_SSL", authority);
         java.put("sasl.mechanism", "SCRAM-SHA-512");

@@ -223,7 +223,7 @@ final class ClusterTlsSetup implements AutoCloseable {
         else if (before.issuer().isPresent()) steps.report("", "no longer renews it by itself");
     }
 
-    /// Those of a certificate from `chronik security admit`, which the cluster's settings lack.
+    /// The hosts of a certificate from `chronik security admit`, which the cluster's settings lack.
     private Set<String> admittedHosts(Node node, CertificateAuthority authority) {
         if (!mode().equals(SecurityMode.REQUIRED)) return Set.of();
         return shown(node).stream()

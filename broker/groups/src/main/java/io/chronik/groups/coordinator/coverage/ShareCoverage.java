@@ -48,9 +48,9 @@ public final class ShareCoverage {
     private final Timer timer;
 
     // Guarded by this.
-    /// By group, the end of its last turn.
+    /// Keyed by group: the end of its last turn.
     private final Map<String, CompletableFuture<Void>> lastTurns = new HashMap<>();
-    /// By group, the creation that has not begun. Callers share it, so that an outage queues no more than one.
+    /// Keyed by group: the creation that has not begun. Callers share it, so that an outage queues no more than one.
     private final Map<String, CompletableFuture<Boolean>> queued = new HashMap<>();
 
     public ShareCoverage(Shards shards, Supplier<ShareStateAdmin> states, Timer timer) {

@@ -117,7 +117,7 @@ public final class DueIndex {
         return count;
     }
 
-    /// Of those that are restored.
+    /// How many of the restored records are due.
     public long countDue(long nowMs) {
         return schedules.stream()
                 .mapToLong(schedule -> schedule.countDue(nowMs))

@@ -16,13 +16,13 @@ final class Regions {
         long firstOffset;
         long lastOffset;
 
-        /// Its records in the heap.
+        /// The number of the region's records in the heap.
         long indexed;
 
         /// The offsets from here to `lastOffset` have yet to be read again after a load.
         long restoreOffset = Long.MAX_VALUE;
 
-        /// Its records among those offsets, as far as is known.
+        /// The number of the region's records among those offsets, as far as is known.
         long unrestored;
 
         long earliestDueMs;
@@ -87,7 +87,7 @@ final class Regions {
         regions.removeIf(region -> region.indexed == 0 && region.isRestored());
     }
 
-    /// In ascending order.
+    /// The regions in ascending order.
     List<Region> all() {
         return regions;
     }

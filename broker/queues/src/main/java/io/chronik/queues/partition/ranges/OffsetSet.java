@@ -47,7 +47,7 @@ public final class OffsetSet {
         return isEmpty() ? Long.MAX_VALUE : lastByFirst.firstKey();
     }
 
-    /// In ascending order.
+    /// The ranges in ascending order.
     public List<OffsetRange> ranges() {
         List<OffsetRange> ranges = new ArrayList<>(lastByFirst.size());
         lastByFirst.forEach((first, last) -> ranges.add(new OffsetRange(first, last)));

@@ -4,8 +4,8 @@ package io.chronik.queues.partition.scan;
 public enum DueForms {
     /// Whole milliseconds and strict ISO 8601: all that a node below metadata version 8 may know.
     STRICT,
-    /// Also those of [DueText]. A number that looks like seconds is malformed.
+    /// Accepts the forms of [DueText] too. A number that looks like seconds is malformed.
     COMMON,
-    /// The same, but such a number is read as seconds.
+    /// Like [#COMMON], but a number that looks like seconds is read as seconds.
     COMMON_AND_SECONDS
 }

@@ -26,7 +26,7 @@ public final class DueTime {
     /// The year 2200. A later time is a mistake, such as microseconds, even where retention is unlimited.
     static final long LATEST_MS = 7_258_118_400_000L;
 
-    /// As seconds the year 2001, and as milliseconds January 1970.
+    /// As seconds, this is the year 2001, and as milliseconds January 1970.
     private static final long EARLIEST_SECONDS = 1_000_000_000;
 
     private static final int MAX_TEXT_BYTES = 64;

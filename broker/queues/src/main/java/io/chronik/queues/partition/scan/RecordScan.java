@@ -75,7 +75,7 @@ public record RecordScan(boolean readsKeys, List<ByteBuffer> headerNames, long m
         return DueTime.limit(DueTime.inMillis(parsed, forms), timestampMs(reader, batch), maxDelayMs);
     }
 
-    /// Of the reader's current record.
+    /// The timestamp of the reader's current record.
     public static long timestampMs(RecordReader reader, ByteBuffer batch) {
         return BatchHeader.isLogAppendTime(batch, 0)
                 ? BatchHeader.maxTimestamp(batch, 0)

@@ -35,7 +35,7 @@ public final class LetterState {
         return state >= FAILED && state != FINISHED;
     }
 
-    /// For an unfinished state.
+    /// Call it for an unfinished state.
     public static int deliveryCount(int state) {
         return hasFailed(state) ? (state - FAILED) / 2 : state - RETURNED;
     }

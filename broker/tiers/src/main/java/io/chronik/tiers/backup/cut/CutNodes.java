@@ -18,7 +18,7 @@ public interface CutNodes {
 
     record MarkTopics(long cutId, List<Uuid> topicIds) implements Request {}
 
-    /// Also forgets all other cuts.
+    /// Asks for the marks of these cuts, and forgets all other cuts.
     record GetMarks(List<Long> cutIds) implements Request {}
 
     record Response(List<CommitPause.Shard> shards, List<CutMark> marks) {}

@@ -49,7 +49,7 @@ final class CutTaker {
         return new PendingCut(cutId, nowMs, after, new PendingCut.Commits(isAtomic, committedTo), marks);
     }
 
-    /// By partition, of the coordinators that had no commit under way and have not been replaced.
+    /// The commit counts by partition, of the coordinators that had no commit under way and have not been replaced.
     private static Map<Integer, Long> commitCounts(List<CommitPause.Shard> shards, ClusterImage image) {
         Map<Integer, Long> counts = new HashMap<>();
         for (CommitPause.Shard shard : shards) {

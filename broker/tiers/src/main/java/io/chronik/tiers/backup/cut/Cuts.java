@@ -131,7 +131,7 @@ public final class Cuts {
         hasNews = false;
     }
 
-    /// Until [#advance] has something to do.
+    /// The time until [#advance] has something to do.
     public long pauseMs() {
         long ageMs = Math.abs(clock.nowMs() - takenMs);
         long dueMs = Math.max(0, waitMs - ageMs);

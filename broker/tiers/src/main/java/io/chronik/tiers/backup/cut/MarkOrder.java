@@ -15,7 +15,7 @@ import org.apache.kafka.common.internals.Topic;
 /// The order in which topics are marked. A record is committed after what it refers to, so marking the referring
 /// topic first leaves no dangling reference.
 enum MarkOrder {
-    /// They refer to records, and to the share partitions that are initialized.
+    /// Group offsets refer to records, and to the share partitions that are initialized.
     GROUP_OFFSETS,
     REDRIVE_LEDGER,
     /// An archived record has its dead letter.

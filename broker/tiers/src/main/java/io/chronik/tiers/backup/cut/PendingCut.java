@@ -27,7 +27,7 @@ final class PendingCut {
     /// The cut has everything that was committed at this time.
     final long timeMs;
 
-    /// From after the last mark.
+    /// The image from after the last mark.
     final ClusterImage image;
 
     private final Commits commits;

@@ -63,7 +63,7 @@ public record BackupPoints(ObjectStore store) {
         return await(store.find(id.key())).map(bytes -> decode(id, bytes, key));
     }
 
-    /// Without its secrets. Also empty if it is damaged.
+    /// The point without its secrets. Also empty if it is damaged.
     public Optional<BackupPoint> findIntact(PointId id) {
         try {
             return find(id, null);

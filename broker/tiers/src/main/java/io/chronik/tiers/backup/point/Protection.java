@@ -21,7 +21,7 @@ public enum Protection {
     INTERNAL_TLS("TLS on the internal listener"),
     HTTP_TLS("https:// in chronik.http.listener");
 
-    /// Those that mean nothing without an authorizer, and that a certificate does not bring.
+    /// The protections that mean nothing without an authorizer, and that a certificate does not bring.
     public static final Set<Protection> OF_DENIAL =
             Set.of(DENY_BY_DEFAULT, ACL_REQUIRED, NO_ANONYMOUS_SUPER_USER, SQL_GRANT);
 

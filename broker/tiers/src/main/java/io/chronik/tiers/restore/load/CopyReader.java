@@ -41,7 +41,7 @@ public record CopyReader(Stores stores) {
                 .toList();
     }
 
-    /// Of a copy that is not empty.
+    /// The manifest of a copy that is not empty.
     public Manifest manifest(RemoteLog log) {
         return await(new Manifests(stores).read(log.manifest().orElseThrow()));
     }

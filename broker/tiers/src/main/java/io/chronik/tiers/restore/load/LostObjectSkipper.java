@@ -43,7 +43,7 @@ final class LostObjectSkipper {
         this.reader = reader;
     }
 
-    /// As [PartitionLoad#download], but it skips what may be skipped.
+    /// Like [PartitionLoad#download], but it skips what may be skipped.
     void download(PartitionLoad load) {
         while (true) {
             try {

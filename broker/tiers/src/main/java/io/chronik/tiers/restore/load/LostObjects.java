@@ -36,7 +36,7 @@ record LostObjects(long fromOffset, long endOffset, Optional<String> risk) {
         return new LostObjects(fromOffset, endOffset, risk.or(() -> Optional.of(other)));
     }
 
-    /// For the operator, if there is a risk.
+    /// The advice for the operator, if there is a risk.
     String advice(String topic) {
         return " Offsets " + fromOffset + " to " + (endOffset - 1) + " are not skipped, because " + risk.orElseThrow()
                 + ". Put the object back, or accept that with `chronik topic alter " + topic + " -c "

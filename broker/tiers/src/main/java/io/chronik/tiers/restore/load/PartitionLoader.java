@@ -81,7 +81,7 @@ public final class PartitionLoader implements TierPart {
         }
     }
 
-    /// For health: one sentence while loads fail.
+    /// The findings for health: one sentence while loads fail.
     public List<String> findings() {
         List<Map.Entry<Task, String>> failed = List.copyOf(problems.entrySet());
         if (failed.isEmpty()) return List.of();

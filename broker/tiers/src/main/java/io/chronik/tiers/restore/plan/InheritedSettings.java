@@ -73,7 +73,7 @@ final class InheritedSettings {
         return differing;
     }
 
-    /// That of the old cluster, if it is longer than this one's.
+    /// The backup retention of the old cluster, if it is longer than this one's.
     Optional<String> longerBackupRetention() {
         long now =
                 Long.parseLong(target.nodeValue(BACKUP_RETENTION).orElseThrow().strip());

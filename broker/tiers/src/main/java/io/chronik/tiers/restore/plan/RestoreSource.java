@@ -30,7 +30,7 @@ public record RestoreSource(
         this(point, url, ownUrl, recoveryPointMs, false, Map.of());
     }
 
-    /// For a point that was put together from results of [#remoteLog].
+    /// The source for a point that was put together from results of [#remoteLog].
     public RestoreSource withResolved(BackupPoint joined) {
         return new RestoreSource(joined, url, ownUrl, BackupPoint.NEVER, true, oldestMs);
     }
@@ -39,7 +39,7 @@ public record RestoreSource(
         return new RestoreSource(point, url, ownUrl, recoveryPointMs, isResolved, times);
     }
 
-    /// As the controller that wrote the point saw them.
+    /// The settings as the controller that wrote the point saw them.
     public EffectiveConfig settings() {
         PointDetails details = point.details();
         return new EffectiveConfig(CATALOG, point.image(), details.nodeId(), details.nodeSettings());

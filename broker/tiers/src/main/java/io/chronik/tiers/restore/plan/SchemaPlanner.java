@@ -51,7 +51,7 @@ public final class SchemaPlanner {
     private final SchemaBinding keys;
     private final SchemaBinding values;
     private final boolean allowsBaseName;
-    /// Those of the topic in the backup; empty for all.
+    /// The contexts of the topic in the backup; empty for all.
     private final Optional<List<String>> restoredContexts;
 
     public SchemaPlanner(TopicPlan topic, Backup backup, RegistrySnapshot existing, boolean allowsBaseName) {
@@ -176,7 +176,7 @@ public final class SchemaPlanner {
         return Stream.concat(some.stream(), more.stream()).distinct().toList();
     }
 
-    /// Its prefix.
+    /// The context's prefix.
     private String ownContext() {
         return Subjects.contextOf(values.topicSubjects().getFirst());
     }
@@ -202,7 +202,8 @@ public final class SchemaPlanner {
         return plan.with(needsSetting ? Map.of(SchemaBinding.CONTEXT, context) : Map.of(), notes);
     }
 
-    /// Those in the topic's context and those that a restore has put apart, or else in the first context that has any.
+    /// The versions in the topic's context and those that a restore has put apart, or else in the first context that
+    /// has any.
     private List<Own> ownVersions(String name) {
         Map<String, List<SchemaVersion>> bySubject =
                 backup.stream().collect(Collectors.groupingBy(SchemaVersion::subject));

@@ -143,7 +143,7 @@ public final class TopicCreation {
         });
     }
 
-    /// For a node that is alone, and so sends the controller no [DiskReport].
+    /// Checks the space for a node that is alone, and so sends the controller no [DiskReport].
     public static void checkSpace(TopicPlan plan, int node, DiskSpace.Usage disk) {
         requireRoom(
                 node,

@@ -31,7 +31,7 @@ public final class TopicPlanner {
     /// The topic setting with which a load skips any lost object. It is for one restore, so it is not restored itself.
     public static final String ALLOW_LOST_OBJECTS = "chronik.restore.allow.lost.objects";
 
-    /// They name nodes of the old cluster.
+    /// These settings name nodes of the old cluster.
     private static final List<String> THROTTLES =
             List.of("leader.replication.throttled.replicas", "follower.replication.throttled.replicas");
     /// A restore that is quicker needs no note about retention.

@@ -22,7 +22,7 @@ public final class DiskUsage {
     private final SortedMap<Integer, DiskReport> reports = new TreeMap<>();
     private final int fillingPercent;
 
-    /// By file system.
+    /// Keyed by file system.
     private final Map<String, Long> reservedBytes = new HashMap<>();
 
     public DiskUsage(ClusterImage image, Map<Integer, DiskReport> reported, BalancerSettings settings) {

@@ -19,7 +19,7 @@ public interface ConfigMessages<Q extends ApiMessage, A extends ApiMessage> {
             changes = List.copyOf(changes);
         }
 
-        /// Its type is UNKNOWN if the wire type is invalid.
+        /// The resource, whose type is UNKNOWN if the wire type is invalid.
         public ConfigResource resource() {
             return new ConfigResource(ConfigResource.Type.forId(type), name);
         }

@@ -23,7 +23,7 @@ import org.pcollections.HashTreePMap;
 final class AccessOwners {
     /// What the link knows before this round, with what it takes over from the source.
     final SharedAccess before;
-    /// Of the parts that are followed.
+    /// The entries of the parts that are followed.
     final Set<AccessEntry> wanted = new HashSet<>();
 
     private final ClusterImage image;

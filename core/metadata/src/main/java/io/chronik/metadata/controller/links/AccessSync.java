@@ -180,7 +180,7 @@ public final class AccessSync {
                 ". The link has not added it, so remove it here.");
     }
 
-    /// Those of `entries` that may give access to the topics that `link` is mirroring.
+    /// The `entries` that may give access to the topics that `link` is mirroring.
     public static List<AccessEntry> opening(ClusterImage image, Link link, List<AccessEntry> entries) {
         List<Mirror> mirrors = MirrorTransitions.liveMirrors(image, link.name());
         return entries.stream()

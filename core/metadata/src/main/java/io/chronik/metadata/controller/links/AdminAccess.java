@@ -27,7 +27,7 @@ final class AdminAccess {
     private final ClusterImage image;
     private final Map<String, String> settings;
     private final List<AclBinding> onCluster;
-    /// Those of `onCluster` that the link has not added.
+    /// The ACLs in `onCluster` that the link has not added.
     private final List<AclBinding> own;
 
     AdminAccess(ClusterImage image, ControllerSettings controller, Predicate<AclBinding> isCopy) {

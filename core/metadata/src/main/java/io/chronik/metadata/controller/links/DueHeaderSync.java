@@ -13,7 +13,8 @@ import java.util.Set;
 
 /// Adds the due headers of a source's share groups to the marks of a link's mirrors. Pure.
 public final class DueHeaderSync {
-    /// Of all names in one mark. The source's users choose them, and each costs memory and a search of the log.
+    /// The length of all names in one mark. The source's users choose them, and each costs memory and a search of the
+    /// log.
     private static final int MAX_CHARS = 1_000;
 
     private DueHeaderSync() {}

@@ -89,7 +89,7 @@ public final class MirrorTopics {
                 .collect(Collectors.toSet());
     }
 
-    /// That of the source, or the number of nodes if this cluster is smaller.
+    /// The replication factor of the source, or the number of nodes if this cluster is smaller.
     public static int replicationFactor(Members members, SourceTopic topic) {
         return members.replicasUpTo(topic.replicationFactor());
     }

@@ -25,7 +25,7 @@ public record SourceAccess(
         Map<AccessEntry, String> entries,
         Map<String, Revocation> revocations,
         Optional<SharedAccess> handover) {
-    /// Of a source that does not know origins.
+    /// The access of a source that does not know origins.
     public static SourceAccess ofOwn(
             String clusterId,
             Set<Link.Synced> parts,

@@ -15,7 +15,7 @@ public enum Impairment {
         this.text = text;
     }
 
-    /// For operators: continues a sentence about a node that has handed over.
+    /// A text for operators, which continues a sentence about a node that has handed over.
     public String text() {
         return text;
     }

@@ -73,7 +73,7 @@ public final class UnregisterNode {
         return new Decision<>(commands, true);
     }
 
-    /// So that the node isn't drained from the start if it ever comes back.
+    /// Forgets the drain, so that the node isn't drained from the start if it ever comes back.
     private Optional<Command> forgetDrain(int nodeId) {
         ConfigResource settings = new ConfigResource(ConfigResource.Type.BROKER, String.valueOf(nodeId));
         return image.configOf(settings).containsKey(ConfigAlteration.DRAIN)

@@ -127,7 +127,7 @@ public record DirectoryChange(int nodeId, ClusterImage before, ClusterImage afte
         return commands;
     }
 
-    /// As after an unclean start: an only replica is in sync, and any other is compared with its peers.
+    /// The election as after an unclean start: an only replica is in sync, and any other is compared with its peers.
     private Command.Election asCandidate(int partition, PartitionImage state) {
         boolean isOnly = state.replicas().size() == 1;
         List<Integer> lastKnown = Stream.concat(state.elr().lastKnown().stream(), Stream.of(nodeId))

@@ -54,7 +54,7 @@ public final class DrainPlan {
         return next(image, maxMoves, (_, _, _) -> OptionalLong.empty());
     }
 
-    /// The same, with more moves of replicas that are known to be small.
+    /// The reassignments to start now, with more moves of replicas that are known to be small.
     public static List<Command> next(ClusterImage image, int maxMoves, Sizes sizes) {
         List<Command> commands = new ArrayList<>();
         ClusterImage newest = image;

@@ -33,7 +33,7 @@ public final class PartitionElections {
             /// Removes the node if another ISR member can lead. Otherwise all members stay: nothing is
             /// acknowledged until one of them returns, so whichever returns first has all the data.
             LEAVE_IF_OTHER_LEADS,
-            /// The same, but only where the other members are enough for `acks=all`.
+            /// Like [#LEAVE_IF_OTHER_LEADS], but only where the other members are enough for `acks=all`.
             LEAVE_IF_OTHERS_SUFFICE,
             /// Removes the node, which may have lost records without noticing. It stays a candidate unless
             /// another member is known to carry on.
@@ -47,7 +47,7 @@ public final class PartitionElections {
     private final Predicate<TopicImage> uncleanAllowed;
     private final @Nullable ElrPolicy policy;
 
-    /// For elections that remove no replica from an ISR.
+    /// Use it for elections that remove no replica from an ISR.
     public PartitionElections(ClusterImage image, Predicate<TopicImage> uncleanAllowed) {
         this(image, uncleanAllowed, null);
     }

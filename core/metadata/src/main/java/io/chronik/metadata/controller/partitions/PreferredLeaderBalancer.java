@@ -32,7 +32,7 @@ public final class PreferredLeaderBalancer {
     /// Found by two checks in a row, and not elected yet.
     private final Queue<Imbalance> due = new ArrayDeque<>();
 
-    /// At most `max` elections of preferred leaders in `topics`, without waiting for a second check.
+    /// Returns at most `max` elections of preferred leaders in `topics`, without waiting for a second check.
     public static List<Command> electNow(ClusterImage image, Collection<TopicImage> topics, int max) {
         PartitionElections elections = new PartitionElections(image, _ -> false);
         ElectionBatches batches = new ElectionBatches();
@@ -49,7 +49,7 @@ public final class PreferredLeaderBalancer {
         return batches.commands();
     }
 
-    /// At most `max` elections. It checks all partitions, unless the previous check has left a backlog.
+    /// Returns at most `max` elections. It checks all partitions, unless the previous check has left a backlog.
     public List<Command> next(ClusterImage image, int max) {
         PartitionElections elections = new PartitionElections(image, _ -> false);
         if (due.isEmpty()) check(image, elections);

@@ -30,7 +30,7 @@ public final class ReplicaTargets {
         return nextWithRoom(kept, excluded, _ -> true);
     }
 
-    /// The same. Only a rack of its own counts more than that a node `hasRoom`.
+    /// Like [#next], but only a node that has room. Only a rack of its own counts more than that a node `hasRoom`.
     Optional<Integer> nextWithRoom(List<Integer> kept, Collection<Integer> excluded, IntPredicate hasRoom) {
         return next(kept, excluded, NodeImage::takesReplicas, hasRoom);
     }

@@ -92,7 +92,7 @@ public final class LostHistory {
         return MetadataVersions.finalized(image) >= MetadataVersions.LOST_HISTORY;
     }
 
-    /// For the mirrors of `link` that are about to accept writes.
+    /// The commands for the mirrors of `link` that are about to accept writes.
     public static List<Command> ofPromotion(ClusterImage image, String link, boolean isForced, long nowMs) {
         boolean continuesOne = image.links().mirrorsOf(link).stream()
                 .anyMatch(mirror -> mirror.state() instanceof MirrorState.Promoted earlier
@@ -101,7 +101,7 @@ public final class LostHistory {
         return ofCluster(image, isForced ? Cause.FORCED_PROMOTION : Cause.PROMOTION, nowMs);
     }
 
-    /// For a controller whose data directory is a copy. Losses must be [recorded][#isRecorded].
+    /// The commands for a controller whose data directory is a copy. Losses must be [recorded][#isRecorded].
     public static List<Command> ofCopy(ClusterImage image, long nowMs) {
         return ofCluster(image, Cause.COPY, nowMs);
     }

@@ -36,9 +36,9 @@ import org.apache.kafka.common.config.ConfigResource;
 /// The lost nodes may have gone on without the survivors for a while, and clients remember what they saw. Every
 /// counter that must not repeat therefore skips far ahead.
 public final class RecoveryPlanner {
-    /// For leader epochs, partition epochs, and the epoch of the metadata quorum.
+    /// The jump for leader epochs, partition epochs, and the epoch of the metadata quorum.
     public static final int EPOCH_SKIP = 10_000;
-    /// For the metadata offset, from which node epochs are taken.
+    /// The jump for the metadata offset, from which node epochs are taken.
     public static final long OFFSET_SKIP = 100_000_000;
 
     public static final long PRODUCER_ID_SKIP = 1_000_000_000;
@@ -107,7 +107,8 @@ public final class RecoveryPlanner {
         before.balancing().replicationFactors().keySet().forEach(id -> apply(new BalancingCommand.EndResize(id)));
     }
 
-    /// With the id of the directory that was inspected, so that the node's own registration keeps it in its ISRs.
+    /// Registers the node with the id of the directory that was inspected, so that the node's own registration keeps it
+    /// in its ISRs.
     private void register(Survivor survivor, long epoch) {
         Optional<NodeImage> known = before.node(survivor.nodeId());
         if (known.filter(node -> node.directoryId().equals(survivor.directoryId()))

@@ -34,7 +34,7 @@ public record Survivor(int nodeId, Uuid directoryId, Map<TopicIdPartition, Log> 
             open = List.copyOf(open);
         }
 
-        /// Without its earlier epochs.
+        /// A log without its earlier epochs.
         public Log(long startOffset, long endOffset, int lastEpoch, boolean damaged, List<OpenTransaction> open) {
             this(startOffset, endOffset, lastEpoch, damaged, open, Collections.emptyNavigableMap());
         }

@@ -39,7 +39,7 @@ public final class QuotaChanges {
         this.image = image;
     }
 
-    /// The same, within the memory limit.
+    /// Decides the request within the memory limit.
     public static Decision<AlterClientQuotasResponseData> alter(
             AlterClientQuotasRequestData request, ClusterImage image, MemoryLimits memory) {
         QuotaChanges quotas = new QuotaChanges(image.security());

@@ -100,7 +100,7 @@ public final class CreatePartitions {
         }
     }
 
-    /// In an undeleted topic, a lower one marks the transactions that its deletion has interrupted.
+    /// In an undeleted topic, a lower leader epoch marks the transactions that its deletion has interrupted.
     private int firstLeaderEpoch(TopicImage topic) {
         List<TopicDeletion> deletions = image.trash().deletionsOf(topic.id());
         return deletions.isEmpty() ? 0 : deletions.getLast().endEpoch();

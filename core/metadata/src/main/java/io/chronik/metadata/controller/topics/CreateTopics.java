@@ -52,7 +52,7 @@ import org.apache.kafka.common.requests.ApiError;
 
 /// CreateTopics. Each topic of a request succeeds or fails independently, and sees the ones before it.
 public final class CreateTopics {
-    /// For all topics of one request together, as in Kafka.
+    /// The limit for all topics of one request together, as in Kafka.
     public static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
 
     private static final int DEFAULT = -1;

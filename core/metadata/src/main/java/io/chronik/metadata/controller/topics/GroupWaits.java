@@ -32,7 +32,8 @@ public final class GroupWaits {
                 : List.of();
     }
 
-    /// For a mirror that becomes an ordinary topic. Its source may have groups that the link could not describe.
+    /// The commands for a mirror that becomes an ordinary topic. Its source may have groups that the link could not
+    /// describe.
     public static List<Command> beginAfterMirroring(ClusterImage image, Uuid topicId, long nowMs) {
         return begin(image, topicId, List.of(DelaySettings.DEFAULT_HEADER), nowMs);
     }
@@ -50,7 +51,7 @@ public final class GroupWaits {
         return Optional.of(new AwaitedGroups(nowMs, headers));
     }
 
-    /// Those of the topic's mark, also if its wait is over.
+    /// The due headers of the topic's mark, also if its wait is over.
     public static List<String> dueHeaders(ClusterImage image, Uuid topicId) {
         AwaitedGroups mark = image.awaitedGroups().get(topicId);
         return mark == null ? List.of() : mark.dueHeaders();

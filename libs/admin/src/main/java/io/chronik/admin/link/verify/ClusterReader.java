@@ -16,7 +16,7 @@ public interface ClusterReader {
             return settings.getOrDefault("cleanup.policy", "").contains("compact");
         }
 
-        /// Also true if the settings are unknown.
+        /// Whether the topic may be compacted, which is also true if the settings are unknown.
         public boolean mayCompact() {
             return compacts() || settings.isEmpty();
         }

@@ -48,7 +48,7 @@ import org.apache.kafka.common.requests.FetchRequest;
 /// Reads any Kafka-compatible cluster with Kafka's protocol. Not thread-safe.
 public final class DirectReader implements ClusterReader {
     private static final int FETCH_BYTES = 4 << 20;
-    /// For records that a broker must load first.
+    /// The wait for records that a broker must load first.
     private static final int LOAD_WAIT_MS = 2_000;
     /// Long enough for Kafka to replace a leader that was killed.
     private static final Retries RETRIES = new Retries(Duration.ofSeconds(15), RetriableException.class);

@@ -48,7 +48,7 @@ public final class LogComparison {
     private final TopicPartition partition;
     private final Removals removals;
     private final long maxUnexplained;
-    /// By key, the newest one-sided record for which no successor has been seen.
+    /// Keyed by key: the newest one-sided record for which no successor has been seen.
     private final NavigableMap<Long, Unexplained> unexplained = new TreeMap<>();
 
     private long equal;

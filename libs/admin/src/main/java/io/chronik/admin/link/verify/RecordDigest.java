@@ -17,7 +17,7 @@ public record RecordDigest(long offset, long timestamp, long key, long value, lo
     public enum Visibility {
         VISIBLE,
         ABORTED,
-        /// At or above the last stable offset.
+        /// The record is at or above the last stable offset.
         UNDECIDED
     }
 

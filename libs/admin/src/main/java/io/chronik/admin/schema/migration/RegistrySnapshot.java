@@ -48,7 +48,7 @@ public record RegistrySnapshot(
         return new RegistrySnapshot(List.copyOf(VersionKey.index(versions).values()), configs, modes, maxIds);
     }
 
-    /// By context, the highest id that is known to have been used.
+    /// Keyed by context: the highest id that is known to have been used.
     Map<String, Integer> highestIds() {
         Map<String, Integer> highest = highestIdsOf(versions);
         maxIds.forEach((context, id) -> highest.merge(context, id, Math::max));

@@ -32,7 +32,7 @@ record ImpliedSettings(Map<String, RawSetting> settings, List<String> notices) {
         sessionTimeout(catalog);
     }
 
-    /// As the images apache/kafka and confluentinc/cp-kafka do.
+    /// Derives the listeners as the images apache/kafka and confluentinc/cp-kafka do.
     private void listenersOfTheAdvertisedVariable() {
         if (get(LISTENERS).isPresent()) return;
         get(ADVERTISED)

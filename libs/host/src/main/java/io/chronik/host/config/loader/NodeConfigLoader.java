@@ -40,7 +40,7 @@ public final class NodeConfigLoader {
     private final KafkaConfigCatalog catalog;
     private final BiConsumer<NodeSettings, List<String>> featureChecks;
 
-    /// Without the checks of features.
+    /// A loader without the checks of features.
     public NodeConfigLoader(KafkaConfigCatalog catalog) {
         this(catalog, (_, _) -> {});
     }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// It is only data: the module's class is never loaded.
 public record JaasEntry(String module, Map<String, String> options) {
-    /// Without the values, which are passwords.
+    /// The entry without the values, which are passwords.
     @Override
     public String toString() {
         return module + " " + options.keySet();

@@ -39,8 +39,8 @@ public final class SaslConfigParser {
         this.notices = notices;
     }
 
-    /// For a PLAINTEXT listener once the cluster is secured: authentication is optional there, and the JAAS file does
-    /// not apply.
+    /// The config for a PLAINTEXT listener once the cluster is secured: authentication is optional there, and the JAAS
+    /// file does not apply.
     public static SaslConfig offered(NodeSettings settings, String listener) {
         return read(settings, listener, true, new ArrayList<>());
     }

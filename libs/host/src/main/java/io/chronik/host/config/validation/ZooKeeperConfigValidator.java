@@ -21,7 +21,7 @@ public final class ZooKeeperConfigValidator {
 
     private ZooKeeperConfigValidator() {}
 
-    /// For a configuration that names a ZooKeeper. A node that already has data keeps starting.
+    /// Checks a configuration that names a ZooKeeper. A node that already has data keeps starting.
     public static void check(
             NodeSettings settings,
             ClusterConfig cluster,

@@ -30,7 +30,7 @@ final class PropertyLookup {
         return ValueSet.of(schemas, budget);
     }
 
-    /// From `properties` and `patternProperties`.
+    /// The subschemas from `properties` and `patternProperties`.
     List<Subschema> declaring(Subschema schema, String name) {
         budget.spend(20);
         List<Subschema> schemas = new ArrayList<>();

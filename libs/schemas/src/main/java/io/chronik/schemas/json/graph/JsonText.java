@@ -33,7 +33,7 @@ public final class JsonText {
 
     private JsonText() {}
 
-    /// Without whitespace. Members keep their order, and numbers their spelling.
+    /// The JSON without whitespace. Members keep their order, and numbers their spelling.
     public static String compact(String json) {
         return copy(json, false);
     }

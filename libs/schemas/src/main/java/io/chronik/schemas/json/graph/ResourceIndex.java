@@ -135,7 +135,7 @@ final class ResourceIndex {
         return resource;
     }
 
-    /// Also looks under unknown keywords, because a JSON pointer can lead there.
+    /// Scans unknown keywords too, because a JSON pointer can lead there.
     private void scan(Place place) throws InvalidSchemaException {
         addAnchors(place);
         for (var member : place.json().properties()) {

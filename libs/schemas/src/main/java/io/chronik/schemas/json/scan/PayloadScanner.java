@@ -108,7 +108,7 @@ final class PayloadScanner {
         return at - start;
     }
 
-    /// At least the precision plus the absolute scale of the number that was just read.
+    /// Returns at least the precision plus the absolute scale of the number that was just read.
     int maxDigits() {
         return 2 * tokenBytes() + (hasExponent ? 100 : 0);
     }

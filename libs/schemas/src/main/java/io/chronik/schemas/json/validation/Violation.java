@@ -16,7 +16,7 @@ public record Violation(NodePath location, String reason) {
         return new Violation(error.getInstanceLocation(), reason);
     }
 
-    /// For example `$.items[2].price: must be at least 0 (minimum)`.
+    /// The message, for example `$.items[2].price: must be at least 0 (minimum)`.
     public String message() {
         var path = new StringBuilder("$");
         for (int i = 0; i < location.getNameCount(); i++) {

@@ -27,7 +27,8 @@ final class BuiltInFiles {
 
     private BuiltInFiles() {}
 
-    /// These take precedence over a reference of the same name: options and the JSON mapping need exactly these types.
+    /// These files take precedence over a reference of the same name: options and the JSON mapping need exactly these
+    /// types.
     static Optional<FileDescriptor> compiled(String name) {
         return Optional.ofNullable(
                 switch (name) {

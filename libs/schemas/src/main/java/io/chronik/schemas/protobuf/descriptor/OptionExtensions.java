@@ -25,7 +25,7 @@ final class OptionExtensions {
     /// Extensions of types that no option uses so far, by the type that they extend.
     private final Map<Descriptor, List<FieldDescriptor>> unused = new HashMap<>();
 
-    /// Also has the extensions that are added later.
+    /// The registry, which also has the extensions that are added later.
     ExtensionRegistry registry() {
         return registry;
     }

@@ -81,7 +81,7 @@ final class FieldLayout {
         };
     }
 
-    /// For a field that is shown as an enum. A constant that was removed keeps the writer's name.
+    /// Call it for a field that is shown as an enum. A constant that was removed keeps the writer's name.
     @Nullable
     String constantName(int value) {
         EnumValueDescriptor constant = shownAs.getEnumType().findValueByNumber(value);

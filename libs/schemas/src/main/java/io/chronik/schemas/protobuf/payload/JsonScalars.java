@@ -24,7 +24,7 @@ final class JsonScalars {
         return bits(field, field.type, json);
     }
 
-    /// The same, as if the field had another type.
+    /// The bits that are written for a field, as if it had another type.
     static long bits(FieldLayout field, FieldDescriptor.Type type, JsonNode json) throws Mismatch {
         return switch (type) {
             case INT32, SFIXED32 -> integer(json, Integer.SIZE, true);

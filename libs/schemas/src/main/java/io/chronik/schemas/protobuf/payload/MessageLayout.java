@@ -99,7 +99,7 @@ final class MessageLayout {
         return index < 0 ? null : fields[index];
     }
 
-    /// By its name in the schema, or by its JSON name.
+    /// Finds a field by its name in the schema, or by its JSON name.
     @Nullable
     FieldLayout find(String name) {
         return byName.get(name);

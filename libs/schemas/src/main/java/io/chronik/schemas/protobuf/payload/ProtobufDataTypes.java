@@ -12,7 +12,7 @@ import java.util.Set;
 final class ProtobufDataTypes {
     private static final DataType UNSIGNED_LONG = new DataType.Decimal(20, 0);
 
-    /// By name, because each version of a recursive message has its own descriptor.
+    /// The enclosing messages by name, because each version of a recursive message has its own descriptor.
     private final Set<String> enclosing = new HashSet<>();
 
     private int fieldsLeft = DataType.MAX_FIELDS;

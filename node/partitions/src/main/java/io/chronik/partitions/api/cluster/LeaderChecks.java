@@ -95,7 +95,7 @@ final class LeaderChecks {
         private final long epoch;
         private final Lane.Timer deadline = lane.after(MAX_WAIT_MS, this::release);
 
-        /// These came before the last request was sent.
+        /// These checks came before the last request was sent.
         private final List<CompletableFuture<Void>> covered = new ArrayList<>();
 
         /// The node may have sent its response, and died, before these came.

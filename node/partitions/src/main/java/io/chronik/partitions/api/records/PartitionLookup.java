@@ -73,7 +73,7 @@ public final class PartitionLookup {
         return topic.isEmpty() ? new Found.Missing(Errors.UNKNOWN_TOPIC_OR_PARTITION) : find(topic.get(), partition);
     }
 
-    /// For request versions that have only topic ids. ZERO_UUID matches no topic.
+    /// Use it for request versions that have only topic ids. ZERO_UUID matches no topic.
     public Found find(Uuid topicId, int partition) {
         Optional<TopicImage> topic = image().topic(topicId);
         return topic.isEmpty() ? new Found.Missing(Errors.UNKNOWN_TOPIC_ID) : find(topic.get(), partition);

@@ -41,7 +41,7 @@ final class KafkaConfigView {
         return new EffectiveSetting(key, value, source, synonyms);
     }
 
-    /// As for a topic, but a setting that has no broker setting lists its own default.
+    /// The setting of a group, as for a topic, but a setting that has no broker setting lists its own default.
     static EffectiveSetting ofGroup(EffectiveSetting setting) {
         ConfigKey key = setting.key();
         EffectiveSetting shown = ofTopic(setting);

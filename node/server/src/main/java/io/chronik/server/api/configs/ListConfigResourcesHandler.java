@@ -16,7 +16,7 @@ import org.apache.kafka.common.requests.ListConfigResourcesResponse;
 /// ListConfigResources (KIP-1142): the topics, nodes, groups and client metrics subscriptions that have configs.
 /// Version 0 lists only the subscriptions (KIP-714).
 record ListConfigResourcesHandler(MetadataService metadata) implements ApiHandler {
-    /// In the order in which Kafka lists them, whatever the order in the request.
+    /// The types in the order in which Kafka lists them, whatever the order in the request.
     private static final List<ConfigResource.Type> ALL = List.of(
             ConfigResource.Type.GROUP,
             ConfigResource.Type.CLIENT_METRICS,

@@ -8,7 +8,7 @@ import org.apache.lucene.util.FixedBitSet;
 interface DocSet {
     int size();
 
-    /// In ascending order, and then `Integer.MAX_VALUE`.
+    /// The documents in ascending order, and then `Integer.MAX_VALUE`.
     IntSupplier iterator();
 
     static DocSet of(FixedBitSet bits) {

@@ -26,7 +26,7 @@ final class LongCounts {
         counts = new int[keyLimit];
     }
 
-    /// For the values that the documents have in the column.
+    /// The counts for the values that the documents have in the column.
     static LongCounts of(Column column, DocSet docs) throws IOException {
         int limit = column.denseLimit();
         return limit > 0 && limit / 8 <= docs.size() ? new LongCounts(limit) : new LongCounts();

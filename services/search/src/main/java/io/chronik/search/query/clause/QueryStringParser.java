@@ -184,7 +184,7 @@ final class QueryStringParser {
         return phrase;
     }
 
-    /// With its escapes.
+    /// The word, with its escapes.
     private String word(String moreEnds) {
         int start = at;
         String ends = (isSimple ? "()\"~+|" : "()\"~^") + moreEnds;

@@ -241,7 +241,7 @@ record ValueQueries(TopicIndex topic, ClauseBudget budget, Dates defaultDates) {
                 decimals(field, bounds)));
     }
 
-    /// With the precision that the index has for such a time.
+    /// The time with the precision that the index has for such a time.
     private static BigDecimal epochMs(Instant time) {
         BigDecimal whole = BigDecimal.valueOf(time.toEpochMilli());
         return IsoDates.fitsNanos(time)

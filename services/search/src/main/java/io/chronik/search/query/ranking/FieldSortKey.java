@@ -81,8 +81,8 @@ record FieldSortKey(
         return value.value() == null ? null : parse(type, value, dates);
     }
 
-    /// For an entry of `search_after` that lies between two values of the type: the one that comes before it. Such an
-    /// entry is from an index in which the field has other numbers.
+    /// The value that comes before an entry of `search_after` that lies between two values of the type. Such an entry
+    /// is from an index in which the field has other numbers.
     Optional<Long> preceding(Element entry) {
         if (entry.value() == null || (type != ValueType.LONG && type != ValueType.DOUBLE)) return Optional.empty();
         if (type == ValueType.DOUBLE) return Numbers.parse(entry.text()).flatMap(this::precedingDouble);

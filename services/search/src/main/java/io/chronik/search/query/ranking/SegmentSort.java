@@ -39,7 +39,7 @@ final class SegmentSort {
         else System.arraycopy(limit, 0, this.limit, 0, limit.length);
     }
 
-    /// In no particular order.
+    /// The rows, in no particular order.
     Collection<long[]> rows() {
         return best;
     }

@@ -76,7 +76,7 @@ public record FieldRef(String name, String path, Set<FieldKind> kinds, boolean i
         return kind.luceneName(path);
     }
 
-    /// Without them, a sort, an aggregation or an exact match would miss records.
+    /// Without whole strings, a sort, an aggregation or an exact match would miss records.
     public void requireWholeStrings() {
         if (!isProse) return;
         throw SearchRefused.invalid("The field [" + path + "] holds many different sentences, so only its words are"
@@ -84,7 +84,7 @@ public record FieldRef(String name, String path, Set<FieldKind> kinds, boolean i
                 + "] to the topic setting chronik.search.fields.");
     }
 
-    /// For error messages.
+    /// The type's name for error messages.
     public String typeName() {
         if (hasNumbers()) return "numbers";
         if (has(FieldKind.DATE)) return "dates";

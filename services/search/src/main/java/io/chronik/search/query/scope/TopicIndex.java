@@ -26,7 +26,7 @@ public record TopicIndex(
         return field;
     }
 
-    /// Those of a pattern's matches that it searches. The results of `sal*` would reveal a name letter by letter, while
+    /// The matches of a pattern that it searches. The results of `sal*` would reveal a name letter by letter, while
     /// those of `*` reveal none.
     public List<String> searchable(String pattern, Collection<String> paths) {
         if (pattern.equals("*") || !pattern.contains("*")) return List.copyOf(paths);

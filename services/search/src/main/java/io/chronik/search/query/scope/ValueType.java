@@ -21,7 +21,7 @@ public enum ValueType {
     LONG,
     /// Includes the field's integers.
     DOUBLE,
-    /// In milliseconds.
+    /// A time in milliseconds.
     DATE,
     BOOLEAN,
     /// Represented by its position among the strings of a segment.

@@ -46,7 +46,7 @@ final class FileChecks {
         files.create();
     }
 
-    /// Those of the files, by partition, that may be read now.
+    /// The files, by partition, that may be read now.
     List<CopiesRequest.Entry> intact(Map<Integer, List<CopyFile>> wanted) {
         List<CopiesRequest.Entry> found = new ArrayList<>();
         long leftBytes = QUERY_BYTES;

@@ -44,7 +44,7 @@ final class NodeCopies implements AutoCloseable {
     static final String CACHE_BYTES = "chronik.sql.parquet.cache.bytes";
     private static final int DEFAULT_CACHE_PERCENT = 10;
     private static final long MAX_FILE_BYTES = 128 << 20;
-    /// In multiples of the settling time. The child outlasts the shortest interval between two small files.
+    /// A time in multiples of the settling time. The child outlasts the shortest interval between two small files.
     private static final int CHILD_IDLE = 6;
 
     private static final int STUCK = 30;
@@ -129,7 +129,7 @@ final class NodeCopies implements AutoCloseable {
         return new CopyStatus(topic.name(), false, 0, 0, lag, 0, List.of(), 0);
     }
 
-    /// As of each topic's last round.
+    /// The status as of each topic's last round.
     List<CopyStatus> lastStatus() {
         return copiers.values().stream()
                 .map(copier ->

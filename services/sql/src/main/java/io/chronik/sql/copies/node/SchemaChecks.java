@@ -20,13 +20,13 @@ import org.apache.kafka.common.KafkaException;
 /// topic's layout does not show that if its sample lacks those records. One thread calls [#runIfDue]; the other
 /// methods are thread-safe.
 final class SchemaChecks {
-    /// In multiples of the settling time, after a query's doubt and without one.
+    /// Intervals in multiples of the settling time, after a query's doubt and without one.
     private static final int MIN_INTERVAL = 5;
     private static final int MAX_INTERVAL = 150;
 
     /// Blocks, and throws a `Failure`.
     interface Registry {
-        /// Those of the lookups that have another answer now.
+        /// The `lookups` that have another answer now.
         Set<SchemaLookup> outdated(String topic, Set<SchemaLookup> lookups);
     }
 

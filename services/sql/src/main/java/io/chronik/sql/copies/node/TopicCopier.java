@@ -35,7 +35,8 @@ import java.util.stream.Stream;
 /// Keeps one topic's local files, and the objects of the partitions that this node leads, in step with the log. One
 /// thread calls [#round]; the other methods are thread-safe.
 final class TopicCopier {
-    /// In multiples of the settling time: how often the files' attributes and the topic's columns are checked at most.
+    /// An interval in multiples of the settling time: how often the files' attributes and the topic's columns are
+    /// checked at most.
     private static final int CHECK_INTERVAL = 5;
 
     private static final long MIN_FILE_BYTES = 1 << 20;
@@ -51,7 +52,7 @@ final class TopicCopier {
     private final Failures<Integer> writes;
     private final Failures<Integer> uploads;
     private final Map<Integer, TailSchedule> schedules = new HashMap<>();
-    /// By partition, the files that were written again for their schemas, and whose objects have not gone yet.
+    /// Keyed by partition: the files that were written again for their schemas, and whose objects have not gone yet.
     private final Map<Integer, List<CopyFile>> decodedAgain = new ConcurrentHashMap<>();
 
     private final LayoutRefresh refresh = new LayoutRefresh();
@@ -138,7 +139,7 @@ final class TopicCopier {
         schemas.doubt();
     }
 
-    /// As of the last round.
+    /// The logs as of the last round.
     Map<Integer, LeaderLog> lastLogs() {
         return lastLogs;
     }

@@ -31,7 +31,7 @@ public final class CachePlanner {
         return evict(partitions, limitBytes);
     }
 
-    /// The same until the rest has at most `keptBytes`, which must not be negative.
+    /// Evicts until the rest has at most `keptBytes`, which must not be negative.
     public <K> List<Eviction<K>> evict(List<Cached<K>> partitions, long keptBytes) {
         PriorityQueue<Rest<K>> largest = new PriorityQueue<>(Comparator.comparingLong(rest -> -rest.sizeBytes()));
         long usedBytes = 0;

@@ -60,7 +60,8 @@ public record LeaderLog(LogFacts facts) {
                 || facts.leader().epochAt(origin.lastOffset()) < origin.leaderEpoch();
     }
 
-    /// For a follower of this topic id that has the records from `startOffset` on, and accounts for compaction itself.
+    /// The fate for a follower of this topic id that has the records from `startOffset` on, and accounts for compaction
+    /// itself.
     ///
     /// @param leaderEpoch of the record before `endOffset`
     public Fate fateOf(long endOffset, int leaderEpoch, long startOffset, int lossCount) {

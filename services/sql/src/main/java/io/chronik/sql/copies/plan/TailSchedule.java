@@ -3,7 +3,8 @@ package io.chronik.sql.copies.plan;
 /// Decides up to which offset a partition is due for copying: what it had at first sight, its closed segments, and the
 /// active segment once that has settled or has waited for long. Not thread-safe.
 public final class TailSchedule {
-    /// In multiples of the settling time. They bound the rate of small files, and the lag under constant writes.
+    /// An interval in multiples of the settling time. They bound the rate of small files, and the lag under constant
+    /// writes.
     private static final int MIN_INTERVAL = 5;
 
     private static final int MAX_WAIT = 30;

@@ -32,7 +32,7 @@ public record IcebergFiles(
     public static final IcebergFiles NONE =
             new IcebergFiles(List.of(), List.of(), List.of(), List.of(), Set.of(), Optional.empty());
 
-    /// In the data directory. It has a directory for each topic id.
+    /// A path in the data directory. It has a directory for each topic id.
     public static final String DIRECTORY = "iceberg/cache";
 
     /// The child of a query sends it to its node, in the name of the query's principal.

@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /// Builds the SQL that reads some columns from the files of an Iceberg table, by their field ids.
 record IcebergReads(IcebergUse use, IcebergFiles table) {
-    /// The same in every table.
+    /// These ids are the same in every table.
     private static final Map<ScanColumn.Origin, Integer> FIXED_IDS =
             Map.of(ScanColumn.Origin.PARTITION, 1, ScanColumn.Origin.OFFSET, 2, ScanColumn.Origin.TIMESTAMP, 3);
 

@@ -54,7 +54,7 @@ final class ObservedValues {
 
     private Map<String, ObservedValues> members = Map.of();
 
-    /// Of an array, or of a map.
+    /// The elements of an array, or of a map.
     private @Nullable ObservedValues elements;
 
     /// The member that came first in the last object, and the one that came after this one.

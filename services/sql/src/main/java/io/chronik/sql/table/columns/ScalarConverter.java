@@ -124,7 +124,7 @@ public final class ScalarConverter {
         return fits;
     }
 
-    /// In UTC, because DuckDB would read a time without an offset in the query's zone.
+    /// Converts to UTC, because DuckDB would read a time without an offset in the query's zone.
     private boolean toNanos(IsoTime.Form widest, byte[] in, int start, int end) {
         return isTime(widest, in, start, end)
                 && time.isInNanoRange()

@@ -30,7 +30,7 @@ public final class SqlTypes {
     /// How the table function hands over a value.
     public enum Transport {
         BOOLEAN,
-        /// Also dates in days, and timestamps in microseconds.
+        /// Holds integers, and also dates in days and timestamps in microseconds.
         BIGINT,
         DOUBLE,
         VARCHAR

@@ -37,8 +37,8 @@ public final class TopicShape {
         context.isRequired = isRequired;
     }
 
-    /// For columns that keep their types for good. A few values of another kind, such as `""` among times, do not
-    /// decide a type, and then do not fit it.
+    /// The shape for columns that keep their types for good. A few values of another kind, such as `""` among times, do
+    /// not decide a type, and then do not fit it.
     public static TopicShape ignoringStrays(Predicate<String> isRequired) {
         TopicShape shape = new TopicShape(isRequired);
         shape.context.ignoresStrays = true;

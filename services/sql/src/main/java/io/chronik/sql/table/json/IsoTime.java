@@ -41,7 +41,7 @@ public final class IsoTime {
         return isInfinite() || Math.abs(micros) < MAX_NANO_MICROS;
     }
 
-    /// Its [#micros] are then the highest long, or its negation.
+    /// Whether the time is infinite; [#micros] are then the highest long, or its negation.
     public boolean isInfinite() {
         return Math.abs(micros) == Long.MAX_VALUE;
     }
@@ -57,7 +57,7 @@ public final class IsoTime {
         return readClock(in, start, end, 24) == end && micros * 1_000 + nanos <= MICROS_PER_DAY * 1_000;
     }
 
-    /// Since the epoch, for the text that was last read. Without an offset, the text is taken as UTC.
+    /// The microseconds since the epoch, for the text that was last read. Without an offset, the text is taken as UTC.
     public long micros() {
         return micros;
     }

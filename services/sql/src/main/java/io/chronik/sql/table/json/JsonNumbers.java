@@ -79,7 +79,7 @@ public final class JsonNumbers {
         return true;
     }
 
-    /// Without trailing zeros. Null if the number is not finite, or far too long for any type.
+    /// The number without trailing zeros. Null if the number is not finite, or far too long for any type.
     public static @Nullable BigDecimal toDecimal(byte[] in, int start, int end) {
         if (end - start > MAX_DECIMAL_BYTES) return null;
         try {

@@ -49,7 +49,7 @@ public final class ProblemCounter {
         return count;
     }
 
-    /// Among those that scans of the log have found.
+    /// The first problem among those that scans of the log have found.
     public synchronized Optional<Problem> first() {
         return Optional.ofNullable(first);
     }

@@ -21,7 +21,7 @@ public final class RecordTexts {
 
     private RecordTexts() {}
 
-    /// As [RecordKeys] defines it.
+    /// The key, as [RecordKeys] defines it.
     public static byte @Nullable [] key(RecordCursor record, TopicSchemas schemas) {
         if (record.keyLength() < 0) return null;
         byte[] in = record.array();
@@ -36,7 +36,7 @@ public final class RecordTexts {
         return RecordKeys.ofBytes(in, start, start + record.keyLength());
     }
 
-    /// For a value that is not JSON.
+    /// Call it for a value that is not JSON.
     public static byte @Nullable [] value(RecordCursor record) {
         if (record.valueLength() < 0) return null;
         return BinaryText.of(record.array(), record.valueStart(), record.valueStart() + record.valueLength());

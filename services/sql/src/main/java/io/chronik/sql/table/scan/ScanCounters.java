@@ -15,7 +15,7 @@ public final class ScanCounters {
     public final AtomicLong copiedRecords = new AtomicLong();
     public final ProblemCounter undecodable = new ProblemCounter();
 
-    /// Those of the undecodable records that name a schema, if the query reads typed columns.
+    /// Counts the undecodable records that name a schema, if the query reads typed columns.
     public final ProblemCounter unreadable = new ProblemCounter();
 
     /// The columns that have a number which a double would round: an integer, or a fraction within JSON.

@@ -25,7 +25,7 @@ public final class ScanLayout {
     /// Guarded by its own monitor.
     private final TopicShape shape;
 
-    /// Those of one partition. Guarded by its own monitor.
+    /// The misfits of one partition. Guarded by its own monitor.
     private static final class Misfits {
         TopicShape shape;
         long start = Long.MAX_VALUE;

@@ -52,7 +52,7 @@ public final class TopicSchemas {
 
     /// A key or value that names a schema.
     record Payload(SchemaId id, ParsedSchema schema, Envelope.Body body) {
-        /// As `chronik consume` shows it.
+        /// The value as `chronik consume` shows it.
         byte[] shown() throws InvalidPayloadException {
             return schema.codec(body.messagePath()).toJson(body.payload()).getBytes(StandardCharsets.UTF_8);
         }
@@ -225,7 +225,7 @@ public final class TopicSchemas {
         return ask(() -> laterVersions.digest(others) + strayDigests()).or(() -> Optional.of(""));
     }
 
-    /// Those of the schemas that records have used, and that none of the topic's subjects has.
+    /// The digests of the schemas that records have used, and that none of the topic's subjects has.
     private String strayDigests() {
         return readers.entrySet().stream()
                 .filter(each -> each.getValue().subject().isEmpty())
